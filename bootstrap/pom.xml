@@ -209,7 +209,7 @@
                     <exclude>org/postgresql/translation/**</exclude>
                   </excludes>
                 </filter>
-                <!-- Skep is no client, and has a transport of its own. -->
+                <!-- Skep has transports of its own, and its client needs only the session in spec/. -->
                 <filter>
                   <artifact>io.modelcontextprotocol.sdk:*</artifact>
                   <excludes>

@@ -1,12 +1,12 @@
 // The AI agent in a real broker, with a scripted model. The last test checks all requests against the providers' SDK types.
 import assert from 'node:assert/strict';
-import { spawnSync } from 'node:child_process';
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { HOME, startBroker } from './support/broker.js';
 import { startMock } from './support/mock.js';
 import { escapeXml, processModel } from './support/models.js';
+import { apiOf, assertSdkTypes } from './support/sdk-types.js';
 import { until } from './support/until.js';
 
 const SUB_PROCESS = 'io.camunda.agenticai:aiagent-job-worker:1';
@@ -290,23 +290,6 @@ test('should lose no step and repeat no completed tool call after kill -9', asyn
 });
 
 test('should send only requests that the types of the official SDKs accept', async () => {
-  const typeOf = ({ url }) => (url.endsWith('/messages') ? 'Anthropic.MessageCreateParamsNonStreaming' : 'OpenAI.ChatCompletionCreateParamsNonStreaming');
-  assert.equal(new Set(model.requests.map(typeOf)).size, 2);
-  const source = [
-    "import type Anthropic from '@anthropic-ai/sdk';",
-    "import type OpenAI from 'openai';",
-    ...model.requests.map((request, at) => `export const request${at}: ${typeOf(request)} = ${request.text};`),
-    '// @ts-expect-error proves that the types were found',
-    "export const wrong: OpenAI.ChatCompletionCreateParamsNonStreaming = { model: 'a', messages: [], unknown: 1 };",
-  ];
-  const modules = join(HOME, 'testing/connectors/node_modules');
-  const folder = await mkdtemp(join(modules, '..', 'requests-'));
-  try {
-    await writeFile(join(folder, 'requests.ts'), source.join('\n'));
-    const options = ['--noEmit', '--strict', '--skipLibCheck', '--module', 'nodenext', 'requests.ts'];
-    const { status, stdout, stderr } = spawnSync(join(modules, '.bin/tsc'), options, { cwd: folder, encoding: 'utf8' });
-    assert.equal(status, 0, stdout + stderr);
-  } finally {
-    await rm(folder, { recursive: true });
-  }
+  assert.equal(new Set(model.requests.map(apiOf)).size, 2);
+  await assertSdkTypes(model.requests);
 });

@@ -52,7 +52,7 @@ before(async () => {
   broker = await startBroker({
     settings: {
       'skep.connectors.http.allowedHosts': `${mock.host},127.0.0.1:${smtp.address().port}`,
-      ...each(['email', 'sendgrid', 'slack', 'graphql', 'aiAgent'], 'enabled', true),
+      ...each(['email', 'sendgrid', 'slack', 'graphql', 'aiAgent', 'mcpClient'], 'enabled', true),
       ...each(['sendgrid', 'slack', 'openai', 'anthropic'], 'url', mock.url),
     },
     secrets: { KEY },
@@ -196,11 +196,31 @@ test('AI agent task: calls each provider', async () => {
     ['openai', model, openAi],
     ['openaiCompatible', { ...model, endpoint: mock.url }, openAi],
     ['azureOpenAi', { 'model.deploymentName': 'small', endpoint: mock.url }, openAi],
+    ['openai', { ...model, 'api.type': 'responses' }, { status: 'completed', output: [{ type: 'message', content: [{ text: 'Shipped' }] }] }],
     ['anthropic', model, { role: 'assistant', content: [{ type: 'text', text: 'Shipped' }], stop_reason: 'end_turn' }],
   ]) {
     const { request, variables } = await run('ai-agent-task', agentValues(type, fields), { bodies: [body] });
     assert.deepEqual([request.json.temperature, variables.agent.responseText], [0.5, 'Shipped'], type);
   }
+});
+
+test('AI agent task: calls Bedrock with an API key', async () => {
+  const fields = { 'authentication.type': 'apiKey', region: 'eu-west-1', endpoint: mock.url, 'model.model': 'small' };
+  const bodies = [{ stopReason: 'end_turn', output: { message: { content: [{ text: 'Shipped' }] } } }];
+
+  const { request, variables } = await run('ai-agent-task', agentValues('bedrock', fields), { bodies });
+
+  assert.deepEqual([request.headers.authorization, variables.agent.responseText], [`Bearer ${KEY}`, 'Shipped']);
+});
+
+test('MCP client: calls a tool', async () => {
+  const result = { protocolVersion: '2025-11-25', content: [{ type: 'text', text: 'Found' }] };
+  mock.answer = ({ json }) => ({ body: { jsonrpc: '2.0', id: json.id, result } });
+  const values = { 'data.transport.http.url': mock.url, ...prefixed('data.connectorMode', { type: 'standalone', 'operation.toolName': 'find' }) };
+
+  const { toolCallResult } = await variablesAtEnd(await broker.createInstance(await deploy('mcp-client', values)));
+
+  assert.deepEqual(toolCallResult, { name: 'find', content: result.content, isError: false });
 });
 
 test('AI agent sub-process: runs a tool', async () => {

@@ -1,4 +1,4 @@
-// The AI agent connector, as an ad-hoc sub-process and as a task.
+// The AI agent connector, as an ad-hoc sub-process and as a task, and the MCP client.
 import { bound, DOCUMENTS, element, EXPRESSION, flag, group, hidden, input, REQUIRED, REQUIRED_SECRET, SECRET, SERVICE_TASK, template, when } from './fields.mjs';
 import { job, result } from './jobs.mjs';
 
@@ -11,6 +11,7 @@ const provider = (type, ...fields) =>
       ...fields,
       ['model.parameters.temperature', 'Temperature'],
       ['model.parameters.topP', 'Top P'],
+      ['model.parameters.effort', 'Reasoning effort', { description: 'Such as low, medium or high' }],
       ['timeouts.timeout', 'Timeout', { placeholder: 'PT3M' }],
     ].map(([name, ...rest]) => input(`provider.${type}.${name}`, ...rest)),
   );
@@ -18,11 +19,14 @@ const provider = (type, ...fields) =>
 const API_KEY = ['authentication.apiKey', 'API key', REQUIRED_SECRET];
 const MODEL = ['model.model', 'Model', REQUIRED];
 const maxTokens = (name) => [`model.parameters.${name}`, 'Maximum tokens in a response'];
+const API = ['api.type', 'API', { choices: { '': 'Automatic', responses: 'Responses', completions: 'Chat completions' } }];
+const CACHING = ['model.parameters.promptCaching.enabled', 'Prompt caching', { choices: { '': 'Automatic', true: 'On', false: 'Off' } }];
+const AWS = 'provider.bedrock.authentication';
 
 const model = group(
   'Model',
   input('provider.type', 'Provider', {
-    choices: { openai: 'OpenAI', anthropic: 'Anthropic', azureOpenAi: 'Azure OpenAI', openaiCompatible: 'OpenAI-compatible server' },
+    choices: { openai: 'OpenAI', anthropic: 'Anthropic', azureOpenAi: 'Azure OpenAI', bedrock: 'Amazon Bedrock', openaiCompatible: 'OpenAI-compatible server' },
   }),
   provider(
     'openai',
@@ -30,10 +34,19 @@ const model = group(
     ['authentication.organizationId', 'Organization ID'],
     ['authentication.projectId', 'Project ID'],
     MODEL,
+    API,
     maxTokens('maxCompletionTokens'),
   ),
-  provider('anthropic', ['endpoint', 'Endpoint'], API_KEY, MODEL, maxTokens('maxTokens'), ['model.parameters.topK', 'Top K']),
-  provider('azureOpenAi', ['endpoint', 'Endpoint', REQUIRED], API_KEY, ['model.deploymentName', 'Deployment', REQUIRED], maxTokens('maxTokens')),
+  provider('anthropic', ['endpoint', 'Endpoint'], API_KEY, MODEL, maxTokens('maxTokens'), ['model.parameters.topK', 'Top K'], CACHING),
+  provider('azureOpenAi', ['endpoint', 'Endpoint', REQUIRED], API_KEY, ['model.deploymentName', 'Deployment', REQUIRED], API, maxTokens('maxTokens')),
+  when(
+    'provider.type',
+    'bedrock',
+    input(`${AWS}.type`, 'Authentication', { choices: { credentials: 'Access key', apiKey: 'API key' } }),
+    when(`${AWS}.type`, 'credentials', input(`${AWS}.accessKey`, 'Access key', REQUIRED_SECRET), input(`${AWS}.secretKey`, 'Secret key', REQUIRED_SECRET)),
+    when(`${AWS}.type`, 'apiKey', input(`${AWS}.apiKey`, 'API key', REQUIRED_SECRET)),
+  ),
+  provider('bedrock', ['region', 'Region', REQUIRED], ['endpoint', 'Endpoint'], MODEL, maxTokens('maxTokens'), CACHING),
   provider(
     'openaiCompatible',
     ['endpoint', 'Endpoint', { ...REQUIRED, placeholder: 'http://127.0.0.1:11434/v1' }],
@@ -41,6 +54,7 @@ const model = group(
     ['headers', 'Headers', EXPRESSION],
     ['queryParameters', 'Query parameters', EXPRESSION],
     MODEL,
+    API,
     maxTokens('maxCompletionTokens'),
     ['model.parameters.customParameters', 'Other parameters', EXPRESSION],
   ),
@@ -74,10 +88,58 @@ const response = [
 
 const adHoc = (property, value) => hidden({ type: 'zeebe:adHoc', property }, value);
 
+const TRANSPORT = 'data.transport.type';
+const MODE = 'data.connectorMode';
+
+function transport(type) {
+  const name = (field) => `data.transport.${type}.${field}`;
+  return when(
+    TRANSPORT,
+    type,
+    input(name('url'), 'URL', REQUIRED),
+    input(name('authentication.type'), 'Authentication', { choices: { none: 'None', bearer: 'Bearer token' } }),
+    when(name('authentication.type'), 'bearer', input(name('authentication.token'), 'Token', REQUIRED_SECRET)),
+    input(name('headers'), 'Headers', EXPRESSION),
+    input(name('timeout'), 'Timeout', { placeholder: 'PT1M' }),
+  );
+}
+
+const mcpClient = template(
+  { id: 'mcp-client', name: 'MCP client', description: 'Lists and calls the tools of a remote MCP server', ...SERVICE_TASK },
+  group('Server', input(TRANSPORT, 'Transport', { choices: { http: 'Streamable HTTP', sse: 'HTTP with SSE' } }), transport('http'), transport('sse')),
+  group(
+    'Operation',
+    input(`${MODE}.type`, 'Use', { choices: { aiAgentTool: 'As tools of an AI agent', standalone: 'As a task' } }),
+    when(
+      `${MODE}.type`,
+      'aiAgentTool',
+      hidden({ type: 'zeebe:property', name: 'io.camunda.agenticai.gateway.type' }, 'mcpClient'),
+      hidden({ type: 'zeebe:input', name: `${MODE}.toolOperation.method` }, '=toolCall.method'),
+      hidden({ type: 'zeebe:input', name: `${MODE}.toolOperation.params` }, '=toolCall.params'),
+    ),
+    when(
+      `${MODE}.type`,
+      'standalone',
+      input(`${MODE}.operation.type`, 'Operation', { choices: { 'tools/call': 'Call a tool', 'tools/list': 'List the tools' } }),
+      when(
+        `${MODE}.operation.type`,
+        'tools/call',
+        input(`${MODE}.operation.toolName`, 'Tool', REQUIRED),
+        input(`${MODE}.operation.toolArguments`, 'Arguments', EXPRESSION),
+      ),
+    ),
+    input('data.tools.included', 'Allowed tools', { feel: 'required', description: 'A list of names. By default all' }),
+    input('data.tools.excluded', 'Excluded tools', { feel: 'required', description: 'A list of names' }),
+  ),
+  result('toolCallResult'),
+  job('io.camunda.agenticai:mcpremoteclient:1'),
+);
+
 export default [
   template(
     {
       id: 'ai-agent-subprocess',
+      version: 2,
       name: 'AI agent (sub-process)',
       description: 'Lets a language model use the activities inside as tools',
       ...element('AdHocSubProcess', { from: ['SubProcess'] }),
@@ -99,10 +161,10 @@ export default [
       flag('data.response.includeAgentContext', 'Include the conversation'),
       bound('resultVariable', 'Result variable', { type: 'zeebe:output', source: '=agent' }, { value: 'agent' }),
     ),
-    job('io.camunda.agenticai:aiagent-job-worker:1'),
+    job('io.camunda.agenticai:aiagent:subprocess:2'),
   ),
   template(
-    { id: 'ai-agent-task', name: 'AI agent (task)', description: 'Calls a language model once', ...SERVICE_TASK },
+    { id: 'ai-agent-task', version: 2, name: 'AI agent (task)', description: 'Calls a language model once', ...SERVICE_TASK },
     model,
     prompt,
     group(
@@ -113,6 +175,7 @@ export default [
     memory(input('data.context', 'Conversation to continue', { value: '=agent.context' })),
     group('Response', response),
     result('agent'),
-    job('io.camunda.agenticai:aiagent:1'),
+    job('io.camunda.agenticai:aiagent:task:2'),
   ),
+  mcpClient,
 ];

@@ -29,6 +29,10 @@ public record ConnectorSettings(
   public static final String GRAPHQL = "io.camunda:connector-graphql:1";
   public static final String AI_AGENT_SUB_PROCESS = "io.camunda.agenticai:aiagent-job-worker:1";
   public static final String AI_AGENT_TASK = "io.camunda.agenticai:aiagent:1";
+  public static final String AI_AGENT_SUB_PROCESS_2 = "io.camunda.agenticai:aiagent:subprocess:2";
+  public static final String AI_AGENT_TASK_2 = "io.camunda.agenticai:aiagent:task:2";
+  public static final String MCP_CLIENT_0 = "io.camunda.agenticai:mcpremoteclient:0";
+  public static final String MCP_CLIENT = "io.camunda.agenticai:mcpremoteclient:1";
 
   /// The inbound types, which are served at `/inbound/CONTEXT`.
   public static final Set<String> WEBHOOK_TYPES = Set.of(WEBHOOK, SLACK_WEBHOOK);

@@ -11,7 +11,13 @@ public enum OptionalConnector {
   SENDGRID("sendgrid", ConnectorSettings.SENDGRID),
   SLACK("slack", ConnectorSettings.SLACK, ConnectorSettings.SLACK_WEBHOOK),
   GRAPHQL("graphql", ConnectorSettings.GRAPHQL),
-  AI_AGENT("aiAgent", ConnectorSettings.AI_AGENT_SUB_PROCESS, ConnectorSettings.AI_AGENT_TASK);
+  AI_AGENT(
+      "aiAgent",
+      ConnectorSettings.AI_AGENT_SUB_PROCESS,
+      ConnectorSettings.AI_AGENT_TASK,
+      ConnectorSettings.AI_AGENT_SUB_PROCESS_2,
+      ConnectorSettings.AI_AGENT_TASK_2),
+  MCP_CLIENT("mcpClient", ConnectorSettings.MCP_CLIENT_0, ConnectorSettings.MCP_CLIENT);
 
   private final String keyName;
 

@@ -4,6 +4,7 @@ import io.skep.adapter.connector.agent.AiAgent;
 import io.skep.adapter.connector.email.EmailConnector;
 import io.skep.adapter.connector.graphql.GraphQlConnector;
 import io.skep.adapter.connector.job.Outbound;
+import io.skep.adapter.connector.mcp.McpClientConnector;
 import io.skep.adapter.connector.message.SendMessage;
 import io.skep.adapter.connector.rest.RestConnector;
 import io.skep.adapter.connector.sendgrid.SendGridConnector;
@@ -28,6 +29,8 @@ public final class OutboundConnectors {
     connectors.add(new SendMessage(core.cluster()));
     if (core.settings().enabled().contains(OptionalConnector.AI_AGENT))
       connectors.addAll(AiAgent.connectors(core, time));
+    if (core.settings().enabled().contains(OptionalConnector.MCP_CLIENT))
+      connectors.addAll(McpClientConnector.connectors(core, time));
     if (core.settings().serves(ConnectorSettings.EMAIL)) connectors.add(new EmailConnector(core));
     if (core.settings().serves(ConnectorSettings.SENDGRID))
       connectors.add(new SendGridConnector(core, time));

@@ -59,14 +59,17 @@ record Rules(String root) {
     LIBRARIES.put("java.sql..", new String[] {"adapter.history.."});
     LIBRARIES.put("org.sqlite..", new String[] {"adapter.history.."});
     LIBRARIES.put("org.postgresql..", new String[] {"adapter.history.."});
-    LIBRARIES.put("software.amazon..", new String[] {"adapter.backup.."});
+    LIBRARIES.put(
+        "software.amazon..", new String[] {"adapter.backup..", "adapter.connector.agent.."});
     LIBRARIES.put("com.nimbusds..", new String[] {"adapter.access..", "adapter.connector.."});
     LIBRARIES.put("org.apache.hc..", new String[] {"adapter.connector.."});
     LIBRARIES.put("jakarta.mail..", new String[] {"adapter.connector.email.."});
     LIBRARIES.put("jakarta.activation..", new String[] {"adapter.connector.email.."});
     LIBRARIES.put("org.eclipse.angus..", new String[] {"adapter.connector.email.."});
-    LIBRARIES.put("io.modelcontextprotocol..", new String[] {"adapter.rest.mcp.."});
-    LIBRARIES.put("reactor..", new String[] {"adapter.rest.mcp.."});
+    LIBRARIES.put(
+        "io.modelcontextprotocol..",
+        new String[] {"adapter.rest.mcp..", "adapter.connector.mcp.."});
+    LIBRARIES.put("reactor..", new String[] {"adapter.rest.mcp..", "adapter.connector.mcp.."});
     LIBRARIES.put("io.opentelemetry..", new String[] {"adapter.tracing.."});
     LIBRARIES.put("org.snakeyaml..", new String[] {"adapter.config..", "devtools.scenario.."});
   }

@@ -34,6 +34,10 @@ public final class ConnectorKeys {
           ConnectorSettings.SLACK_WEBHOOK,
           ConnectorSettings.AI_AGENT_SUB_PROCESS,
           ConnectorSettings.AI_AGENT_TASK,
+          ConnectorSettings.AI_AGENT_SUB_PROCESS_2,
+          ConnectorSettings.AI_AGENT_TASK_2,
+          ConnectorSettings.MCP_CLIENT_0,
+          ConnectorSettings.MCP_CLIENT,
           ConnectorSettings.EMAIL,
           ConnectorSettings.SENDGRID,
           ConnectorSettings.GRAPHQL);

@@ -23,7 +23,9 @@ final class OptionalConnectorKeys {
           enabled("sendgrid", "the SendGrid connector"),
           enabled("slack", "the Slack connector and the Slack webhook"),
           enabled("graphql", "the GraphQL connector"),
-          enabled("aiAgent", "the AI agent connector"));
+          enabled("aiAgent", "the AI agent connector"),
+          enabled(
+              "mcpClient", "the MCP client connector, which calls tools of remote MCP servers"));
 
   private static final Key<String> SENDGRID =
       url("sendgrid", "https://api.sendgrid.com", "SendGrid's API");

@@ -24,20 +24,34 @@ final class Agent {
   private static final int WINDOW_SIZE = 20;
   private static final int MAX_MODEL_CALLS = 10;
 
+  /// How often one job asks the model to correct a response that is not JSON.
+  private static final int MAX_CORRECTIONS = 2;
+
   private final Work work;
   private final Input data;
+  private final Toolbox toolbox;
+  private final SecretWords secretWords;
   private final Provider provider;
   private final ResponseFormat format;
   private final Attachments attachments;
   private final int windowSize;
   private final int maxModelCalls;
 
+  /// What a job has decided.
+  ///
+  /// @param result the agent's result, without its context
+  /// @param toolCalls the variable `toolCall` for each element to activate, which `_meta.name`
+  ///   names; empty after a final response
+  record Step(ObjectNode result, List<ObjectNode> toolCalls) {}
+
   /// Reads the settings.
   ///
   /// @throws InputException if one is wrong
-  Agent(ConnectorCore core, InstantSource time, Work work) {
+  Agent(ConnectorCore core, InstantSource time, Work work, Toolbox toolbox) {
     this.work = work;
-    provider = new Provider(core, time, work);
+    this.toolbox = toolbox;
+    secretWords = new SecretWords(core.secrets(), work.tenantId());
+    provider = new Provider(core, time, work, !toolbox.isEmpty());
     data = work.input().context("data");
     format = ResponseFormat.of(data.context("response"));
     attachments = new Attachments(new InputDocuments(core, work.tenantId(), work.room()));
@@ -96,7 +110,7 @@ final class Agent {
             || work.job().secretValues().stream()
                 .map(value -> TextNode.valueOf(value).toString())
                 .map(quoted -> quoted.substring(1, quoted.length() - 1))
-                .anyMatch(value -> value.length() >= Provider.SHORTEST_KEY && text.contains(value));
+                .anyMatch(value -> value.length() >= Backend.SHORTEST_KEY && text.contains(value));
     if (!hasSecret) return;
     throw new InputException(
         "Expected no secret in 'data.userPrompt', but it has one: the prompt is stored with the"
@@ -110,34 +124,72 @@ final class Agent {
   }
 
   /// Asks the model until it gives a final response, or calls a tool that may run. Adds all
-  /// messages to the conversation.
+  /// messages to the conversation. If MCP clients have not listed their tools yet, the step only
+  /// activates these.
   ///
-  /// @return the agent's result, without its context
   /// @throws ConnectorException if a call fails, the limit is reached, or the response is unusable
-  ObjectNode ask(Conversation conversation, List<Tool> tools) {
-    String systemPrompt = data.context("systemPrompt").text("prompt");
+  Step next(Conversation conversation) {
+    List<ObjectNode> lists = toolbox.requestLists(conversation);
+    if (!lists.isEmpty()) return new Step(Trees.object(), lists);
+    List<Tool> tools = toolbox.offered(conversation);
     var output = new ModelOutput(conversation);
+    int corrections = 0;
     while (true) {
-      if (conversation.responses().size() >= maxModelCalls) {
-        throw new InputException(
-            "MAXIMUM_NUMBER_OF_MODEL_CALLS_REACHED",
-            ("Expected at most %d model calls in the conversation, but it needs another: raise"
-                    + " 'data.limits.maxModelCalls'")
-                .formatted(maxModelCalls));
-      }
-      List<Message> window = conversation.window(windowSize);
-      var request = new WireFormat.Request(systemPrompt, window, tools, format, attachments);
-      Assistant response = output.checked(provider.ask(request), tools);
+      Assistant response = output.checked(ask(conversation, tools), tools, secretWords::areIn);
       conversation.messages().add(response);
-      if (response.toolCalls().isEmpty() || !callsToRun(conversation).isEmpty())
-        return format.resultOf(response, output);
+      String problem = format.problemOf(response, output);
+      if (!problem.isEmpty()) {
+        if (++corrections > MAX_CORRECTIONS || isAtLimit(conversation)) {
+          throw new ConnectorException(
+              "FAILED_TO_PARSE_RESPONSE_CONTENT",
+              "Expected the model to respond with JSON data, but its response contains " + problem);
+        }
+        String correction =
+            "Your response cannot be used, because it contains %s. Respond again with only the"
+                + " JSON, and no text before or after it.";
+        conversation.messages().add(new User(correction.formatted(problem), List.of(), true));
+        continue;
+      }
+      List<ObjectNode> calls = variablesOf(response.toolCalls(), tools);
+      if (response.toolCalls().isEmpty() || !calls.isEmpty())
+        return new Step(format.resultOf(response, output), calls);
       new CollectedResults(new Input("", Trees.object())).closeCalls(conversation);
     }
   }
 
-  /// The tool calls of the latest response that were not refused.
-  static List<ToolCall> callsToRun(Conversation conversation) {
-    return conversation.openCalls().stream().filter(call -> call.refusal().isEmpty()).toList();
+  private boolean isAtLimit(Conversation conversation) {
+    return conversation.responses().size() >= maxModelCalls;
+  }
+
+  private Assistant ask(Conversation conversation, List<Tool> tools) {
+    if (isAtLimit(conversation)) {
+      throw new InputException(
+          "MAXIMUM_NUMBER_OF_MODEL_CALLS_REACHED",
+          ("Expected at most %d model calls in the conversation, but it needs another: raise"
+                  + " 'data.limits.maxModelCalls'")
+              .formatted(maxModelCalls));
+    }
+    // A window that moved with each step would lose all thinking, and never hit the cache.
+    int stride = provider.bindsThinking() ? Math.max(1, windowSize / 2) : 1;
+    return provider.ask(
+        new WireFormat.Request(
+            provider.account(),
+            conversation.id(),
+            data.context("systemPrompt").text("prompt"),
+            conversation.window(windowSize, stride),
+            tools,
+            format,
+            attachments));
+  }
+
+  /// The variables for the calls that were not refused.
+  private static List<ObjectNode> variablesOf(List<ToolCall> calls, List<Tool> tools) {
+    var variables = new ArrayList<ObjectNode>();
+    for (ToolCall call : calls)
+      for (Tool tool : tools)
+        if (call.refusal().isEmpty() && tool.name().equals(call.name()))
+          variables.add(tool.variableOf(call));
+    return variables;
   }
 
   /// Notes that the job has its outcome, which is then kept through a change of leaders. Until now

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.adapter.connector.ConnectorCore;
 import io.skep.adapter.connector.ConnectorSettings;
-import io.skep.adapter.connector.agent.Message.ToolCall;
 import io.skep.adapter.connector.core.InputException;
 import io.skep.adapter.connector.core.Trees;
 import io.skep.adapter.connector.job.AdHocStep;
@@ -25,17 +24,19 @@ final class AgentSubProcess implements Outbound {
   private static final String WAIT = "WAIT_FOR_TOOL_CALL_RESULTS";
   private static final String INTERRUPT = "INTERRUPT_TOOL_CALLS";
 
+  private final String type;
   private final ConnectorCore core;
   private final InstantSource time;
 
-  AgentSubProcess(ConnectorCore core, InstantSource time) {
+  AgentSubProcess(String type, ConnectorCore core, InstantSource time) {
+    this.type = type;
     this.core = core;
     this.time = time;
   }
 
   @Override
   public String type() {
-    return ConnectorSettings.AI_AGENT_SUB_PROCESS;
+    return type;
   }
 
   @Override
@@ -48,13 +49,12 @@ final class AgentSubProcess implements Outbound {
     Input state = Agent.unresolved(work);
     checkElement(work, state);
     work.room().claim(work.job().variables().text().length);
-    var agent = new Agent(core, time, work);
+    var agent = new Agent(core, time, work, Toolbox.of(state, ELEMENTS));
     var memory = new Memory(core, time, work);
     Input data = work.input().context("data");
     boolean interrupts =
         data.context("events").choice("behavior", WAIT, WAIT, INTERRUPT).equals(INTERRUPT);
     boolean includesContext = data.context("response").flag("includeAgentContext");
-    List<Tool> tools = Tool.listOf(state, ELEMENTS);
     var results = new CollectedResults(state);
 
     Input context = state.context(CONTEXT);
@@ -63,7 +63,15 @@ final class AgentSubProcess implements Outbound {
     boolean isVisible = isContinued || work.input().fields().has(CONTEXT);
     Conversation conversation = isVisible ? memory.read(context) : Conversation.start();
     AdHocStep step = work.step();
-    if (isContinued && !conversation.openCalls().isEmpty()) {
+    List<String> awaitedLists = Toolbox.awaitedLists(conversation);
+    if (isContinued && !awaitedLists.isEmpty()) {
+      if (!results.hasAll(awaitedLists)) {
+        step.keepActive();
+        return Trees.object();
+      }
+      checkIntact(data);
+      Toolbox.acceptLists(conversation, results);
+    } else if (isContinued && !conversation.openCalls().isEmpty()) {
       if (!results.missing(conversation).isEmpty()) {
         if (!interrupts || !results.hasEvents()) {
           step.keepActive();
@@ -79,17 +87,18 @@ final class AgentSubProcess implements Outbound {
     }
     results.addEvents(conversation);
 
-    ObjectNode result = agent.ask(conversation, tools);
+    Agent.Step next = agent.next(conversation);
+    ObjectNode result = next.result();
     ObjectNode written = memory.write(conversation);
     step.variables().<ObjectNode>set(CONTEXT, written).putArray(RESULTS);
-    for (ToolCall call : Agent.callsToRun(conversation)) {
+    for (ObjectNode call : next.toolCalls()) {
       // These keep a tool's result local to its call, and the output collection of an agent inside
       // the tool from replacing this agent's.
       ObjectNode locals = Trees.object().putNull("toolCallResult").putNull(RESULTS);
-      step.activate(call.name(), locals.set("toolCall", ModelOutput.variableOf(call)));
+      step.activate(call.at("/_meta/name").asText(), locals.set("toolCall", call));
     }
-    if (conversation.openCalls().isEmpty()) {
-      if (includesContext) result.set("context", written);
+    if (next.toolCalls().isEmpty()) {
+      if (includesContext) result.set("context", memory.withTranscript(written, conversation));
       step.variables().set("agent", result);
     }
     agent.finish();
@@ -109,7 +118,7 @@ final class AgentSubProcess implements Outbound {
     if (work.job().kind() != JobKind.AD_HOC_SUB_PROCESS) {
       throw new InputException(
           "Expected the job type '%s' on an ad-hoc sub-process, but it is not: a task needs '%s'"
-              .formatted(type(), ConnectorSettings.AI_AGENT_TASK));
+              .formatted(type(), ConnectorSettings.AI_AGENT_TASK_2));
     }
     if (!state.value(RESULTS).isArray()) {
       throw new InputException(

@@ -1,7 +1,6 @@
 package io.skep.adapter.connector.agent;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.adapter.connector.ConnectorCore;
 import io.skep.adapter.connector.ConnectorSettings;
@@ -17,11 +16,13 @@ import java.util.List;
 /// The AI agent as a service task. It returns the model's tool calls, and the process runs them and
 /// returns to the task with their results.
 final class AgentTask implements Outbound {
+  private final String type;
   private final ConnectorCore core;
   private final InstantSource time;
   private final DeployedTools deployed;
 
-  AgentTask(ConnectorCore core, InstantSource time) {
+  AgentTask(String type, ConnectorCore core, InstantSource time) {
+    this.type = type;
     this.core = core;
     this.time = time;
     deployed = new DeployedTools(core);
@@ -29,7 +30,7 @@ final class AgentTask implements Outbound {
 
   @Override
   public String type() {
-    return ConnectorSettings.AI_AGENT_TASK;
+    return type;
   }
 
   @Override
@@ -42,27 +43,29 @@ final class AgentTask implements Outbound {
     if (work.job().kind() == JobKind.AD_HOC_SUB_PROCESS) {
       throw new InputException(
           "Expected the job type '%s' on a task, but it is on an ad-hoc sub-process, which needs '%s'"
-              .formatted(type(), ConnectorSettings.AI_AGENT_SUB_PROCESS));
+              .formatted(type(), ConnectorSettings.AI_AGENT_SUB_PROCESS_2));
     }
-    var agent = new Agent(core, time, work);
     var memory = new Memory(core, time, work);
     String containerId = work.input().context("data").context("tools").text("containerElementId");
-    List<Tool> tools = containerId.isEmpty() ? List.of() : deployed.of(work.job(), containerId);
+    Toolbox tools = containerId.isEmpty() ? Toolbox.EMPTY : deployed.of(work.job(), containerId);
+    var agent = new Agent(core, time, work, tools);
     boolean isDeclared = work.input().has("data");
     Input state = (isDeclared ? Agent.unresolved(work) : work.input()).context("data");
     var results = new CollectedResults(state.context("tools"));
     Conversation conversation = memory.read(state.context("context"));
 
-    // After a final response, the process may still pass the results of the last tool calls.
-    if (conversation.openCalls().isEmpty()) agent.prompt(conversation, results);
-    else {
+    if (!Toolbox.awaitedLists(conversation).isEmpty()) Toolbox.acceptLists(conversation, results);
+    else if (conversation.openCalls().isEmpty()) {
+      // After a final response, the process may still pass the results of the last tool calls.
+      agent.prompt(conversation, results);
+    } else {
       checkComplete(results.missing(conversation));
       results.closeCalls(conversation);
     }
-    ObjectNode result = agent.ask(conversation, tools);
-    ArrayNode calls = result.putArray("toolCalls");
-    Agent.callsToRun(conversation).forEach(call -> calls.add(ModelOutput.variableOf(call)));
-    result.set("context", memory.write(conversation));
+    Agent.Step next = agent.next(conversation);
+    ObjectNode result = next.result();
+    result.putArray("toolCalls").addAll(next.toolCalls());
+    result.set("context", memory.withTranscript(memory.write(conversation), conversation));
     agent.finish();
     return result;
   }

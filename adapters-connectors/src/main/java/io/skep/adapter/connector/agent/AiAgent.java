@@ -1,6 +1,7 @@
 package io.skep.adapter.connector.agent;
 
 import io.skep.adapter.connector.ConnectorCore;
+import io.skep.adapter.connector.ConnectorSettings;
 import io.skep.adapter.connector.job.Outbound;
 import java.time.InstantSource;
 import java.util.List;
@@ -9,10 +10,14 @@ import java.util.List;
 public final class AiAgent {
   private AiAgent() {}
 
-  /// The connectors for the ad-hoc sub-process and for the task.
+  /// The connectors for the ad-hoc sub-process and for the task, each under both of its job types.
   ///
   /// @param time by which documents expire and the dates of `Retry-After` are read
   public static List<Outbound> connectors(ConnectorCore core, InstantSource time) {
-    return List.of(new AgentSubProcess(core, time), new AgentTask(core, time));
+    return List.of(
+        new AgentSubProcess(ConnectorSettings.AI_AGENT_SUB_PROCESS, core, time),
+        new AgentSubProcess(ConnectorSettings.AI_AGENT_SUB_PROCESS_2, core, time),
+        new AgentTask(ConnectorSettings.AI_AGENT_TASK, core, time),
+        new AgentTask(ConnectorSettings.AI_AGENT_TASK_2, core, time));
   }
 }

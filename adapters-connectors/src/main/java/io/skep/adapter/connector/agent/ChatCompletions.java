@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.adapter.connector.agent.Message.Assistant;
+import io.skep.adapter.connector.agent.Message.Original;
 import io.skep.adapter.connector.agent.Message.ToolCall;
 import io.skep.adapter.connector.agent.Message.ToolResult;
 import io.skep.adapter.connector.agent.Message.ToolResults;
@@ -34,7 +35,7 @@ final class ChatCompletions implements WireFormat {
   }
 
   @Override
-  public void write(Request request, ObjectNode body) {
+  public String write(Request request, ObjectNode body) {
     ResponseFormat format = request.format();
     boolean hasSchema = format.isJson() && !format.schema().isEmpty();
     // The API rejects `json_object` unless a message asks for JSON.
@@ -70,6 +71,7 @@ final class ChatCompletions implements WireFormat {
           .put("name", format.schemaName())
           .set("schema", format.schema());
     } else if (format.isJson()) body.putObject("response_format").put("type", "json_object");
+    return "";
   }
 
   private static void addUser(List<Part> parts, ArrayNode messages) {
@@ -85,11 +87,10 @@ final class ChatCompletions implements WireFormat {
       switch (part) {
         case Part.Text(String text) -> json.put("type", "text").put("text", text);
         case Part.File file -> {
-          String url = "data:" + file.mediaType() + ";base64," + file.base64();
           String type = file.isImage() ? "image_url" : "file";
           ObjectNode content = json.put("type", type).putObject(type);
-          if (file.isImage()) content.put("url", url);
-          else content.put("filename", file.name()).put("file_data", url);
+          if (file.isImage()) content.put("url", file.dataUrl());
+          else content.put("filename", file.name()).put("file_data", file.dataUrl());
         }
       }
     }
@@ -101,14 +102,13 @@ final class ChatCompletions implements WireFormat {
       json.put("content", response.text());
     for (ToolCall call : response.toolCalls()) {
       // Some servers parse the arguments of earlier calls.
-      ObjectNode arguments = ModelOutput.argumentsOf(call);
       json.withArrayProperty("tool_calls")
           .addObject()
           .put("id", call.id())
           .put("type", "function")
           .putObject("function")
           .put("name", call.name())
-          .put("arguments", arguments == null ? "{}" : arguments.toString());
+          .put("arguments", ModelOutput.argumentsOrNone(call).toString());
     }
     if (returnsReasoning
         && Trees.parse(response.reasoning().getBytes(UTF_8)) instanceof ObjectNode reasoning)
@@ -154,14 +154,22 @@ final class ChatCompletions implements WireFormat {
               ""));
     }
     var text = new StringBuilder(message.path("content").asText(""));
-    for (JsonNode part : message.path("content")) text.append(part.path("text").asText(""));
+    boolean isRefused = !message.path("refusal").asText("").isEmpty();
+    for (JsonNode part : message.path("content")) {
+      text.append(part.path("text").asText(""));
+      isRefused |= part.path("type").asText().equals("refusal");
+    }
+    String reason = isRefused ? "refusal" : choice.path("finish_reason").asText("");
+    // Some compatible servers report a reason only if they cut a response off.
+    if (reason.isEmpty() && !(text.isEmpty() && calls.isEmpty())) reason = "stop";
     JsonNode usage = body.path("usage");
     return new Assistant(
-        text.isEmpty() ? message.path("refusal").asText("") : text.toString(),
+        text.toString(),
         calls,
         body.path("model").asText(""),
-        choice.path("finish_reason").asText(""),
+        reason,
         new Usage(usage.path("prompt_tokens").asLong(), usage.path("completion_tokens").asLong()),
-        reasoningOf(message));
+        reasoningOf(message),
+        Original.NONE);
   }
 }

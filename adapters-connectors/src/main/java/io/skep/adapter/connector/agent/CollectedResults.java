@@ -1,6 +1,7 @@
 package io.skep.adapter.connector.agent;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import io.skep.adapter.connector.agent.Message.Status;
 import io.skep.adapter.connector.agent.Message.ToolCall;
 import io.skep.adapter.connector.agent.Message.ToolResult;
@@ -36,6 +37,15 @@ final class CollectedResults {
 
   boolean hasToolResults() {
     return !byId.isEmpty();
+  }
+
+  boolean hasAll(List<String> callIds) {
+    return byId.keySet().containsAll(callIds);
+  }
+
+  /// The result of a call; a missing node if it has none.
+  JsonNode of(String callId) {
+    return byId.getOrDefault(callId, MissingNode.getInstance());
   }
 
   boolean hasEvents() {

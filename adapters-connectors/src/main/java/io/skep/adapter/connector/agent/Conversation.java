@@ -1,10 +1,12 @@
 package io.skep.adapter.connector.agent;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.adapter.connector.agent.Message.Assistant;
 import io.skep.adapter.connector.agent.Message.ToolCall;
 import io.skep.adapter.connector.agent.Message.ToolResults;
 import io.skep.adapter.connector.agent.Message.User;
+import io.skep.adapter.connector.core.Trees;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -13,9 +15,11 @@ import java.util.UUID;
 ///
 /// @param id is the same in all stored states of a conversation
 /// @param messages grows as the conversation continues
-record Conversation(String id, List<Message> messages) {
+/// @param mcpTools the list of tools by the id of each MCP client's element; `null` while the list
+///   is awaited
+record Conversation(String id, List<Message> messages, ObjectNode mcpTools) {
   static Conversation start() {
-    return new Conversation(UUID.randomUUID().toString(), new ArrayList<>());
+    return new Conversation(UUID.randomUUID().toString(), new ArrayList<>(), Trees.object());
   }
 
   List<Assistant> responses() {
@@ -56,11 +60,13 @@ record Conversation(String id, List<Message> messages) {
   /// calls, so these are dropped together. The newest step is sent even if it exceeds the size.
   ///
   /// @param size 1 or more
-  List<Message> window(int size) {
+  /// @param stride how many messages are dropped at once, from 1 to the size. In between, the
+  ///   window only grows at its end
+  List<Message> window(int size, int stride) {
     if (messages.size() <= size) return messages;
     int newestStep = messages.size() - 1;
     while (newestStep > 0 && !isPrompt(newestStep) && !isResponse(newestStep)) newestStep--;
-    int from = Math.min(messages.size() - size, newestStep);
+    int from = Math.min(Math.ceilDiv(messages.size() - size, stride) * stride, newestStep);
     if (!isPrompt(from)) {
       // One place is for the prompt.
       from = Math.min(from + 1, newestStep);

@@ -14,7 +14,6 @@ import io.skep.domain.expression.ProcessReader;
 import io.skep.domain.protocol.PartitionQuery.ReadDefinition;
 import io.skep.domain.protocol.QueryResult.DefinitionRead;
 import io.skep.port.out.Reply;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -23,7 +22,7 @@ final class DeployedTools {
   private static final int MOST_KEPT = 1_000;
 
   private final ConnectorCore core;
-  private final Map<Key, List<Tool>> known = new ConcurrentHashMap<>();
+  private final Map<Key, Toolbox> known = new ConcurrentHashMap<>();
 
   private record Key(long definitionKey, String containerId) {}
 
@@ -35,9 +34,9 @@ final class DeployedTools {
   ///
   /// @throws InputException if the process has no such sub-process
   /// @throws ConnectorException if the definition cannot be read now
-  List<Tool> of(ActivatedJob job, String containerId) {
+  Toolbox of(ActivatedJob job, String containerId) {
     var key = new Key(job.processDefinitionKey(), containerId);
-    List<Tool> tools = known.get(key);
+    Toolbox tools = known.get(key);
     if (tools != null) return tools;
     tools = read(job, containerId);
     if (known.size() >= MOST_KEPT) known.clear();
@@ -45,7 +44,7 @@ final class DeployedTools {
     return tools;
   }
 
-  private List<Tool> read(ActivatedJob job, String containerId) {
+  private Toolbox read(ActivatedJob job, String containerId) {
     var query = new ReadDefinition(Routing.ofKey(job.key()), job.processDefinitionKey());
     Reply reply = Cluster.await(core.cluster().sendUnnamed(query, 0));
     if (!(reply instanceof Reply.Answered(DefinitionRead read))) {
@@ -59,7 +58,7 @@ final class DeployedTools {
           if (!(element instanceof AdHocSubProcess adHoc) || !adHoc.id().equals(containerId))
             continue;
           ObjectNode holder = Trees.object().set(containerId, Trees.parse(adHoc.activities()));
-          return Tool.listOf(new Input("", holder), containerId);
+          return Toolbox.of(new Input("", holder), containerId);
         }
       }
     throw new InputException(

@@ -1,7 +1,8 @@
 package io.skep.adapter.connector.agent;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.adapter.connector.ConnectorCore;
 import io.skep.adapter.connector.agent.Message.Assistant;
@@ -14,6 +15,7 @@ import io.skep.adapter.connector.job.InputDocuments;
 import io.skep.adapter.connector.job.Work;
 import io.skep.domain.engine.admin.document.DocumentMetadata;
 import io.skep.domain.json.JsonObject;
+import io.skep.domain.limit.LimitExceededException;
 import io.skep.port.in.document.DocumentException;
 import java.io.ByteArrayInputStream;
 import java.time.Duration;
@@ -74,7 +76,11 @@ final class Memory {
       holder = new Input(context.path() + "document.", fields);
       checkFormat(holder);
     }
-    return new Conversation(context.required("conversationId"), MessageJson.read(holder));
+    JsonNode mcpTools = Trees.parse(holder.text("mcpTools").getBytes(UTF_8));
+    return new Conversation(
+        context.required("conversationId"),
+        MessageJson.read(holder),
+        mcpTools instanceof ObjectNode byElement ? byElement : Trees.object());
   }
 
   private static void checkFormat(Input context) {
@@ -107,9 +113,32 @@ final class Memory {
         .putObject("tokenUsage")
         .put("inputTokenCount", responses.stream().mapToLong(r -> r.usage().inputTokens()).sum())
         .put("outputTokenCount", responses.stream().mapToLong(r -> r.usage().outputTokens()).sum());
-    ArrayNode messages = MessageJson.write(conversation.messages());
-    if (!isDocument) return context.set("messages", messages);
-    return context.set("document", store(header(conversation).set("messages", messages)));
+    ObjectNode holder = isDocument ? header(conversation) : context;
+    holder.set("messages", MessageJson.write(conversation.messages()));
+    // As text, like all that another system wrote.
+    if (!conversation.mcpTools().isEmpty())
+      holder.put("mcpTools", conversation.mcpTools().toString());
+    return isDocument ? context.set("document", store(holder)) : context;
+  }
+
+  /// A written context with the member `conversation`, for the agent's result. Its messages are a
+  /// second copy, so they are left out where they could keep the job from completing.
+  ObjectNode withTranscript(ObjectNode context, Conversation conversation) {
+    ObjectNode copy = Trees.object().setAll(context);
+    ObjectNode transcript = copy.putObject("conversation");
+    transcript.put("type", isDocument ? DOCUMENT : "in-process");
+    transcript.put("conversationId", conversation.id());
+    if (isDocument || Trees.bytes(context).length > core.settings().maxMessageBytes() / 4)
+      return copy;
+    transcript.set("messages", Transcript.of(conversation));
+    try {
+      ObjectNode variables = Trees.object().set("agentContext", context);
+      variables.putObject("agent").set("context", copy);
+      Trees.checkLimits(Trees.variables(variables));
+    } catch (ConnectorException | LimitExceededException _) {
+      transcript.remove("messages");
+    }
+    return copy;
   }
 
   private static ObjectNode header(Conversation conversation) {

@@ -13,18 +13,28 @@ sealed interface Message {
 
   /// A response of the model.
   ///
-  /// @param reasoning JSON that the provider needs to get back unchanged; empty if there is none
+  /// @param reasoning JSON that a server with chat completions needs to get back unchanged; empty
+  ///   if there is none
   record Assistant(
       String text,
       List<ToolCall> toolCalls,
       String model,
       String finishReason,
       Usage usage,
-      String reasoning)
+      String reasoning,
+      Original original)
       implements Message {
-    Assistant with(List<ToolCall> calls) {
-      return new Assistant(text, calls, model, finishReason, usage, reasoning);
+    Assistant with(List<ToolCall> calls, Original blocks) {
+      return new Assistant(text, calls, model, finishReason, usage, reasoning, blocks);
     }
+  }
+
+  /// A response as its provider sent it.
+  ///
+  /// @param blocks a JSON list of the content blocks, including the thinking
+  /// @param history the [History#fingerprint] of the request
+  record Original(String blocks, String history) {
+    static final Original NONE = new Original("", "");
   }
 
   /// One result for each tool call of the preceding message, in the order of the calls.

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.adapter.connector.agent.Message.Assistant;
+import io.skep.adapter.connector.agent.Message.Original;
 import io.skep.adapter.connector.agent.Message.Status;
 import io.skep.adapter.connector.agent.Message.ToolCall;
 import io.skep.adapter.connector.agent.Message.ToolResult;
@@ -51,6 +52,9 @@ final class MessageJson {
         .put("inputTokens", response.usage().inputTokens())
         .put("outputTokens", response.usage().outputTokens());
     if (!response.reasoning().isEmpty()) json.put("reasoning", response.reasoning());
+    Original original = response.original();
+    if (!original.blocks().isEmpty())
+      json.put("blocks", original.blocks()).put("history", original.history());
     for (ToolCall call : response.toolCalls()) {
       ObjectNode item = json.withArrayProperty("toolCalls").addObject();
       item.put("id", call.id()).put("name", call.name()).put("arguments", call.arguments());
@@ -88,7 +92,8 @@ final class MessageJson {
         json.text("model"),
         json.text("finishReason"),
         new Usage(json.value("inputTokens").asLong(), json.value("outputTokens").asLong()),
-        json.text("reasoning"));
+        json.text("reasoning"),
+        new Original(json.text("blocks"), json.text("history")));
   }
 
   private static ToolCall call(Input json) {

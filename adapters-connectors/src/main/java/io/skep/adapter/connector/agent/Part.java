@@ -10,5 +10,9 @@ sealed interface Part {
     boolean isImage() {
       return mediaType.startsWith("image/");
     }
+
+    String dataUrl() {
+      return "data:" + mediaType + ";base64," + base64;
+    }
   }
 }

@@ -6,9 +6,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.adapter.connector.agent.Message.Assistant;
-import io.skep.adapter.connector.core.ConnectorException;
 import io.skep.adapter.connector.core.Trees;
 import io.skep.adapter.connector.job.Input;
+import org.jspecify.annotations.Nullable;
 
 /// The form in which the model is asked to respond, and in which the process gets its response.
 ///
@@ -38,23 +38,28 @@ record ResponseFormat(
     return (systemPrompt + "\n\n" + instruction).strip();
   }
 
-  /// The agent's result for a response.
-  ///
-  /// @throws ConnectorException if a final response has to be JSON, and is not
+  /// Why a response cannot be the final one in this format; empty if it can, or calls tools.
+  String problemOf(Assistant response, ModelOutput output) {
+    return isJson && response.toolCalls().isEmpty() ? problemOf(jsonOf(response), output) : "";
+  }
+
+  private static String problemOf(@Nullable JsonNode json, ModelOutput output) {
+    return json == null ? "invalid JSON" : output.problemOf(json, _ -> false);
+  }
+
+  private static @Nullable JsonNode jsonOf(Assistant response) {
+    return Trees.parse(withoutFence(response.text()).getBytes(UTF_8));
+  }
+
+  /// The agent's result for a response that has no problem.
   ObjectNode resultOf(Assistant response, ModelOutput output) {
     ObjectNode result = Trees.object();
     boolean isFinal = response.toolCalls().isEmpty();
     if (!isJson && (isFinal || !response.text().isEmpty()))
       result.put("responseText", response.text());
     if (isFinal && (isJson || parsesText)) {
-      JsonNode json = Trees.parse(withoutFence(response.text()).getBytes(UTF_8));
-      String problem = json == null ? "invalid JSON" : output.problemOf(json, false);
-      if (problem.isEmpty()) result.set("responseJson", json);
-      else if (isJson) {
-        throw new ConnectorException(
-            "FAILED_TO_PARSE_RESPONSE_CONTENT",
-            "Expected the model to respond with JSON data, but its response contains " + problem);
-      }
+      JsonNode json = jsonOf(response);
+      if (problemOf(json, output).isEmpty()) result.set("responseJson", json);
     }
     if (hasMessage) result.set("responseMessage", messageOf(response));
     return result;

@@ -2,36 +2,31 @@ package io.skep.adapter.connector.agent;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.adapter.connector.agent.Message.ToolCall;
 import io.skep.adapter.connector.core.InputException;
 import io.skep.adapter.connector.core.Trees;
 import io.skep.adapter.connector.job.Input;
-import java.util.List;
+import java.util.Objects;
 import java.util.regex.Pattern;
 
-/// An element of an ad-hoc sub-process, as it is offered to the model.
+/// An element of an ad-hoc sub-process or a tool of an MCP server, as it is offered to the model.
 ///
-/// @param name the element's id
 /// @param schema the JSON Schema of its arguments
-record Tool(String name, String description, ObjectNode schema) {
-  /// What both providers accept.
+/// @param elementId the element that runs it
+/// @param mcpName its name on the MCP server; empty if the element itself is the tool
+record Tool(String name, String description, ObjectNode schema, String elementId, String mcpName) {
+  /// What all providers accept.
   static final Pattern NAME = Pattern.compile("[\\w-]{1,64}");
 
   private static final String PREFIX = "toolCall.";
-  private static final String GATEWAY = "io.camunda.agenticai.gateway.type";
 
-  /// The tools in the engine's description of an ad-hoc sub-process.
+  /// The tool for an element in the engine's description of an ad-hoc sub-process.
   ///
-  /// @throws InputException if an element cannot be offered
-  static List<Tool> listOf(Input holder, String name) {
-    return MessageJson.items(holder, name).stream().map(Tool::of).toList();
-  }
-
-  private static Tool of(Input element) {
+  /// @throws InputException if the element cannot be offered
+  static Tool of(Input element) {
     String id = element.required("elementId");
     if (!NAME.matcher(id).matches())
       throw wrong(id, "an id of up to 64 letters, digits, '_' and '-', but it has another");
-    if (element.context("properties").has(GATEWAY))
-      throw wrong(id, "no gateway type, but it has one: MCP and A2A clients are not supported");
     ObjectNode schema = Trees.object().put("type", "object");
     ObjectNode properties = schema.putObject("properties");
     ArrayNode required = schema.putArray("required");
@@ -51,7 +46,18 @@ record Tool(String name, String description, ObjectNode schema) {
     }
     String description = element.text("documentation").strip();
     if (description.isEmpty()) description = element.text("elementName").strip();
-    return new Tool(id, description.isEmpty() ? id : description, schema);
+    return new Tool(id, description.isEmpty() ? id : description, schema, id, "");
+  }
+
+  /// The variable `toolCall` for a call of this tool that was not refused.
+  ObjectNode variableOf(ToolCall call) {
+    ObjectNode variable = Objects.requireNonNull(ModelOutput.argumentsOf(call));
+    if (!mcpName.isEmpty()) {
+      ObjectNode params = Trees.object().put("name", mcpName).set("arguments", variable);
+      variable = Trees.object().put("method", "tools/call").set("params", params);
+    }
+    variable.putObject("_meta").put("id", call.id()).put("name", elementId);
+    return variable;
   }
 
   private static InputException wrong(String id, String expectation) {

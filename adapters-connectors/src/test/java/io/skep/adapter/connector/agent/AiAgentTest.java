@@ -133,7 +133,7 @@ class AiAgentTest {
   @Test
   void shouldRaiseIncidentForWrongInputBeforeAnyCall() {
     String zip = "{'camunda.document.type':'inline','content':'a','contentType':'application/zip'}";
-    assertIncident("one of openai, openaiCompatible", task("{'type':'bedrock'}", PROMPT));
+    assertIncident("one of openai, openaiCompatible", task("{'type':'vertex'}", PROMPT));
     assertIncident("'provider.anthropic.model.model'", task("{'type':'anthropic'}", PROMPT));
     assertIncident("in-process", task(OPENAI, PROMPT + ",'memory':{'storage':{'type':'custom'}}"));
     assertIncident("1 or more", task(OPENAI, PROMPT + ",'limits':{'maxModelCalls':0}"));
@@ -203,7 +203,7 @@ class AiAgentTest {
             "No JSON",
             "[{\"camunda.document.type\":\"external\",\"url\":\"" + server.url("/a") + "\"}]",
             "{\"a\":{\"camunda\\u002efunction.type\":\"base64\"}}")) {
-      respond(text);
+      for (int call = 0; call < 3; call++) respond(text);
       assertEquals("FAILED_TO_PARSE_RESPONSE_CONTENT", code(task(OPENAI, strict)), text);
       respond(text);
       JsonNode agent = agent(task(OPENAI, lenient));

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.adapter.connector.agent.Message.Assistant;
+import io.skep.adapter.connector.agent.Message.Original;
 import io.skep.adapter.connector.agent.Message.Status;
 import io.skep.adapter.connector.agent.Message.ToolCall;
 import io.skep.adapter.connector.agent.Message.ToolResult;
@@ -29,12 +30,22 @@ class ConversationTest {
       for (int step = random.nextInt(5); step > 0; step--) {
         String id = "call_" + messages.size();
         var call = new ToolCall(id, "tool", "{\"a\": 1", random.nextBoolean() ? "" : "reason");
-        messages.add(new Assistant("", List.of(call), "m", "tool_calls", new Usage(step, 2), "[]"));
+        messages.add(
+            new Assistant(
+                "",
+                List.of(call),
+                "m",
+                "tool_calls",
+                new Usage(step, 2),
+                "[]",
+                new Original("[{}]", id)));
         Status status = List.of(Status.values()).get(random.nextInt(3));
         messages.add(new ToolResults(List.of(new ToolResult(id, "tool", status, "ü", documents))));
         if (random.nextInt(3) == 0) messages.add(new User("event", List.of(), true));
       }
-      if (turn > 0) messages.add(new Assistant("ok", List.of(), "m", "stop", new Usage(1, 2), ""));
+      if (turn > 0)
+        messages.add(
+            new Assistant("ok", List.of(), "m", "stop", new Usage(1, 2), "", Original.NONE));
     }
     return conversation;
   }
@@ -46,16 +57,18 @@ class ConversationTest {
       var random = new Random(seed);
       Conversation conversation = random(random);
       int size = 1 + random.nextInt(12);
+      int stride = random.nextBoolean() ? 1 : Math.max(1, size / 2);
 
       // when
-      List<Message> window = conversation.window(size);
+      List<Message> window = conversation.window(size, stride);
 
       // then
       String what = "seed " + seed;
       assertTrue(window.getFirst() instanceof User user && !user.isEvent(), what);
       assertEquals(conversation.messages().getLast(), window.getLast(), what);
       assertTrue(window.size() <= Math.max(size, 4), what);
-      assertTrue(window.size() >= Math.min(size - 3, conversation.messages().size()), what);
+      assertTrue(
+          window.size() >= Math.min(size - 2 - stride, conversation.messages().size()), what);
       for (int i = 1; i < window.size(); i++) {
         boolean followsCalls =
             window.get(i - 1) instanceof Assistant response && !response.toolCalls().isEmpty();

@@ -1,0 +1,43 @@
+package io.skep.adapter.connector.agent;
+
+import io.skep.adapter.connector.job.Input;
+import io.skep.adapter.connector.job.ServiceCall;
+import java.net.URI;
+import software.amazon.awssdk.http.ContentStreamProvider;
+import software.amazon.awssdk.http.SdkHttpMethod;
+import software.amazon.awssdk.http.SdkHttpRequest;
+import software.amazon.awssdk.http.auth.aws.signer.AwsV4FamilyHttpSigner;
+import software.amazon.awssdk.http.auth.aws.signer.AwsV4HttpSigner;
+import software.amazon.awssdk.http.auth.spi.signer.SignRequest;
+import software.amazon.awssdk.identity.spi.AwsCredentialsIdentity;
+import software.amazon.awssdk.identity.spi.AwsSessionCredentialsIdentity;
+
+/// Signs requests with AWS Signature Version 4. Only the SDK's signer is used: its clients would
+/// connect without the guard, and look for the credentials of the gateway's own machine.
+final class AwsSignature {
+  private AwsSignature() {}
+
+  /// Adds the signature of a `POST` to its headers.
+  ///
+  /// @param keys has `accessKey`, `secretKey` and optionally `sessionToken`
+  static void add(
+      ServiceCall call, URI uri, byte[] body, String service, String region, Input keys) {
+    String id = keys.required("accessKey").strip();
+    String secret = keys.required("secretKey").strip();
+    AwsCredentialsIdentity identity =
+        keys.has("sessionToken")
+            ? AwsSessionCredentialsIdentity.create(id, secret, keys.text("sessionToken").strip())
+            : AwsCredentialsIdentity.create(id, secret);
+    SignRequest<AwsCredentialsIdentity> request =
+        SignRequest.builder(identity)
+            .request(SdkHttpRequest.builder().method(SdkHttpMethod.POST).uri(uri).build())
+            .payload(ContentStreamProvider.fromByteArrayUnsafe(body))
+            .putProperty(AwsV4FamilyHttpSigner.SERVICE_SIGNING_NAME, service)
+            .putProperty(AwsV4HttpSigner.REGION_NAME, region)
+            .build();
+    AwsV4HttpSigner.create()
+        .sign(request)
+        .request()
+        .forEachHeader((name, values) -> values.forEach(value -> call.header(name, value)));
+  }
+}
