@@ -22,6 +22,12 @@ public final class TypeVariables {
     return name + SUFFIX;
   }
 
+  /// Returns the type that a type variable names, which can be empty. The starter can put hints in
+  /// braces before it, such as the scale of a decimal.
+  public static String typeIn(String text) {
+    return text.startsWith("{") ? text.substring(text.indexOf('}') + 1) : text;
+  }
+
   /// Whether a value of this type or class needs a type variable; false for an empty name.
   public static boolean isNeededFor(String type) {
     return !type.isEmpty() && !SHOWN_BY_JSON.contains(type);

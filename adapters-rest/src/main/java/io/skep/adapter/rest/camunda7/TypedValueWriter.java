@@ -87,7 +87,7 @@ final class TypedValueWriter {
   private String storedType(String name, byte[] value) {
     byte[] stored = variables.get(typeVariable(name));
     if (stored == null || stored[0] != '"' || isMask(stored) || isMask(value)) return "";
-    return Json.unquote(stored);
+    return TypeVariables.typeIn(Json.unquote(stored));
   }
 
   private byte[] typed(String name, byte[] value) {
@@ -141,12 +141,12 @@ final class TypedValueWriter {
         .bytes();
   }
 
-  /// The starter adds `@class` to its objects, which a client's mapper would reject as an unknown
-  /// property. In canonical JSON, this text cannot occur inside a string.
+  /// The starter adds `@class` and `@types` to its objects, which a client's mapper would reject as
+  /// unknown properties. In canonical JSON, this text cannot occur inside a string.
   private static byte[] withoutClassNames(byte[] value) {
     return new String(value, UTF_8)
-        .replaceAll("\\{\"@class\":\"[^\"\\\\]*+\",?", "{")
-        .replaceAll(",\"@class\":\"[^\"\\\\]*+\"", "")
+        .replaceAll(",\"@(?:class|types)\":\"[^\"\\\\]*+\"", "")
+        .replaceAll("\\{\"@(?:class|types)\":\"[^\"\\\\]*+\",?", "{")
         .getBytes(UTF_8);
   }
 

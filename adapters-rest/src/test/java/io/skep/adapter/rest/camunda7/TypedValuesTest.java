@@ -83,6 +83,9 @@ class TypedValuesTest {
           {"v":2.5,"v__type":"Long"} | "Double","value":2.5
           {"v":40000,"v__type":"Short"} | "Integer","value":40000
           {"v":{"a":1},"v__type":"File"} | "Json","value":"{\\"a\\":1}"
+          {"v":{"a":1},"v__type":"{/k*=java.lang.Long}"} | "Json","value":"{\\"a\\":1}"
+          {"v":{"@class":"x.Y","a":1.5,"@types":"/k#=2"},"v__type":"x.Y"} | "Object","value":{"a":1.5}
+          {"v":1.5,"v__type":"{#=2}java.math.BigDecimal"} | "Object","value":1.5
           {"v":"soon","v__type":"Date"} | "String","value":"soon"
           {"v":"[masked]","v__type":"x.Y"} | "String","value":"[masked]"
           {"v":{"@class":"x.Y","a":{"@class":"x.Z"}},"v__type":"x.Y"} | "Object","value":{"a":{}}

@@ -51,7 +51,7 @@ final class JobVariables {
     String type =
         collection.equals(ModelElement.SPIN_ELEMENTS)
             ? "Json"
-            : converter.elementType(stored, collection);
+            : converter.itemType(stored, item, collection);
     if (type != null) stored.put(VariableConverter.typeVariable(item), type);
   }
 

@@ -72,7 +72,7 @@ record JavaType(String name, List<JavaType> arguments) {
     return named(value instanceof Date ? Date.class : value.getClass());
   }
 
-  private static JavaType named(Class<?> type) {
+  static JavaType named(Class<?> type) {
     return new JavaType(type.getTypeName(), List.of());
   }
 

@@ -1,6 +1,7 @@
 package io.skep.camunda7.variables;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -30,7 +31,9 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
+import org.springframework.core.NestedExceptionUtils;
 
 /// Converts plain Java values to JSON and back. It never uses Java serialization. All methods
 /// report a value that they cannot convert with an [IllegalArgumentException].
@@ -41,8 +44,14 @@ final class JavaValues {
   private static final DateTimeFormatter DATE =
       DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSXXXXX", Locale.ROOT);
 
-  private final TrustedClasses trusted;
+  final TrustedClasses trusted;
+
+  /// The names of the properties that the application's expressions read.
+  final Set<String> propertiesOfModels = ConcurrentHashMap.newKeySet();
+
   private final ObjectMapper mapper;
+  private final Map<Class<?>, Boolean> beans = new ConcurrentHashMap<>();
+  private final Map<Class<?>, List<ObjectField>> fields = new ConcurrentHashMap<>();
 
   JavaValues(Collection<String> trustedPackages, ClassLoader loader) {
     trusted = new TrustedClasses(trustedPackages, loader);
@@ -57,17 +66,38 @@ final class JavaValues {
     }
   }
 
-  JsonNode write(@Nullable Object value) {
+  boolean isBean(Class<?> type) {
+    return beans.computeIfAbsent(type, absent -> ObjectField.isBean(type, mapper));
+  }
+
+  List<ObjectField> fieldsOf(Class<?> type) {
+    return fields.computeIfAbsent(type, absent -> ObjectField.of(type, mapper));
+  }
+
+  /// Returns what Jackson alone writes.
+  JsonNode tree(@Nullable Object value) {
+    return value == null ? NullNode.getInstance() : mapper.valueToTree(value);
+  }
+
+  /// @param hints gets what is needed besides [JavaType#of] to read the value
+  JsonNode write(@Nullable Object value, Hints hints) {
     try {
-      return write(value, 0);
+      JsonNode json = write(value, 0);
+      new HintWriter(this).describe(value, json, JavaType.of(value), hints, null);
+      return Decimals.describe(json, hints);
     } catch (StackOverflowError e) {
       throw cycle();
+    } catch (IllegalArgumentException e) {
+      Throwable cause = NestedExceptionUtils.getMostSpecificCause(e);
+      throw cause instanceof StackOverflowError || cause instanceof StreamConstraintsException
+          ? cycle()
+          : e;
     }
   }
 
-  private static IllegalArgumentException cycle() {
+  static IllegalArgumentException cycle() {
     return new IllegalArgumentException(
-        "it refers to itself. Mark the back reference with @JsonIgnore, or store an ID instead");
+        "it refers to itself through a collection, a record or a field with a format of its own. Make that field transient, or store an ID instead");
   }
 
   private JsonNode write(@Nullable Object given, int depth) {
@@ -88,8 +118,9 @@ final class JavaValues {
       for (Object each : items) array.add(write(each, depth + 1));
       return array;
     }
-    if (value instanceof Number number && !Double.isFinite(number.doubleValue()))
-      return TextNode.valueOf(number.toString());
+    if ((value instanceof Double || value instanceof Float)
+        && !Double.isFinite(((Number) value).doubleValue()))
+      return TextNode.valueOf(value.toString());
     JavaType type = JavaType.of(value);
     trusted.check(type.name());
     JsonNode json = mapper.valueToTree(value);
@@ -112,17 +143,24 @@ final class JavaValues {
 
   /// Reads a value. If it does not have the form of the type, another client has overwritten the
   /// variable without updating its type, and the type is ignored.
-  @Nullable Object read(JsonNode json, JavaType type) {
+  @Nullable Object read(JsonNode json, JavaType type, Hints hints) {
+    return read(
+        Decimals.restore(json, hints), type, hints, new FieldRestorer(this, Map.of(), List.of()));
+  }
+
+  /// Reads a part of a value, whose decimals are exact already.
+  @Nullable Object read(JsonNode json, JavaType expected, Hints hints, FieldRestorer place) {
     if (json.isNull() || json.isMissingNode()) return null;
     if (json.path(ObjectMappers.CLASS).isTextual())
-      return bind(json, trusted.load(json.path(ObjectMappers.CLASS).asText()));
-    Class<?> raw = type.equals(JavaType.ANY) ? Object.class : trusted.load(type.name());
-    if (json.isArray()) return readArray(json, type, raw);
+      return place.restore(bind(json, trusted.load(json.path(ObjectMappers.CLASS).asText())), json);
+    JavaType type = hints.type(Hints.Kind.TYPE, expected);
+    Class<?> raw = type.equals(JavaType.ANY) ? Object.class : place.load(type.name());
+    if (json.isArray()) return readArray(json, type, raw, hints, place);
     boolean isContainer = Map.class.isAssignableFrom(raw) || Collection.class.isAssignableFrom(raw);
     if (json.isObject()) {
       boolean isPojo =
           !TrustedClasses.isJdk(raw) && !isContainer && !raw.isArray() && !raw.isEnum();
-      return isPojo ? bind(json, raw) : readMap(json, type, raw);
+      return isPojo ? place.restore(bind(json, raw), json) : readMap(json, type, raw, hints, place);
     }
     if (raw == Object.class || isContainer || !fits(json, raw)) return scalar(json);
     try {
@@ -149,12 +187,14 @@ final class JavaValues {
     return json.canConvertToLong() ? (Object) json.longValue() : json.bigIntegerValue();
   }
 
-  private Object readArray(JsonNode json, JavaType type, Class<?> raw) {
+  private Object readArray(
+      JsonNode json, JavaType type, Class<?> raw, Hints hints, FieldRestorer place) {
     if (raw.isArray()) {
       if (raw.getComponentType().isPrimitive()) return bind(json, raw);
       var itemType = new JavaType(raw.getComponentType().getTypeName(), List.of());
       Object array = Array.newInstance(raw.getComponentType(), json.size());
-      for (int i = 0; i < json.size(); i++) Array.set(array, i, read(json.get(i), itemType));
+      for (int i = 0; i < json.size(); i++)
+        Array.set(array, i, read(json.get(i), itemType, hints.at(i), place));
       return array;
     }
     // An import writes a LocalDate inside an object as [year, month, day].
@@ -163,7 +203,8 @@ final class JavaValues {
         SortedSet.class.isAssignableFrom(raw)
             ? new TreeSet<>()
             : Set.class.isAssignableFrom(raw) ? new LinkedHashSet<>() : list(raw);
-    for (JsonNode each : json) items.add(read(each, type.argument(0)));
+    for (int i = 0; i < json.size(); i++)
+      items.add(read(json.get(i), type.argument(0), hints.at(i), place));
     return items;
   }
 
@@ -172,12 +213,18 @@ final class JavaValues {
     return Queue.class.isAssignableFrom(raw) ? new LinkedList<>() : new ArrayList<>();
   }
 
-  private Object readMap(JsonNode json, JavaType type, Class<?> raw) {
+  private Object readMap(
+      JsonNode json, JavaType type, Class<?> raw, Hints hints, FieldRestorer place) {
     Map<@Nullable Object, @Nullable Object> map =
         SortedMap.class.isAssignableFrom(raw) ? new TreeMap<>() : new LinkedHashMap<>();
-    Class<?> keys = trusted.load(type.argument(0).name());
-    for (Map.Entry<String, JsonNode> each : json.properties())
-      map.put(bind(TextNode.valueOf(each.getKey()), keys), read(each.getValue(), type.argument(1)));
+    for (Map.Entry<String, JsonNode> each : json.properties()) {
+      if (each.getKey().equals(Hints.PROPERTY)) continue;
+      Hints own = hints.at(each.getKey());
+      Class<?> keys = place.load(own.type(Hints.Kind.KEY_TYPE, type.argument(0)).name());
+      map.put(
+          bind(TextNode.valueOf(each.getKey()), keys),
+          read(each.getValue(), type.argument(1), own, place));
+    }
     return map;
   }
 

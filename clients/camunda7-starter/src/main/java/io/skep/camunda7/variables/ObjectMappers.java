@@ -18,6 +18,8 @@ import com.fasterxml.jackson.databind.deser.ValueInstantiator;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.jsontype.PolymorphicTypeValidator;
 import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.ser.PropertyFilter;
+import com.fasterxml.jackson.databind.ser.impl.SimpleFilterProvider;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
@@ -39,6 +41,9 @@ final class ObjectMappers {
     return JsonMapper.builder()
         .typeFactory(TypeFactory.defaultInstance().withClassLoader(loader))
         .addModules(new JavaTimeModule(), new Jdk8Module(), new WithoutConstructors())
+        .annotationIntrospector(new GetterFilter.Everywhere())
+        .filterProvider(
+            new SimpleFilterProvider().setDefaultFilter((PropertyFilter) new GetterFilter()))
         .visibility(PropertyAccessor.FIELD, Visibility.ANY)
         .enable(
             MapperFeature.PROPAGATE_TRANSIENT_MARKER, MapperFeature.USE_BASE_TYPE_AS_DEFAULT_IMPL)

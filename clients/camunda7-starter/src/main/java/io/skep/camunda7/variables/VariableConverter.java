@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.skep.camunda7.api.EngineApi;
+import io.skep.camunda7.api.UnsupportedCallException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -25,11 +26,13 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.StringUtils;
 
 /// Converts between the variables of Camunda 7's API and Skep's JSON variables. Thread-safe.
 ///
 /// If JSON does not show a value's type, the variable `NAME__type` holds it: one of Camunda's type
 /// names, such as `Long`, or a Java type. An object also has its class in the property `@class`.
+/// [Hints] add what these do not show, such as the scale of a decimal.
 ///
 /// A value that cannot be converted is reported with the engine's `ProcessEngineException`.
 public final class VariableConverter {
@@ -47,6 +50,13 @@ public final class VariableConverter {
           "Date", Date.class.getName());
 
   private static final Pattern SPIN_LIST = Pattern.compile("java\\.util\\.\\w*List<(Json|Xml)>");
+
+  /// JUEL, and the inputs of a decision.
+  private static final Pattern EXPRESSION = Pattern.compile("[$#]\\{[^}]*}|<(?:\\w+:)?text>[^<]*");
+
+  private static final Pattern PROPERTY =
+      Pattern.compile(
+          "\\.\\s*(?:get|is)(\\p{Lu}\\w*)\\s*\\(|(?:\\.\\s*|\\[(?:['\"]|&quot;|&#3[49];))(\\w+)");
 
   private record Written(JsonNode json, @Nullable String type) {}
 
@@ -69,6 +79,23 @@ public final class VariableConverter {
     this.values = new JavaValues(trustedPackages, api.loader());
     this.declaredTypes = Map.copyOf(declaredTypes);
     this.documents = documents;
+  }
+
+  /// Stores the properties that a model's expressions read with each object that has their getters,
+  /// even if Jackson ignores or renames them.
+  ///
+  /// @param model the text of an unconverted BPMN or DMN file
+  public void storePropertiesReadBy(String model) {
+    EXPRESSION
+        .matcher(model)
+        .results()
+        .flatMap(expression -> PROPERTY.matcher(expression.group()).results())
+        .map(
+            each ->
+                each.group(1) == null
+                    ? each.group(2)
+                    : StringUtils.uncapitalizeAsProperty(each.group(1)))
+        .forEach(values.propertiesOfModels::add);
   }
 
   /// Returns the name of the variable that holds the type of the variable `name`.
@@ -107,6 +134,8 @@ public final class VariableConverter {
   }
 
   /// Adds a plain or typed value to `variables`, with its type variable if it needs one.
+  ///
+  /// @throws UnsupportedCallException if the value is transient
   public void put(ObjectNode variables, String name, @Nullable Object value) {
     try {
       Written written = write(value);
@@ -155,6 +184,7 @@ public final class VariableConverter {
   public @Nullable Object unpack(@Nullable Object value) {
     if (value != null && api.isInstance("engine.variable.value.builder.TypedValueBuilder", value))
       return unpack(get(value, "create"));
+    if (value != null) requireNotTransient(value);
     return api.isInstance("engine.variable.value.FileValue", value) ? value : plain(value);
   }
 
@@ -173,8 +203,7 @@ public final class VariableConverter {
     if (api.isInstance("spin.xml.SpinXmlElement", value))
       return get(api.callStatic(SPIN_VALUES, "xmlValue", value), "create");
     JsonNode json = write(value).json().deepCopy();
-    json.findParents(ObjectMappers.CLASS)
-        .forEach(each -> ((ObjectNode) each).remove(ObjectMappers.CLASS));
+    removeMetadata(json);
     return api.create(
         "engine.variable.impl.value.ObjectValueImpl",
         value,
@@ -184,6 +213,12 @@ public final class VariableConverter {
         true);
   }
 
+  private static void removeMetadata(JsonNode json) {
+    if (json instanceof ObjectNode object)
+      object.remove(List.of(ObjectMappers.CLASS, Hints.PROPERTY));
+    json.forEach(VariableConverter::removeMetadata);
+  }
+
   /// Returns a variable's Java value, but a `FileValue` for a file, whose stream can be read only
   /// once. Pass the result to [#plain] or [#typed].
   public @Nullable Object read(JsonNode variables, String name) {
@@ -191,7 +226,8 @@ public final class VariableConverter {
     if (json.isNull() || json.isMissingNode()) return null;
     String type = typeOf(variables, name);
     try {
-      return type == null ? values.read(json, JavaType.ANY) : readAs(json, type);
+      Hints hints = hintsOf(variables, name);
+      return type == null ? values.read(json, JavaType.ANY, hints) : readAs(json, type, hints);
     } catch (IllegalArgumentException e) {
       throw failure("read", name, e);
     }
@@ -205,18 +241,45 @@ public final class VariableConverter {
     return open < 0 || !type.endsWith(">") ? null : type.substring(open + 1, type.length() - 1);
   }
 
+  /// Returns the type variable for a loop's item, or null if it needs none.
+  ///
+  /// @param variables with the item, its collection, and the `loopCounter` from 0
+  public @Nullable String itemType(JsonNode variables, String item, String collection) {
+    JsonNode items = variables.path(collection);
+    // In nested loops, the counter is that of the innermost.
+    int index = variables.path("loopCounter").asInt();
+    for (int i = 0; !isSame(items.path(index), variables.path(item)); index = i++)
+      if (i >= items.size()) return elementType(variables, collection);
+    return hintsOf(variables, collection).at(index).before(elementType(variables, collection));
+  }
+
+  /// An expression can turn 100.0 into 100.
+  private static boolean isSame(JsonNode one, JsonNode other) {
+    return one.equals(
+        (left, right) ->
+            left.isNumber() && right.isNumber()
+                ? left.decimalValue().compareTo(right.decimalValue())
+                : left.equals(right) ? 0 : 1,
+        other);
+  }
+
+  private static Hints hintsOf(JsonNode variables, String name) {
+    return Hints.inTypeVariable(variables.path(typeVariable(name)).asText());
+  }
+
   /// Returns the stored or declared type of a variable, or null if it has none.
   public @Nullable String typeOf(JsonNode variables, String name) {
     JsonNode stored = variables.path(typeVariable(name));
-    return stored.isTextual() ? stored.asText() : declaredTypes.get(name);
+    String type = stored.isTextual() ? Hints.withoutHints(stored.asText()) : "";
+    return type.isEmpty() ? declaredTypes.get(name) : type;
   }
 
-  private @Nullable Object readAs(JsonNode json, String type) {
+  private @Nullable Object readAs(JsonNode json, String type, Hints hints) {
     Matcher spinList = SPIN_LIST.matcher(type);
     if (spinList.matches()) {
-      if (!json.isArray()) return values.read(json, JavaType.ANY);
+      if (!json.isArray()) return values.read(json, JavaType.ANY, hints);
       var items = new ArrayList<@Nullable Object>();
-      for (JsonNode each : json) items.add(readAs(each, spinList.group(1)));
+      for (JsonNode each : json) items.add(readAs(each, spinList.group(1), hints));
       return items;
     }
     boolean isDocument = json.has("camunda.document.type");
@@ -238,10 +301,10 @@ public final class VariableConverter {
           return file(json, Base64.getDecoder().decode(json.path("content").asText()));
       }
       default -> {
-        return values.read(json, JavaType.parse(CLASSES.getOrDefault(type, type)));
+        return values.read(json, JavaType.parse(CLASSES.getOrDefault(type, type)), hints);
       }
     }
-    return values.read(json, JavaType.ANY);
+    return values.read(json, JavaType.ANY, hints);
   }
 
   private Object file(JsonNode metadata, byte[] content) {
@@ -257,6 +320,7 @@ public final class VariableConverter {
     if (value == null) return new Written(NullNode.getInstance(), null);
     if (api.isInstance("engine.variable.value.builder.TypedValueBuilder", value))
       return write(get(value, "create"));
+    requireNotTransient(value);
     if (api.isInstance("engine.variable.value.FileValue", value)) return writeFile(value);
     if (isTyped(value))
       return isSerialized(value) ? writeSerialized(value) : write(call(value, "getValue"));
@@ -270,12 +334,21 @@ public final class VariableConverter {
       if (areAll("spin.json.SpinJsonNode", items)) return writeSpinList(items, "Json");
       if (areAll("spin.xml.SpinXmlElement", items)) return writeSpinList(items, "Xml");
     }
-    JsonNode json = values.write(value);
+    Hints hints = Hints.parse("");
+    JsonNode json = values.write(value, hints);
     JavaType type = JavaType.of(value);
-    if (type.equals(JavaType.ANY)) return new Written(json, null);
+    if (type.equals(JavaType.ANY)) return new Written(json, hints.before(null));
     String shortName = type.name().substring(type.name().lastIndexOf('.') + 1);
     return new Written(
-        json, type.name().equals(CLASSES.get(shortName)) ? shortName : type.toString());
+        json,
+        hints.before(type.name().equals(CLASSES.get(shortName)) ? shortName : type.toString()));
+  }
+
+  private void requireNotTransient(Object value) {
+    if (isTyped(value) && (Boolean) get(value, "isTransient"))
+      throw new UnsupportedCallException(
+          "A transient variable",
+          "Skep would store it, because each step runs in its own transaction. Keep the value in a bean or in your own tables and pass a reference, or set it as an ordinary variable.");
   }
 
   private boolean areAll(String type, Collection<?> items) {
@@ -293,9 +366,12 @@ public final class VariableConverter {
     if (text == null) return write(null);
     String format = String.valueOf(call(value, "getSerializationDataFormat"));
     boolean isObject = api.isInstance("engine.variable.value.ObjectValue", value);
-    if (format.endsWith("json"))
-      return new Written(
-          values.parse(text), isObject ? (String) call(value, "getObjectTypeName") : "Json");
+    if (format.endsWith("json")) {
+      if (!isObject) return new Written(values.parse(text), "Json");
+      Hints hints = Hints.parse("");
+      JsonNode json = Decimals.describe(values.parse(text), hints);
+      return new Written(json, hints.before((String) call(value, "getObjectTypeName")));
+    }
     if (!isObject) return new Written(TextNode.valueOf(text), "Xml");
     throw new IllegalArgumentException(
         "it is serialized as '%s'. Pass the object itself, or serialize it as application/json"

@@ -71,7 +71,6 @@ class VariableConverterTest {
     private final List<Item> items = new ArrayList<>();
     private Payment payment;
     private Date placed;
-    private Order parent;
 
     Order(long id) {
       this.id = id;
@@ -198,9 +197,8 @@ class VariableConverterTest {
 
   @Test
   void shouldRejectValueThatCouldNotBeReadBack() {
-    var cyclic = new Order(1);
-    cyclic.parent = new Order(2);
-    cyclic.parent.parent = cyclic;
+    var cyclic = new ArrayList<Object>();
+    cyclic.add(new Object[] {cyclic});
 
     var untrusted = assertThrows(ProcessEngineException.class, () -> stored(new Random(1)));
     assertThrows(ProcessEngineException.class, () -> stored(cyclic));
