@@ -13,6 +13,7 @@ import io.skep.camunda7.deployment.Deployer;
 import io.skep.camunda7.deployment.ModelFiles;
 import io.skep.camunda7.jobs.JobHandler;
 import io.skep.camunda7.jobs.JobWorkers;
+import io.skep.camunda7.services.Cluster;
 import io.skep.camunda7.services.ServicesConfiguration;
 import io.skep.camunda7.variables.VariableConverter;
 import io.skep.spring.SkepAutoConfiguration;
@@ -103,6 +104,7 @@ public class Camunda7AutoConfiguration {
 
     var deployer = new Deployer(client, properties.startupTimeout());
     Map<String, byte[]> converted = deployer.convert(files, conversionOptions(properties, context));
+    files.forEach(context.getBean(Cluster.class)::addModel);
     // In Camunda 7, this property does not affect a process application.
     boolean deploysByDefault =
         engine.isProcessApplication()

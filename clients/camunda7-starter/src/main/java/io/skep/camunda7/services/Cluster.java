@@ -1,6 +1,11 @@
 package io.skep.camunda7.services;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.api.model.ElementInstance;
+import io.skep.api.model.ProcessDefinition;
+import io.skep.api.model.ProcessInstance;
 import io.skep.camunda7.api.EngineApi;
 import io.skep.camunda7.variables.VariableConverter;
 import io.skep.spring.client.InstanceIds;
@@ -10,6 +15,9 @@ import io.skep.spring.transaction.Command;
 import io.skep.spring.transaction.Outbox;
 import io.skep.spring.transaction.Receipt;
 import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Date;
 import java.util.LinkedHashMap;
@@ -17,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// The services' access to Skep. Reports failures with the engine's exceptions.
@@ -25,9 +34,18 @@ public final class Cluster {
   public static final String DEFAULT_TENANT = SkepClient.DEFAULT_TENANT;
   public static final Map<String, ?> RUNNING = Map.of("$in", List.of("ACTIVE", "SUSPENDED"));
 
+  /// Matches the reads that do not depend on instances.
+  private static final Pattern OF_DEFINITIONS =
+      Pattern.compile(
+          "((Repository|Identity|Decision)Service|(Deployment|User|Group|Tenant|\\w*Definition)(Query)?)\\..*|FormService\\.\\w*Start.*");
+
+  private static final int KEYS_PER_SEARCH = 400;
+
   public final EngineApi api;
   public final VariableConverter variables;
   public final Outbox outbox;
+  final Models models;
+  final LastWrite lastWrite;
   private final SkepClient client;
   private final InstanceIds ids;
 
@@ -42,22 +60,120 @@ public final class Cluster {
     this.client = client;
     this.ids = ids;
     this.outbox = outbox;
+    models = new Models(this);
+    lastWrite = new LastWrite(this, client.requestTimeout());
+  }
+
+  /// Adds one of the application's unconverted files, which tells what Camunda 7 would do.
+  public void addModel(String fileName, byte[] content) {
+    if (fileName.matches(".*\\.bpmn(20\\.xml)?")) models.addOriginal(fileName, content);
+    variables.storePropertiesReadBy(new String(content, UTF_8));
   }
 
   public Receipt send(Command command) {
     Receipt receipt = call(() -> outbox.send(command));
-    boolean isNew = command.instanceId() == null;
-    LastWrite.remember(isNew ? receipt.id() : command.instanceId(), command.businessId());
+    lastWrite.remember(command, receipt);
     return receipt;
   }
 
-  /// Prepares a read by the application, which must show the caller's own changes.
+  /// Prepares a read by the application, which must show the caller's own changes. Waits for those
+  /// that are committed, and throws the engine's `ProcessEngineException` if that takes too long.
   ///
-  /// @param call for the message, such as `TaskQuery.list`
-  /// @param instanceId the only instance that the read concerns, or null
+  /// @param call such as `TaskQuery.list`. Reads of definitions, deployments, users, groups and
+  ///   tenants are recognized by their interface, and do not depend on changes to instances
+  /// @param instanceId the only instance that the read concerns, or an execution or task of it, or
+  ///   null
   /// @param businessId the only business key that the read concerns, or null
+  /// @throws io.skep.camunda7.api.UnsupportedCallException if the answer could depend on a command
+  ///   of the current transaction
   public void beforeRead(String call, @Nullable String instanceId, @Nullable String businessId) {
-    LastWrite.settle(this, instanceId, businessId);
+    if (OF_DEFINITIONS.matcher(call).matches()) {
+      OpenTransaction.requireNone(this, call, Change::changesDefinitions);
+      outbox.catchUp();
+    } else beforeQuery(Read.of(call, instanceId, businessId, change -> false));
+  }
+
+  void beforeRead(Read read) {
+    var trees = new CallTrees(this, read);
+    OpenTransaction.requireNone(
+        this,
+        read.call(),
+        change -> trees.areAffectedBy(change) && !read.isRightDespite().test(change));
+    lastWrite.await(read, true);
+  }
+
+  /// An empty result would read as "the instance has ended", so this also waits for the starts that
+  /// other threads have committed.
+  void beforeQuery(Read read) {
+    beforeRead(read);
+    for (String id : read.ids()) {
+      if (outbox.pendingStart(id) == null) continue;
+      outbox.catchUp(List.of(id));
+      if (outbox.progressOf(id, true) != Outbox.Progress.ANSWERED)
+        throw failure(
+            "Expected the instance '%s' to have started, but its start is still in the outbox. Try again later",
+            id);
+    }
+  }
+
+  /// Returns the items of these instances, of their callers and of the instances that they call.
+  List<JsonNode> searchTrees(
+      String resource, Collection<ProcessInstance> instances, Map<String, ?> filter) {
+    List<String> roots = instances.stream().map(CallTrees::rootOf).distinct().toList();
+    var restricted = new LinkedHashMap<String, Object>(filter);
+    restricted.put(
+        "tenantId",
+        Map.of("$in", instances.stream().map(ProcessInstance::tenantId).distinct().toList()));
+    var items = new ArrayList<JsonNode>();
+    for (List<String> some : inParts(roots)) {
+      restricted.put("$or", LastWrite.inOrBelow(some));
+      items.addAll(search(resource, restricted));
+    }
+    return items;
+  }
+
+  /// Returns the items that have one of any number of keys in a field.
+  List<JsonNode> searchByKeys(
+      String resource, String field, Collection<String> keys, Map<String, ?> filter) {
+    var restricted = new LinkedHashMap<String, Object>(filter);
+    var items = new ArrayList<JsonNode>();
+    for (List<String> some : inParts(keys.stream().distinct().toList())) {
+      restricted.put(field, Map.of("$in", some));
+      items.addAll(search(resource, restricted));
+    }
+    return items;
+  }
+
+  private static List<List<String>> inParts(List<String> keys) {
+    var parts = new ArrayList<List<String>>();
+    for (int from = 0; from < keys.size(); from += KEYS_PER_SEARCH)
+      parts.add(keys.subList(from, Math.min(keys.size(), from + KEYS_PER_SEARCH)));
+    return parts;
+  }
+
+  /// Returns the instance that has this ID, or that has an execution or task with it. It may have
+  /// ended.
+  @Nullable ProcessInstance instanceAround(String id) {
+    String key = keyOf(id);
+    if (key == null) return null;
+    JsonNode instance = get("process-instances", key);
+    if (instance == null) {
+      JsonNode part = get("element-instances", key);
+      if (part == null) part = get("user-tasks", key);
+      if (part != null)
+        instance = get("process-instances", new ElementInstance(part).processInstanceKey());
+    }
+    return instance == null ? null : new ProcessInstance(instance);
+  }
+
+  /// Returns the file of a process definition, or null if it is gone or may not be read.
+  byte @Nullable [] xml(String definitionKey) {
+    try {
+      return call(() -> client.download("/v2/process-definitions/" + definitionKey + "/xml"));
+    } catch (RuntimeException e) {
+      if (isRejection(e, 404) || isRejection(e, 403)) return null;
+      throw e;
+    }
   }
 
   public List<JsonNode> search(String resource, Map<String, ?> filter) {
@@ -104,7 +220,7 @@ public final class Cluster {
 
   /// Returns the application's ID of the instance that an item belongs to.
   public String instanceIdOf(JsonNode item) {
-    return idOf(item.path("processInstanceKey").asLong());
+    return idOf(Long.parseLong(new ProcessInstance(item).processInstanceKey()));
   }
 
   public String idOf(long instanceKey) {
@@ -160,7 +276,7 @@ public final class Cluster {
 
   /// Converts a variable's value for a search, which takes JSON text.
   public String jsonText(@Nullable Object value) {
-    return variables.toJson(Collections.singletonMap("value", value)).path("value").toString();
+    return variables.toJson(Collections.singletonMap("value", value)).elements().next().toString();
   }
 
   @SuppressWarnings("JavaUtilDate") // toInstant fails for java.sql.Date.
@@ -172,18 +288,34 @@ public final class Cluster {
     return item.hasNonNull(field) ? item.get(field).asText() : null;
   }
 
+  /// The generated records return an empty text for an absent one.
+  static @Nullable String orNull(String text) {
+    return text.isEmpty() ? null : text;
+  }
+
+  static @Nullable Date dateOf(String text) {
+    return text.isEmpty()
+        ? null
+        : Date.from(OffsetDateTime.parse(text.replaceFirst("\\[.*", "")).toInstant());
+  }
+
   public static @Nullable String tenantOf(JsonNode item) {
-    String tenant = text(item, "tenantId");
-    return DEFAULT_TENANT.equals(tenant) ? null : tenant;
+    String tenant = new ProcessInstance(item).tenantId();
+    return DEFAULT_TENANT.equals(tenant) ? null : orNull(tenant);
   }
 
   /// Returns an ID in Camunda 7's form `key:version:id`.
   public static String definitionIdOf(JsonNode item) {
-    return String.join(
-        ":",
-        item.path("processDefinitionId").asText(),
-        item.path(item.has("version") ? "version" : "processDefinitionVersion").asText(),
-        item.path("processDefinitionKey").asText());
+    var definition = new ProcessDefinition(item);
+    long version =
+        definition.hasVersion()
+            ? definition.version()
+            : new ProcessInstance(item).processDefinitionVersion();
+    return definition.processDefinitionId()
+        + ":"
+        + version
+        + ":"
+        + definition.processDefinitionKey();
   }
 
   public String definitionKeyOf(String definitionId) {

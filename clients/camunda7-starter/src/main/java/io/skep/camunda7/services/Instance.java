@@ -1,6 +1,8 @@
 package io.skep.camunda7.services;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.api.model.ProcessInstance;
+import io.skep.camunda7.model.ProcessTraits;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -12,7 +14,7 @@ public final class Instance {
   private final Cluster cluster;
   private final Supplier<String> id;
   private final @Nullable String businessKey;
-  private final Supplier<JsonNode> fields;
+  private final Supplier<ProcessInstance> fields;
   private final boolean isNew;
 
   /// @param fields of the instance or, before it has started, of its process definition
@@ -25,12 +27,12 @@ public final class Instance {
     this.cluster = cluster;
     this.id = id;
     this.businessKey = businessKey;
-    this.fields = SingletonSupplier.of(fields);
+    this.fields = SingletonSupplier.of(() -> new ProcessInstance(fields.get()));
     this.isNew = isNew;
   }
 
   static Object found(Cluster cluster, JsonNode item) {
-    String businessKey = Cluster.text(item, "businessId");
+    String businessKey = Cluster.orNull(new ProcessInstance(item).businessId());
     var instance =
         new Instance(cluster, () -> cluster.instanceIdOf(item), businessKey, () -> item, false);
     return cluster.api.proxy("engine.runtime.ProcessInstance", instance);
@@ -45,7 +47,7 @@ public final class Instance {
   }
 
   static boolean isRunning(JsonNode instance) {
-    return Set.of("ACTIVE", "SUSPENDED").contains(instance.path("state").asText());
+    return Set.of("ACTIVE", "SUSPENDED").contains(new ProcessInstance(instance).state());
   }
 
   public String getId() {
@@ -57,8 +59,8 @@ public final class Instance {
   }
 
   public String getRootProcessInstanceId() {
-    if (isNew || !fields.get().hasNonNull("parentProcessInstanceKey")) return getId();
-    return cluster.idOf(fields.get().path("rootProcessInstanceKey").asLong());
+    if (isNew || !fields.get().hasParentProcessInstanceKey()) return getId();
+    return cluster.idOf(Long.parseLong(fields.get().rootProcessInstanceKey()));
   }
 
   public @Nullable String getBusinessKey() {
@@ -66,15 +68,15 @@ public final class Instance {
   }
 
   public String getProcessDefinitionId() {
-    return Cluster.definitionIdOf(fields.get());
+    return Cluster.definitionIdOf(fields.get().json());
   }
 
   public String getProcessDefinitionKey() {
-    return fields.get().path("processDefinitionId").asText();
+    return fields.get().processDefinitionId();
   }
 
   public @Nullable String getTenantId() {
-    return Cluster.tenantOf(fields.get());
+    return Cluster.tenantOf(fields.get().json());
   }
 
   public @Nullable String getCaseInstanceId() {
@@ -82,18 +84,26 @@ public final class Instance {
   }
 
   public boolean isSuspended() {
-    return !isNew && fields.get().path("state").asText().equals("SUSPENDED");
+    return !isNew && fields.get().state().equals("SUSPENDED");
   }
 
   public boolean isEnded() {
     if (!isNew) return false;
-    LastWrite.settle(cluster, getId(), null);
+    cluster.beforeRead(
+        Read.of(
+            "ProcessInstance.isEnded",
+            getId(),
+            null,
+            change ->
+                change.effect() == Change.Effect.START
+                    ? change.processIs(ProcessTraits::startKeepsRunning)
+                    : !change.movesInstances()));
     return Scope.find(cluster, getId()) == null;
   }
 
   /// Also works after the instance has ended.
   public Object getVariables() {
-    LastWrite.settle(cluster, getId(), null);
+    cluster.beforeRead(Read.ofVariables("ProcessInstance.getVariables", getId()));
     String key = cluster.keyOf(getId());
     String tenantId = cluster.tenantOr(getTenantId());
     Scope scope =

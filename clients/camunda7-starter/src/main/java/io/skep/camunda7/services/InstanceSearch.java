@@ -12,7 +12,7 @@ public final class InstanceSearch extends Search {
   private final Map<String, String> relatives = new LinkedHashMap<>();
 
   InstanceSearch(Cluster cluster) {
-    super(cluster, "process-instances", "variables");
+    super(cluster, "ProcessInstanceQuery", "process-instances", "variables");
   }
 
   @Override
@@ -31,6 +31,13 @@ public final class InstanceSearch extends Search {
     return true;
   }
 
+  @Override
+  boolean isRightDespite(Change change) {
+    Change.Effect effect = change.effect();
+    return effect == Change.Effect.TASK
+        || (effect == Change.Effect.VARIABLES && !comparesVariables());
+  }
+
   private Search with(String field, Object value) {
     more.put(field, value);
     return this;
@@ -38,6 +45,7 @@ public final class InstanceSearch extends Search {
 
   public Search superProcessInstanceId(String id) {
     relatives.put("parentProcessInstanceKey", cluster.required("a process instance ID", id));
+    relatedIds.add(id);
     return this;
   }
 

@@ -1,6 +1,7 @@
 package io.skep.camunda7.services;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.api.model.ProcessDefinition;
 import io.skep.camunda7.api.UnsupportedCallException;
 import io.skep.spring.client.SkepException;
 import io.skep.spring.transaction.Command;
@@ -76,7 +77,7 @@ public final class Instantiation {
           start
               .with("processDefinitionId", null)
               .with("processDefinitionKey", definitionKey)
-              .with("tenantId", definition().get("tenantId"));
+              .with("tenantId", new ProcessDefinition(definition()).tenantId());
     else if (cluster.outbox.wouldStore()) requireDeployed();
     Receipt receipt = cluster.send(start);
     JsonNode response = receipt.response();

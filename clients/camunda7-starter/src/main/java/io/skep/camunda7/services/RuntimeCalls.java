@@ -1,6 +1,7 @@
 package io.skep.camunda7.services;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.api.model.ElementInstance;
+import io.skep.api.model.ProcessInstance;
 import io.skep.spring.transaction.Command;
 import java.util.ArrayList;
 import java.util.List;
@@ -161,6 +162,23 @@ public final class RuntimeCalls extends VariableCalls {
     return cluster.api.proxy("engine.runtime.ProcessInstanceQuery", new InstanceSearch(cluster));
   }
 
+  public Object createExecutionQuery() {
+    return cluster.api.proxy("engine.runtime.ExecutionQuery", new ExecutionSearch(cluster));
+  }
+
+  public Object createEventSubscriptionQuery() {
+    return cluster.api.proxy(
+        "engine.runtime.EventSubscriptionQuery", new SubscriptionSearch(cluster));
+  }
+
+  public Object createVariableInstanceQuery() {
+    return cluster.api.proxy("engine.runtime.VariableInstanceQuery", new VariableSearch(cluster));
+  }
+
+  public Object createIncidentQuery() {
+    return cluster.api.proxy("engine.runtime.IncidentQuery", new IncidentSearch(cluster));
+  }
+
   /// Skep does not record the reason.
   public void deleteProcessInstance(String id, @Nullable String reason) {
     change(id, Command::cancel);
@@ -180,26 +198,25 @@ public final class RuntimeCalls extends VariableCalls {
   }
 
   public List<String> getActiveActivityIds(String executionId) {
-    LastWrite.settle(cluster, executionId, null);
-    Search.awaitStart(cluster, cluster.required("an execution ID", executionId));
+    cluster.beforeQuery(
+        Read.ofProgress(
+            "RuntimeService.getActiveActivityIds",
+            cluster.required("an execution ID", executionId)));
     Scope scope = scope(executionId);
-    List<JsonNode> active =
-        cluster.search(
-            "element-instances",
-            Map.of(
-                "tenantId",
-                scope.tenantId(),
-                "processInstanceKey",
-                scope.instance(),
-                "state",
-                "ACTIVE"));
-    Set<String> parents =
-        active.stream()
-            .map(each -> each.path("elementInstanceScopeKey").asText())
-            .collect(Collectors.toSet());
-    return active.stream()
-        .filter(each -> !parents.contains(each.path("elementInstanceKey").asText()))
-        .map(each -> each.path("elementId").asText())
+    return Activity.leaves(Activity.activeIn(cluster, scope.instance(), scope.tenantId())).stream()
+        .map(ElementInstance::elementId)
         .collect(Collectors.toCollection(ArrayList::new));
+  }
+
+  /// Returns null if the instance is not running.
+  public @Nullable Object getActivityInstance(String instanceId) {
+    cluster.beforeQuery(
+        Read.ofProgress(
+            "RuntimeService.getActivityInstance",
+            cluster.required("a process instance ID", instanceId)));
+    ProcessInstance instance = cluster.instanceAround(instanceId);
+    return instance == null || !Instance.isRunning(instance.json())
+        ? null
+        : Activity.treeOf(cluster, instance);
   }
 }

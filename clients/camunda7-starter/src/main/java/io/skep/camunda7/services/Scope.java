@@ -2,8 +2,14 @@ package io.skep.camunda7.services;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.IntNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.api.model.CreateProcessInstanceRequest;
+import io.skep.api.model.ElementInstance;
+import io.skep.api.model.ProcessInstance;
+import io.skep.api.model.SetVariablesRequest;
+import io.skep.api.model.Variable;
 import io.skep.camunda7.variables.VariableConverter;
 import io.skep.spring.client.InstanceIds;
 import io.skep.spring.client.SkepClient;
@@ -41,7 +47,9 @@ record Scope(
     cluster.outbox.catchUp();
     Command start = cluster.outbox.pendingStart(id);
     if (start != null) {
-      String tenantId = cluster.tenantOr(Cluster.text(start.body(), "tenantId"));
+      String tenantId =
+          cluster.tenantOr(
+              Cluster.orNull(new CreateProcessInstanceRequest(start.body()).tenantId()));
       return new Scope(id, id, start.businessId(), tenantId, List.of(), start);
     }
     String key = cluster.keyOf(id);
@@ -49,26 +57,27 @@ record Scope(
     JsonNode instance = cluster.get("process-instances", key);
     var keys = new ArrayList<String>();
     if (instance == null) {
-      JsonNode element = cluster.get("element-instances", key);
-      if (element == null) return null;
-      String instanceKey = element.path("processInstanceKey").asText();
+      JsonNode found = cluster.get("element-instances", key);
+      if (found == null) return null;
+      String instanceKey = new ElementInstance(found).processInstanceKey();
       instance = cluster.get("process-instances", instanceKey);
       // An execution of Camunda 7 outlives its activity, so an ended element means its parent.
-      while (element != null && !element.path("elementInstanceKey").asText().equals(instanceKey)) {
-        if (element.path("state").asText().equals("ACTIVE"))
-          keys.add(element.path("elementInstanceKey").asText());
-        String parent = element.path("elementInstanceScopeKey").asText();
-        element = parent.equals(instanceKey) ? null : cluster.get("element-instances", parent);
+      while (found != null) {
+        var element = new ElementInstance(found);
+        if (element.elementInstanceKey().equals(instanceKey)) break;
+        if (element.state().equals("ACTIVE")) keys.add(element.elementInstanceKey());
+        String parent = element.elementInstanceScopeKey();
+        found = parent.equals(instanceKey) ? null : cluster.get("element-instances", parent);
       }
     }
     if (instance == null || !Instance.isRunning(instance)) return null;
-    String instanceId = cluster.instanceIdOf(instance);
-    keys.add(instance.path("processInstanceKey").asText());
+    var running = new ProcessInstance(instance);
+    keys.add(running.processInstanceKey());
     return new Scope(
         keys.get(0),
-        instanceId,
-        Cluster.text(instance, "businessId"),
-        instance.path("tenantId").asText(),
+        cluster.instanceIdOf(instance),
+        Cluster.orNull(running.businessId()),
+        running.tenantId(),
         keys,
         null);
   }
@@ -111,19 +120,20 @@ record Scope(
   /// Returns the variables as JSON, with what the current transaction has set.
   ObjectNode variables(Cluster cluster, boolean local, @Nullable Collection<String> names) {
     ObjectNode all = SkepClient.json().createObjectNode();
-    if (start != null && start.body().path("variables") instanceof ObjectNode given)
+    if (start != null
+        && new CreateProcessInstanceRequest(start.body()).variables() instanceof ObjectNode given)
       all.setAll(given);
     if (!keys.isEmpty()) readInto(all, cluster, local ? keys.subList(0, 1) : keys, names);
     for (Command command : cluster.outbox.uncommitted()) {
       if (!command.path().endsWith("/variables") || !instanceId.equals(command.instanceId()))
         continue;
-      JsonNode body = command.body();
+      var body = new SetVariablesRequest(command.body());
       boolean isHere = start != null || command.path().contains("/" + id + "/");
       boolean isAround = keys.stream().anyMatch(key -> command.path().contains("/" + key + "/"));
-      boolean isLocal = body.path("local").asBoolean();
+      boolean isLocal = body.local();
       boolean isVisible =
           (local && keys.size() > 1) ? (isHere && isLocal) : (isHere || !isLocal || isAround);
-      if (isVisible && body.path("variables") instanceof ObjectNode set) all.setAll(set);
+      if (isVisible && body.variables() instanceof ObjectNode set) all.setAll(set);
     }
     all.remove(InstanceIds.VARIABLE);
     return names == null ? all : all.retain(withTypes(names));
@@ -137,24 +147,28 @@ record Scope(
     filter.put("processInstanceKey", instance());
     filter.put("scopeKey", Map.of("$in", scopes));
     if (names != null) filter.put("name", Map.of("$in", withTypes(names)));
-    List<JsonNode> found = cluster.search("variables", filter);
+    List<Variable> found = cluster.search("variables", filter).stream().map(Variable::new).toList();
     for (int outer = scopes.size() - 1; outer >= 0; outer--) {
-      for (JsonNode variable : found) {
-        if (variable.path("scopeKey").asText().equals(scopes.get(outer)))
-          all.set(variable.path("name").asText(), parse(variable.path("value").asText()));
-      }
+      for (Variable variable : found)
+        if (variable.scopeKey().equals(scopes.get(outer)))
+          all.set(variable.name(), valueOf(variable));
     }
   }
 
-  private static List<String> withTypes(Collection<String> names) {
+  static List<String> withTypes(Collection<String> names) {
     var all = new ArrayList<>(names);
     names.forEach(name -> all.add(VariableConverter.typeVariable(name)));
     return all;
   }
 
-  private static JsonNode parse(String value) {
+  static JsonNode valueOf(Variable variable) {
     try {
-      return SkepClient.json().readTree(value);
+      JsonNode value = SkepClient.json().readTree(variable.value());
+      // Skep counts from 1, and Camunda 7 from 0.
+      boolean isCounter =
+          variable.name().equals("loopCounter")
+              && !variable.scopeKey().equals(variable.processInstanceKey());
+      return isCounter && value.isInt() ? IntNode.valueOf(value.intValue() - 1) : value;
     } catch (JsonProcessingException e) {
       throw new IllegalStateException("Expected a variable's value in JSON, but it is not", e);
     }

@@ -1,7 +1,6 @@
 package io.skep.camunda7.services;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.skep.camunda7.api.UnsupportedCallException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -16,16 +15,21 @@ import org.jspecify.annotations.Nullable;
 /// What the engine's `Query` interfaces have in common: criteria, order and results.
 public abstract class Search {
   final Cluster cluster;
+  private final String type;
   private final String resource;
   private final String variablesField;
   private final Map<String, Map<String, Object>> comparisons = new LinkedHashMap<>();
-  private final List<Map<String, ?>> variables = new ArrayList<>();
+  private final Map<String, List<Map<String, ?>>> variables = new LinkedHashMap<>();
   private final List<Map<String, String>> order = new ArrayList<>();
   private @Nullable List<String> instanceIds;
-  private @Nullable String businessKey;
 
-  Search(Cluster cluster, String resource, String variablesField) {
+  /// The instances, executions and tasks that other criteria restrict the results to, or below.
+  final List<String> relatedIds = new ArrayList<>();
+
+  /// @param type the interface's name, for messages
+  Search(Cluster cluster, String type, String resource, String variablesField) {
     this.cluster = cluster;
+    this.type = type;
     this.resource = resource;
     this.variablesField = variablesField;
   }
@@ -36,6 +40,24 @@ public abstract class Search {
   /// Adds the criteria that need a request. Returns false if nothing can match.
   abstract boolean complete(Map<String, Object> filter);
 
+  /// Returns whether the results are right although Skep has not seen this change.
+  abstract boolean isRightDespite(Change change);
+
+  /// Returns the first items in the order of `sort`.
+  List<JsonNode> find(Map<String, ?> filter, List<Map<String, String>> sort, int limit) {
+    return cluster.search(resource, filter, sort, limit);
+  }
+
+  /// Returns whether the query filters or sorts by this field.
+  final boolean uses(String field) {
+    return comparisons.containsKey(field)
+        || order.stream().anyMatch(each -> field.equals(each.get("field")));
+  }
+
+  final boolean comparesVariables() {
+    return !variables.isEmpty();
+  }
+
   /// @param operator such as `$eq`
   final Search where(String field, String operator, @Nullable Object value) {
     Object given = cluster.required("a value for the query", value);
@@ -45,8 +67,10 @@ public abstract class Search {
     return this;
   }
 
+  /// As in Camunda 7, no values mean no restriction.
   final Search whereIn(String field, String operator, String @Nullable [] values) {
-    return where(field, operator, Arrays.asList(cluster.required("values for the query", values)));
+    List<String> given = Arrays.asList(cluster.required("values for the query", values));
+    return given.isEmpty() ? this : where(field, operator, given);
   }
 
   final Search whereLike(String field, String pattern) {
@@ -54,9 +78,15 @@ public abstract class Search {
   }
 
   final Search whereVariable(String name, String operator, @Nullable Object value) {
+    return whereVariable(variablesField, name, operator, value);
+  }
+
+  final Search whereVariable(String field, String name, String operator, @Nullable Object value) {
     String json = cluster.jsonText(value);
     Map<String, ?> comparison = Map.of(operator, operator.equals("$like") ? wildcards(json) : json);
-    variables.add(Map.of("name", cluster.required("a variable name", name), "value", comparison));
+    variables
+        .computeIfAbsent(field, absent -> new ArrayList<>())
+        .add(Map.of("name", cluster.required("a variable name", name), "value", comparison));
     return this;
   }
 
@@ -86,26 +116,11 @@ public abstract class Search {
     return result.toString();
   }
 
-  /// An empty result would read as "the instance has ended", so a missing start is an error.
-  static void awaitStart(Cluster cluster, String instanceId) {
-    if (cluster.outbox.isUncommitted(instanceId))
-      throw new UnsupportedCallException(
-          "A query for an instance that the current transaction starts",
-          "The instance starts when the transaction commits. Run the query after the commit.");
-    if (cluster.outbox.pendingStart(instanceId) == null) return;
-    cluster.outbox.catchUp(List.of(instanceId));
-    if (cluster.outbox.pendingStart(instanceId) != null)
-      throw cluster.failure(
-          "Expected the instance '%s' to have started, but its start is still in the outbox. Try again later",
-          instanceId);
-  }
-
   public Search processInstanceId(String id) {
     return whereInstance(List.of(cluster.required("a process instance ID", id)));
   }
 
   public Search processInstanceBusinessKey(String key) {
-    businessKey = key;
     return where("businessId", "$eq", key);
   }
 
@@ -150,19 +165,19 @@ public abstract class Search {
   }
 
   public long count() {
-    Map<String, Object> filter = filter();
+    Map<String, Object> filter = filter("count");
     return filter == null ? 0 : cluster.count(resource, filter);
   }
 
   public @Nullable Object singleResult() {
-    List<Object> found = listPage(0, 2);
+    List<Object> found = page("singleResult", 0, 2);
     if (found.size() > 1)
       throw cluster.failure("Expected at most one result of the query, but there are more");
     return found.isEmpty() ? null : found.get(0);
   }
 
   public List<Object> list() {
-    return listPage(0, Integer.MAX_VALUE);
+    return page("list", 0, Integer.MAX_VALUE);
   }
 
   public List<Object> unlimitedList() {
@@ -170,25 +185,42 @@ public abstract class Search {
   }
 
   public List<Object> listPage(int first, int max) {
+    return page("listPage", first, max);
+  }
+
+  private List<Object> page(String method, int first, int max) {
     if (first < 0 || max < 0)
       throw cluster.failure("Expected a page of 0 or more, but got %d and %d", first, max);
-    Map<String, Object> filter = filter();
+    Map<String, Object> filter = filter(method);
     if (filter == null) return new ArrayList<>();
     int limit = (int) Math.min((long) first + max, Integer.MAX_VALUE);
-    return cluster.search(resource, filter, order, limit).stream()
+    return find(filter, order, limit).stream()
         .skip(first)
         .map(this::result)
         .collect(Collectors.toCollection(ArrayList::new));
   }
 
-  private @Nullable Map<String, Object> filter() {
-    boolean isOne = instanceIds != null && instanceIds.size() == 1;
-    LastWrite.settle(
-        cluster, isOne && instanceIds != null ? instanceIds.get(0) : null, businessKey);
+  /// Returns the values that the query restricts a field to, or none.
+  private List<String> valuesOf(String field) {
+    Map<String, Object> operators = comparisons.getOrDefault(field, Map.of());
+    if (operators.get("$eq") instanceof String one) return List.of(one);
+    return operators.get("$in") instanceof List<?> some
+        ? some.stream().map(String::valueOf).toList()
+        : List.of();
+  }
+
+  private @Nullable Map<String, Object> filter(String method) {
+    if (instanceIds != null && instanceIds.isEmpty()) return null;
+    cluster.beforeQuery(
+        new Read(
+            type + "." + method,
+            instanceIds != null ? instanceIds : relatedIds,
+            valuesOf("businessId"),
+            valuesOf("processDefinitionId"),
+            this::isRightDespite));
     var filter = new LinkedHashMap<String, Object>(comparisons);
-    if (!variables.isEmpty()) filter.put(variablesField, variables);
+    filter.putAll(variables);
     if (instanceIds != null) {
-      instanceIds.forEach(id -> awaitStart(cluster, id));
       List<String> keys =
           instanceIds.stream().map(cluster::keyOf).filter(Objects::nonNull).toList();
       if (keys.isEmpty()) return null;

@@ -1,45 +1,101 @@
 package io.skep.camunda7.services;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.api.model.ProcessInstance;
 import io.skep.camunda7.api.UnsupportedCallException;
 import io.skep.spring.client.InstanceIds;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.Date;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// A `TaskQuery`.
 public final class TaskSearch extends Search {
+  /// The orders that Skep's search does not have.
+  private static final Set<String> LOCAL_ORDERS =
+      Set.of("assignee", "processInstanceId", "elementInstanceKey", "tenantId");
+
   private final Supplier<@Nullable UserGroups> userGroups;
+  private final Set<String> tenants = new LinkedHashSet<>();
   private @Nullable String candidateUser;
   private boolean hasCandidate;
   private boolean includesAssigned;
   private boolean matchesNothing;
   private @Nullable Boolean isSuspended;
+  private @Nullable Boolean isAssigned;
 
   TaskSearch(Cluster cluster, Supplier<@Nullable UserGroups> userGroups) {
-    super(cluster, "user-tasks", "processInstanceVariables");
+    super(cluster, "TaskQuery", "user-tasks", "processInstanceVariables");
     this.userGroups = userGroups;
     where("state", "$in", UserTask.OPEN);
   }
 
   @Override
   Object result(JsonNode item) {
-    String completion = "/" + item.path("userTaskKey").asText() + "/completion";
-    if (cluster.outbox.uncommitted().stream().anyMatch(each -> each.path().endsWith(completion)))
-      throw new UnsupportedCallException(
-          "A query that finds a task which the current transaction completes",
-          "The instance continues when the transaction commits. Run the query after the commit.");
     return cluster.api.proxy("engine.task.Task", new UserTask(cluster, item));
+  }
+
+  /// A result shows the transaction's changes to its attributes, but Skep's search does not.
+  @Override
+  boolean isRightDespite(Change change) {
+    return switch (change.effect()) {
+      case VARIABLES -> !comparesVariables();
+      case SUSPENSION -> isSuspended == null;
+      case TASK -> change.taskAttributes.stream().noneMatch(this::dependsOn);
+      case IDENTITY -> true;
+      case START, PROGRESS -> false;
+    };
+  }
+
+  private boolean dependsOn(String attribute) {
+    if (attribute.startsWith("candidate")) return hasCandidate;
+    return uses(attribute) || (attribute.equals("assignee") && hasCandidate && !includesAssigned);
+  }
+
+  @Override
+  List<JsonNode> find(Map<String, ?> filter, List<Map<String, String>> sort, int limit) {
+    if (sort.stream().noneMatch(each -> LOCAL_ORDERS.contains(each.get("field"))))
+      return super.find(filter, sort, limit);
+    Comparator<UserTask> order = (one, other) -> 0;
+    for (Map<String, String> each : sort) {
+      Comparator<UserTask> next = comparator(String.valueOf(each.get("field")));
+      order = order.thenComparing("DESC".equals(each.get("order")) ? next.reversed() : next);
+    }
+    return super.find(filter, List.of(), Integer.MAX_VALUE).stream()
+        .map(each -> new UserTask(cluster, each))
+        .sorted(order)
+        .limit(limit)
+        .map(UserTask::json)
+        .toList();
+  }
+
+  private static Comparator<UserTask> comparator(String field) {
+    return switch (field) {
+      case "assignee" -> ItemQuery.by(UserTask::getAssignee);
+      case "processInstanceId" -> ItemQuery.by(UserTask::getProcessInstanceId);
+      case "elementInstanceKey" -> ItemQuery.by(UserTask::getExecutionId);
+      case "tenantId" -> ItemQuery.by(UserTask::getTenantId);
+      case "name" -> ItemQuery.by(UserTask::getName);
+      case "priority" -> ItemQuery.by(UserTask::getPriority);
+      case "creationDate" -> ItemQuery.by(UserTask::getCreateTime);
+      case "dueDate" -> ItemQuery.by(UserTask::getDueDate);
+      case "followUpDate" -> ItemQuery.by(UserTask::getFollowUpDate);
+      default -> throw new IllegalArgumentException(field);
+    };
   }
 
   @Override
   boolean complete(Map<String, Object> filter) {
     if (matchesNothing) return false;
+    if (hasCandidate && !includesAssigned && Boolean.TRUE.equals(isAssigned)) return false;
+    if (!tenants.isEmpty()) filter.put("tenantId", Map.of("$in", tenants));
     if (hasCandidate && !includesAssigned) restrict(filter, "assignee", "$exists", false);
     if (candidateUser != null) filter.put("$or", candidacies(candidateUser));
     if (isSuspended == null) return true;
@@ -48,7 +104,7 @@ public final class TaskSearch extends Search {
       if (filter.containsKey(field)) instances.put(field, filter.get(field));
     List<String> keys =
         cluster.search("process-instances", instances).stream()
-            .map(each -> each.path("processInstanceKey").asText())
+            .map(each -> new ProcessInstance(each).processInstanceKey())
             .toList();
     if (keys.isEmpty()) return !isSuspended;
     restrict(filter, "processInstanceKey", isSuspended ? "$in" : "$notIn", keys);
@@ -77,13 +133,45 @@ public final class TaskSearch extends Search {
   }
 
   public Search taskId(String id) {
-    return taskIdIn(new String[] {cluster.required("a task ID", id)});
+    return whereKey("userTaskKey", cluster.required("a task ID", id));
   }
 
   public Search taskIdIn(String[] ids) {
-    List<String> keys = Arrays.stream(ids).filter(InstanceIds::isKey).toList();
-    matchesNothing |= keys.isEmpty();
-    return where("userTaskKey", "$in", keys);
+    return whereKeyIn("userTaskKey", ids);
+  }
+
+  public Search executionId(String id) {
+    return whereKey("elementInstanceKey", cluster.required("an execution ID", id));
+  }
+
+  public Search activityInstanceIdIn(String[] ids) {
+    return whereKeyIn("elementInstanceKey", ids);
+  }
+
+  /// An ID that is not Skep's matches nothing.
+  private Search whereKey(String field, String id) {
+    matchesNothing |= !InstanceIds.isKey(id);
+    relatedIds.add(id);
+    return where(field, "$eq", id);
+  }
+
+  private Search whereKeyIn(String field, String[] ids) {
+    String[] keys = Arrays.stream(ids).filter(InstanceIds::isKey).toArray(String[]::new);
+    matchesNothing |= keys.length == 0 && ids.length > 0;
+    relatedIds.addAll(List.of(keys));
+    return whereIn(field, "$in", keys);
+  }
+
+  @Override
+  public Search tenantIdIn(String[] ids) {
+    tenants.addAll(List.of(cluster.required("tenant IDs", ids)));
+    return this;
+  }
+
+  @Override
+  public Search withoutTenantId() {
+    tenants.add(Cluster.DEFAULT_TENANT);
+    return this;
   }
 
   public Search taskCandidateUser(String user) {
@@ -109,11 +197,13 @@ public final class TaskSearch extends Search {
   }
 
   public Search active() {
+    matchesNothing |= Boolean.TRUE.equals(isSuspended);
     isSuspended = false;
     return this;
   }
 
   public Search suspended() {
+    matchesNothing |= Boolean.FALSE.equals(isSuspended);
     isSuspended = true;
     return this;
   }
@@ -129,7 +219,7 @@ public final class TaskSearch extends Search {
   }
 
   public Search processInstanceIdIn(String[] ids) {
-    return whereInstance(Arrays.asList(ids));
+    return ids.length == 0 ? this : whereInstance(Arrays.asList(ids));
   }
 
   public Search processInstanceBusinessKeyIn(String[] keys) {
@@ -142,6 +232,10 @@ public final class TaskSearch extends Search {
 
   public Search taskDefinitionKeyIn(String[] keys) {
     return whereIn("elementId", "$in", keys);
+  }
+
+  public Search taskDefinitionKeyNotIn(String[] keys) {
+    return whereIn("elementId", "$notIn", keys);
   }
 
   public Search taskDefinitionKeyLike(String pattern) {
@@ -169,11 +263,17 @@ public final class TaskSearch extends Search {
   }
 
   public Search taskAssigned() {
-    return where("assignee", "$exists", true);
+    return whereAssigned(true);
   }
 
   public Search taskUnassigned() {
-    return where("assignee", "$exists", false);
+    return whereAssigned(false);
+  }
+
+  private Search whereAssigned(boolean wanted) {
+    matchesNothing |= isAssigned != null && isAssigned != wanted;
+    isAssigned = wanted;
+    return where("assignee", "$exists", wanted);
   }
 
   public Search taskPriority(Integer priority) {
@@ -188,6 +288,10 @@ public final class TaskSearch extends Search {
     return where("priority", "$lte", priority);
   }
 
+  public Search taskCreatedOn(Date date) {
+    return where("creationDate", "$eq", date);
+  }
+
   public Search taskCreatedBefore(Date date) {
     return where("creationDate", "$lt", date);
   }
@@ -196,12 +300,24 @@ public final class TaskSearch extends Search {
     return where("creationDate", "$gt", date);
   }
 
+  public Search dueDate(Date date) {
+    return where("dueDate", "$eq", date);
+  }
+
+  public Search withoutDueDate() {
+    return where("dueDate", "$exists", false);
+  }
+
   public Search dueBefore(Date date) {
     return where("dueDate", "$lt", date);
   }
 
   public Search dueAfter(Date date) {
     return where("dueDate", "$gt", date);
+  }
+
+  public Search followUpDate(Date date) {
+    return where("followUpDate", "$eq", date);
   }
 
   public Search followUpBefore(Date date) {
@@ -238,6 +354,50 @@ public final class TaskSearch extends Search {
 
   public Search processVariableValueLike(String name, @Nullable Object value) {
     return whereVariable(name, "$like", value);
+  }
+
+  public Search taskVariableValueEquals(String name, @Nullable Object value) {
+    return whereVariable("localVariables", name, "$eq", value);
+  }
+
+  public Search taskVariableValueNotEquals(String name, @Nullable Object value) {
+    return whereVariable("localVariables", name, "$neq", value);
+  }
+
+  public Search taskVariableValueGreaterThan(String name, @Nullable Object value) {
+    return whereVariable("localVariables", name, "$gt", value);
+  }
+
+  public Search taskVariableValueGreaterThanOrEquals(String name, @Nullable Object value) {
+    return whereVariable("localVariables", name, "$gte", value);
+  }
+
+  public Search taskVariableValueLessThan(String name, @Nullable Object value) {
+    return whereVariable("localVariables", name, "$lt", value);
+  }
+
+  public Search taskVariableValueLessThanOrEquals(String name, @Nullable Object value) {
+    return whereVariable("localVariables", name, "$lte", value);
+  }
+
+  public Search taskVariableValueLike(String name, @Nullable Object value) {
+    return whereVariable("localVariables", name, "$like", value);
+  }
+
+  public Search orderByTaskAssignee() {
+    return orderBy("assignee");
+  }
+
+  public Search orderByProcessInstanceId() {
+    return orderBy("processInstanceId");
+  }
+
+  public Search orderByExecutionId() {
+    return orderBy("elementInstanceKey");
+  }
+
+  public Search orderByTenantId() {
+    return orderBy("tenantId");
   }
 
   public Search orderByTaskName() {

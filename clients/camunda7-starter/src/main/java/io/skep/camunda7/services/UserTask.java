@@ -1,41 +1,108 @@
 package io.skep.camunda7.services;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.time.OffsetDateTime;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.api.model.AssignTaskRequest;
+import io.skep.api.model.Task;
+import io.skep.api.model.TaskDocumentation;
+import io.skep.api.model.UpdateTaskRequest;
+import io.skep.camunda7.api.EngineApi;
+import io.skep.spring.client.SkepClient;
+import io.skep.spring.transaction.Command;
+import java.lang.reflect.Proxy;
 import java.util.Date;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// A `Task`, as it was when a query found it.
+/// A `Task`, as it was when a query found it, with what the transaction had changed by then.
 public final class UserTask {
   static final List<String> OPEN = List.of("CREATED", "ASSIGNING", "UPDATING");
 
   private final Cluster cluster;
-  private final JsonNode item;
+  private final io.skep.api.model.UserTask task;
 
-  UserTask(Cluster cluster, JsonNode item) {
+  /// The same object as in [#task].
+  private final ObjectNode item;
+
+  /// What the setters have changed, for `TaskService.saveTask`. An empty text clears an attribute.
+  final Map<String, Object> unsaved = new LinkedHashMap<>();
+
+  UserTask(Cluster cluster, JsonNode found) {
     this.cluster = cluster;
-    this.item = item;
+    item = found.deepCopy();
+    task = new io.skep.api.model.UserTask(item);
+    String path = "/v2/user-tasks/" + getId();
+    for (Command command : cluster.outbox.uncommitted()) {
+      if (command.path().startsWith(path + "/assign"))
+        item.put("assignee", new AssignTaskRequest(command.body()).assignee());
+      else if (command.path().equals(path)
+          && new UpdateTaskRequest(command.body()).changeset().json() instanceof ObjectNode changes)
+        item.setAll(changes);
+    }
+  }
+
+  /// Returns the object behind a `Task` from a query, or null for another implementation.
+  static @Nullable UserTask behind(Object task) {
+    if (!Proxy.isProxyClass(task.getClass())) return null;
+    return EngineApi.call(Proxy.getInvocationHandler(task), "implementation")
+            instanceof UserTask own
+        ? own
+        : null;
+  }
+
+  JsonNode json() {
+    return item;
+  }
+
+  /// @param attribute `candidateUsers` or `candidateGroups`
+  List<String> candidates(String attribute) {
+    return attribute.equals("candidateUsers") ? task.candidateUsers() : task.candidateGroups();
+  }
+
+  private void set(String attribute, @Nullable Object value) {
+    Object stored =
+        value instanceof Date date ? Cluster.format(date) : Objects.requireNonNullElse(value, "");
+    unsaved.put(attribute, stored);
+    item.set(attribute, SkepClient.json().valueToTree(stored));
+  }
+
+  public void setAssignee(@Nullable String userId) {
+    set("assignee", userId);
+  }
+
+  public void setPriority(int priority) {
+    set("priority", TaskCalls.checkedPriority(cluster, priority));
+  }
+
+  public void setDueDate(@Nullable Date date) {
+    set("dueDate", date);
+  }
+
+  public void setFollowUpDate(@Nullable Date date) {
+    set("followUpDate", date);
   }
 
   public String getId() {
-    return item.path("userTaskKey").asText();
+    return task.userTaskKey();
   }
 
   public @Nullable String getName() {
-    return Cluster.text(item, "name");
+    return Cluster.orNull(task.name());
   }
 
   public @Nullable String getAssignee() {
-    return Cluster.text(item, "assignee");
+    return Cluster.orNull(task.assignee());
   }
 
   public int getPriority() {
-    return item.path("priority").asInt();
+    return (int) task.priority();
   }
 
   public String getTaskDefinitionKey() {
-    return item.path("elementId").asText();
+    return task.elementId();
   }
 
   public String getProcessInstanceId() {
@@ -43,7 +110,7 @@ public final class UserTask {
   }
 
   public String getExecutionId() {
-    return item.path("elementInstanceKey").asText();
+    return task.elementInstanceKey();
   }
 
   public String getProcessDefinitionId() {
@@ -55,19 +122,19 @@ public final class UserTask {
   }
 
   public @Nullable String getFormKey() {
-    return Cluster.text(item, "externalFormReference");
+    return Cluster.orNull(task.externalFormReference());
   }
 
   public @Nullable Date getCreateTime() {
-    return date("creationDate");
+    return Cluster.dateOf(task.creationDate());
   }
 
   public @Nullable Date getDueDate() {
-    return date("dueDate");
+    return Cluster.dateOf(task.dueDate());
   }
 
   public @Nullable Date getFollowUpDate() {
-    return date("followUpDate");
+    return Cluster.dateOf(task.followUpDate());
   }
 
   public @Nullable Object getOwner() {
@@ -96,18 +163,19 @@ public final class UserTask {
 
   public @Nullable String getDescription() {
     JsonNode found = cluster.get("tasks", getId(), "/documentation");
-    String text = found == null ? null : Cluster.text(found, "documentation");
+    String text = found == null ? null : new TaskDocumentation(found).documentation();
     return text == null || text.isEmpty() ? null : text;
   }
 
   public boolean isSuspended() {
-    JsonNode task = cluster.get("tasks", getId());
-    return task != null && task.path("isSuspended").asBoolean();
-  }
-
-  private @Nullable Date date(String field) {
-    String text = Cluster.text(item, field);
-    return text == null ? null : Date.from(OffsetDateTime.parse(text).toInstant());
+    OpenTransaction.requireNone(
+        cluster,
+        "Task.isSuspended",
+        change ->
+            change.effect() == Change.Effect.SUSPENSION
+                && getProcessInstanceId().equals(change.instanceId));
+    JsonNode found = cluster.get("tasks", getId());
+    return found != null && new Task(found).isSuspended();
   }
 
   @Override

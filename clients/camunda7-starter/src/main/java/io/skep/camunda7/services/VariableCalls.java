@@ -22,7 +22,7 @@ public abstract class VariableCalls {
   abstract Scope scope(String id);
 
   private JsonNode read(String id, boolean local, @Nullable Collection<String> names) {
-    LastWrite.settle(cluster, id, null);
+    cluster.beforeRead(Read.ofVariables("Reading a variable", cluster.required("an ID", id)));
     return scope(id).variables(cluster, local, names);
   }
 

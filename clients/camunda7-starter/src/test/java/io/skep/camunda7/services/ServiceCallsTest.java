@@ -46,6 +46,28 @@ class ServiceCallsTest {
             .toList());
   }
 
+  @ParameterizedTest
+  @EnumSource
+  void shouldImplementEveryListedCallOfRuntimeQueries(Vendor vendor) {
+    // given
+    var api = new EngineApi(vendor, getClass().getClassLoader());
+    Map<String, Class<?>> implementations =
+        Map.of(
+            "engine.runtime.ExecutionQuery", ExecutionSearch.class,
+            "engine.runtime.Execution", ExecutionSearch.Execution.class,
+            "engine.runtime.EventSubscriptionQuery", SubscriptionSearch.class,
+            "engine.runtime.EventSubscription", Subscription.class,
+            "engine.runtime.VariableInstanceQuery", VariableSearch.class,
+            "engine.runtime.VariableInstance", VariableSearch.Found.class,
+            "engine.runtime.IncidentQuery", IncidentSearch.class,
+            "engine.runtime.Incident", IncidentSearch.Found.class,
+            "engine.runtime.ActivityInstance", Activity.class,
+            "engine.task.IdentityLink", TaskLink.class);
+
+    // then
+    implementations.forEach((type, own) -> assertEquals(List.of(), api.missingCalls(type, own)));
+  }
+
   @Test
   void shouldNameAlternativeOfUnsupportedOverload() {
     // given

@@ -108,6 +108,7 @@ public final class Inbox {
     }
     outbox.beginJob(entryId);
     Command result = resultOf(work);
+    outbox.requests.requireSendable(result);
     tables.insert(commandId, result, entryId);
     return result;
   }

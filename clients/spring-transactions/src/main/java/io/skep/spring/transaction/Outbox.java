@@ -2,6 +2,7 @@ package io.skep.spring.transaction;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.api.model.CreatedProcessInstance;
 import io.skep.spring.client.InstanceIds;
 import io.skep.spring.client.SkepClient;
 import io.skep.spring.transaction.Command.Kind;
@@ -13,7 +14,10 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +46,15 @@ public final class Outbox implements SmartLifecycle {
 
   private volatile @Nullable Dispatcher dispatcher;
 
+  /// How far a committed command has come.
+  public enum Progress {
+    UNSENT,
+    /// It is repeated until its receiver waits for it, or until its task's listener has run.
+    TOO_EARLY,
+    /// Skep has run or rejected it, or the outbox has given up.
+    ANSWERED
+  }
+
   /// Checks the tables, and creates them if the settings say so.
   ///
   /// @param dataSource null to send every command at once
@@ -68,6 +81,7 @@ public final class Outbox implements SmartLifecycle {
   ///
   /// @throws io.skep.spring.client.SkepException if a command that is sent at once fails
   /// @throws IllegalStateException if the transaction does not include the outbox's database
+  /// @throws IllegalArgumentException if a command to be stored is too large for Skep
   /// @throws org.springframework.dao.DuplicateKeyException see [Command#once]
   public Receipt send(Command command) {
     String id = UUID.randomUUID().toString();
@@ -76,9 +90,11 @@ public final class Outbox implements SmartLifecycle {
       catchUp();
       JsonNode response = requests.sendNow(addressed);
       boolean starts = command.kind == Kind.START;
-      return new Receipt(starts ? response.path("processInstanceKey").asText() : id, response);
+      return new Receipt(
+          starts ? new CreatedProcessInstance(response).processInstanceKey() : id, response);
     }
     tables.requireInTransaction();
+    requests.requireSendable(addressed);
     if (command.onceFor != null)
       tables.insertEntry(Tables.entryIdOf("once " + command.onceFor), id, 0);
     Batch batch = batch();
@@ -115,6 +131,28 @@ public final class Outbox implements SmartLifecycle {
     return batch == null ? List.of() : List.copyOf(batch.commands.values());
   }
 
+  /// Returns the command with this ID as the current transaction has stored it, or else null.
+  public @Nullable Command uncommitted(String id) {
+    Batch batch = existingBatch();
+    return batch == null ? null : batch.commands.get(id);
+  }
+
+  /// Returns how far a committed command has come.
+  ///
+  /// @param isLatest whether to look past the current transaction's snapshot, which takes a second
+  ///   database connection
+  public Progress progressOf(String id, boolean isLatest) {
+    Tables own = tables;
+    if (own == null) return Progress.ANSWERED;
+    Row row = own.row(id);
+    // Another thread takes no part in the transaction, whichever manager has begun it.
+    if (isLatest && isInTransaction() && row != null && row.status() == Status.PENDING)
+      row =
+          CompletableFuture.supplyAsync(() -> Optional.ofNullable(own.row(id))).join().orElse(null);
+    if (row == null || row.status() != Status.PENDING) return Progress.ANSWERED;
+    return row.waits() > 0 ? Progress.TOO_EARLY : Progress.UNSENT;
+  }
+
   /// Returns whether a command for this instance or business ID waits to be sent.
   public boolean hasPending(String instanceId, @Nullable String businessId) {
     return tables != null && tables.hasPending(instanceId, businessId);
@@ -138,7 +176,7 @@ public final class Outbox implements SmartLifecycle {
     return tables.pendingStarts(businessId).stream().map(Row::command).toList();
   }
 
-  /// Waits up to five seconds until Skep has answered the commands that this thread has last
+  /// Waits up to five seconds until Skep has answered the last commands that this thread has
   /// committed. Call it before a read that should show their effect.
   public void catchUp() {
     List<String> committed = justCommitted.get();
@@ -272,7 +310,8 @@ public final class Outbox implements SmartLifecycle {
     public void afterCommit() {
       outbox.wake();
       if (jobId != null) return;
-      var all = new ArrayList<>(commands.keySet());
+      var all = new ArrayList<>(Objects.requireNonNullElse(outbox.justCommitted.get(), List.of()));
+      all.addAll(commands.keySet());
       commands.clear();
       int from = Math.max(0, all.size() - REMEMBERED_COMMANDS);
       outbox.justCommitted.set(List.copyOf(all.subList(from, all.size())));

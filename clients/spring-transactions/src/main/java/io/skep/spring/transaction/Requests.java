@@ -1,7 +1,13 @@
 package io.skep.spring.transaction;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.util.RawValue;
+import io.skep.api.model.CorrelateMessageRequest;
+import io.skep.api.model.MessageSubscription;
+import io.skep.api.model.ProcessInstance;
 import io.skep.spring.client.InstanceIds;
 import io.skep.spring.client.SkepClient;
 import io.skep.spring.client.SkepException;
@@ -11,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /// Turns commands into requests, and sends them.
@@ -22,6 +29,13 @@ final class Requests {
           "/v2/messages/publication",
           "/v2/signals/broadcast");
 
+  /// Just below the default of Skep's `maxMessageSize`.
+  private static final int USUAL_MAX_BYTES = 4_000_000;
+
+  /// For what Skep adds to a request in its log.
+  private static final int OVERHEAD_BYTES = 1_024;
+
+  private final AtomicInteger acceptedBytes = new AtomicInteger(USUAL_MAX_BYTES);
   private final SkepClient client;
   private final InstanceIds ids;
 
@@ -33,6 +47,25 @@ final class Requests {
   Command withTenant(Command command) {
     boolean lacksTenant = WITH_TENANT.contains(command.path) && !command.body.has("tenantId");
     return lacksTenant ? command.with("tenantId", client.tenantOrDefault()) : command;
+  }
+
+  /// Fails while the transaction can still roll back, if Skep would reject the command's size. Skep
+  /// does not publish its limit, so an unusual size is tried with a padded search.
+  ///
+  /// @throws IllegalArgumentException if Skep does not confirm the size
+  void requireSendable(Command command) {
+    int bytes = command.body.toString().getBytes(UTF_8).length;
+    if (bytes <= acceptedBytes.get()) return;
+    try {
+      String padded = "{\"page\":{\"limit\":1}" + " ".repeat(bytes + OVERHEAD_BYTES) + "}";
+      client.post("/v2/process-definitions/search", new RawValue(padded));
+      acceptedBytes.accumulateAndGet(bytes, Math::max);
+    } catch (SkepException e) {
+      throw new IllegalArgumentException(
+          "Expected a command that fits Skep's maxMessageSize, but %s has %d bytes. Store large content as a document (POST /v2/documents) or in your own tables, and keep only a reference in the variable. Or raise maxMessageSize"
+              .formatted(command, bytes),
+          e);
+    }
   }
 
   static boolean isResolved(Command command) {
@@ -62,9 +95,10 @@ final class Requests {
   }
 
   private String receiverOf(Command message) {
-    String name = message.body.path("name").asText();
+    var request = new CorrelateMessageRequest(message.body);
+    String name = request.name();
     Map<String, Object> filter = new HashMap<>(Map.of("messageName", name, "isOpen", true));
-    if (message.body.has("tenantId")) filter.put("tenantId", message.body.get("tenantId"));
+    if (request.hasTenantId()) filter.put("tenantId", request.tenantId());
     if (message.instanceId != null) filter.put("processInstanceKey", keyOf(message.instanceId));
     else if (message.businessId != null) filter.put("businessId", message.businessId);
     List<JsonNode> waiting = client.search("message-subscriptions", filter, List.of(), 2);
@@ -77,14 +111,16 @@ final class Requests {
           400,
           "Expected one subscription for the message '%s', but several match. Name its correlation key"
               .formatted(name));
-    return waiting.get(0).path("correlationKey").asText();
+    return new MessageSubscription(waiting.get(0)).correlationKey();
   }
 
   /// Returns when an instance started, in milliseconds since the epoch on the cluster's clock, or 0
   /// if the history does not have the time.
   long startedMs(long processInstanceKey) {
-    JsonNode start = client.get("/v2/process-instances/" + processInstanceKey).path("startDate");
-    return start.isTextual() ? OffsetDateTime.parse(start.asText()).toInstant().toEpochMilli() : 0;
+    var instance = new ProcessInstance(client.get("/v2/process-instances/" + processInstanceKey));
+    return instance.hasStartDate()
+        ? OffsetDateTime.parse(instance.startDate()).toInstant().toEpochMilli()
+        : 0;
   }
 
   /// Makes one attempt with a resolved command.

@@ -1,0 +1,73 @@
+package io.skep.camunda7.services;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.api.model.ElementInstance;
+import io.skep.api.model.Job;
+import io.skep.api.model.ProcessInstance;
+import io.skep.camunda7.model.Code;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// Finds the delegates and listeners that run now or are about to. An instance that has none is at
+/// its wait states.
+final class OpenJobs {
+  private static final Map<String, ?> DUE =
+      Map.of(
+          "state", Map.of("$notIn", List.of("COMPLETED", "CANCELED", "ERROR_THROWN")),
+          "retries", Map.of("$gt", 0),
+          "nextRetryTime", Map.of("$exists", false));
+
+  private static final Set<String> CAUSED_BY_CALLS = Set.of("ASSIGNING", "UPDATING", "COMPLETING");
+
+  private final Cluster cluster;
+
+  OpenJobs(Cluster cluster) {
+    this.cluster = cluster;
+  }
+
+  /// Returns those of these instances, of their callers and of the instances that they call.
+  List<Job> of(Collection<ProcessInstance> instances) {
+    return ofApplication(cluster.searchTrees("jobs", instances, DUE));
+  }
+
+  List<Job> ofAllInstances() {
+    return ofApplication(cluster.search("jobs", DUE));
+  }
+
+  private static List<Job> ofApplication(List<JsonNode> jobs) {
+    return jobs.stream().map(Job::new).filter(OpenJobs::isOfApplication).toList();
+  }
+
+  /// Returns false for external tasks and connectors, which are wait states.
+  static boolean isOfApplication(Job job) {
+    return job.kind().endsWith("_LISTENER")
+        || new Code(job.type(), job.customHeaders()).isApplicationCode();
+  }
+
+  /// Returns false if the job is held up by a suspension or an incident.
+  boolean canRun(Job job) {
+    ProcessInstance instance = cluster.instanceAround(job.processInstanceKey());
+    if (instance == null || !instance.state().equals("ACTIVE")) return false;
+    Map<String, ?> incidents =
+        Map.of("tenantId", job.tenantId(), "jobKey", job.jobKey(), "state", "ACTIVE");
+    return cluster.first("incidents", incidents) == null;
+  }
+
+  /// Returns whether Camunda 7 would have run the job's code before the call returned.
+  boolean isSynchronous(Job job) {
+    if (CAUSED_BY_CALLS.contains(job.listenerEventType())) return true;
+    if (cluster.models.isAsynchronous(job.processDefinitionId(), job.elementId())) return false;
+    ProcessInstance instance = cluster.instanceAround(job.processInstanceKey());
+    while (instance != null && instance.hasParentProcessInstanceKey()) {
+      JsonNode found = cluster.get("element-instances", instance.parentElementInstanceKey());
+      if (found == null) break;
+      var caller = new ElementInstance(found);
+      if (cluster.models.isAsynchronous(caller.processDefinitionId(), caller.elementId()))
+        return false;
+      instance = cluster.instanceAround(caller.processInstanceKey());
+    }
+    return true;
+  }
+}

@@ -1,0 +1,47 @@
+package io.skep.camunda7.services;
+
+import org.jspecify.annotations.Nullable;
+
+/// An `IdentityLink` of a task.
+public final class TaskLink {
+  private final UserTask task;
+  private final String type;
+  private final @Nullable String userId;
+  private final @Nullable String groupId;
+
+  TaskLink(UserTask task, String type, @Nullable String userId, @Nullable String groupId) {
+    this.task = task;
+    this.type = type;
+    this.userId = userId;
+    this.groupId = groupId;
+  }
+
+  public String getId() {
+    return task.getId() + ":" + type + (userId != null ? ":user:" + userId : ":group:" + groupId);
+  }
+
+  public String getType() {
+    return type;
+  }
+
+  public @Nullable String getUserId() {
+    return userId;
+  }
+
+  public @Nullable String getGroupId() {
+    return groupId;
+  }
+
+  public String getTaskId() {
+    return task.getId();
+  }
+
+  /// Only the links of a process definition have this.
+  public @Nullable String getProcessDefId() {
+    return null;
+  }
+
+  public @Nullable String getTenantId() {
+    return task.getTenantId();
+  }
+}
