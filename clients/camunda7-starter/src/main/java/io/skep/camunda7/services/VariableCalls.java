@@ -27,7 +27,7 @@ public abstract class VariableCalls {
   }
 
   private JsonNode readStored(String id, boolean local, @Nullable Collection<String> names) {
-    LastWrite.settle(cluster, id, null);
+    cluster.beforeRead(Read.ofVariables("Reading a variable", cluster.required("an ID", id)));
     return scope(id).variables(cluster, local, names);
   }
 

@@ -117,6 +117,7 @@ public final class Inbox {
       tables.insertEntry(LostJobs.entryIdOf(job), commandId, startedMs);
     }
     if (result == null) result = resultOf(work);
+    outbox.requests.requireSendable(result);
     tables.insert(commandId, result, entryId);
     return result;
   }
