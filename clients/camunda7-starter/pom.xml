@@ -11,12 +11,14 @@
   </parent>
   <artifactId>skep-camunda7-spring-boot-starter</artifactId>
   <name>Skep :: Camunda 7 starter</name>
-  <description>Runs the delegates, listeners and scripts of a Camunda 7 or Operaton application as job workers</description>
+  <description>Runs the delegates, listeners and scripts of a Camunda 7, Operaton or CIB seven application as job workers</description>
 
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
     <maven.compiler.testRelease>25</maven.compiler.testRelease>
     <camunda7.version>7.24.0</camunda7.version>
+    <!-- The jar of 2.0.0 contains other versions of Groovy and GraalJS. clients/camunda7-test runs on it. -->
+    <cibseven.version>1.1.0</cibseven.version>
     <graaljs.version>25.0.1</graaljs.version>
     <groovy.version>4.0.29</groovy.version>
     <spring-boot.version>3.5.10</spring-boot.version>
@@ -51,7 +53,7 @@
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>
-    <!-- An application brings one of the two engines. The main code uses it only through reflection. -->
+    <!-- An application brings one of the engines. The main code uses it only through reflection. -->
     <dependency>
       <groupId>org.camunda.bpm.springboot</groupId>
       <artifactId>camunda-bpm-spring-boot-starter</artifactId>
@@ -93,6 +95,35 @@
       <artifactId>operaton-engine-plugin-spin</artifactId>
       <version>${operaton.version}</version>
       <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.cibseven.bpm</groupId>
+      <artifactId>cibseven-engine</artifactId>
+      <version>${cibseven.version}</version>
+      <scope>test</scope>
+      <!-- Camunda 7 brings newer versions of these. -->
+      <exclusions>
+        <exclusion>
+          <groupId>org.springframework</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.camunda.feel</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.mybatis</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>joda-time</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>com.fasterxml.uuid</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.apache.groovy</groupId>

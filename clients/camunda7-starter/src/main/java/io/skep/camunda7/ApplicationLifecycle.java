@@ -1,6 +1,8 @@
 package io.skep.camunda7;
 
+import io.skep.api.model.Job;
 import io.skep.camunda7.api.EngineApi;
+import io.skep.camunda7.api.ServedJobs;
 import io.skep.camunda7.jobs.JobWorkers;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -11,24 +13,30 @@ import org.springframework.context.SmartLifecycle;
 
 /// Starts and stops the workers with the application, and publishes `PostDeployEvent` and
 /// `PreUndeployEvent`.
-final class ApplicationLifecycle implements SmartLifecycle, DisposableBean {
+final class ApplicationLifecycle implements SmartLifecycle, DisposableBean, ServedJobs {
   private final ApplicationContext context;
   private final EngineBeans engine;
+  private final ServedJobs jobs;
   private final Supplier<JobWorkers> newWorkers;
   private volatile @Nullable JobWorkers workers;
   private volatile boolean isRunning;
   private boolean wasStarted;
 
+  /// @param jobs the jobs that the workers run once they have started
   ApplicationLifecycle(
-      ApplicationContext context, EngineBeans engine, Supplier<JobWorkers> newWorkers) {
+      ApplicationContext context,
+      EngineBeans engine,
+      ServedJobs jobs,
+      Supplier<JobWorkers> newWorkers) {
     this.context = context;
     this.engine = engine;
+    this.jobs = jobs;
     this.newWorkers = newWorkers;
   }
 
   @Override
   public synchronized void start() {
-    String property = engine.api().vendor().id() + ".bpm.job-execution.enabled";
+    String property = engine.api().vendor().propertyPrefix() + "job-execution.enabled";
     if (context.getEnvironment().getProperty(property, Boolean.class, true)) {
       JobWorkers started = newWorkers.get();
       workers = started;
@@ -61,6 +69,11 @@ final class ApplicationLifecycle implements SmartLifecycle, DisposableBean {
   @Override
   public boolean isRunning() {
     return isRunning;
+  }
+
+  @Override
+  public boolean includes(Job job) {
+    return isRunning && workers != null && jobs.includes(job);
   }
 
   @Override

@@ -37,9 +37,11 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
+import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 
-/// Runs a Camunda 7 or Operaton application on Skep, unless `skep.camunda7.enabled` is false.
+/// Runs a Camunda 7, Operaton or CIB seven application on Skep, unless `skep.camunda7.enabled` is
+/// false.
 @AutoConfiguration(after = SkepAutoConfiguration.class)
 @ConditionalOnProperty(name = Camunda7Properties.ENABLED, matchIfMissing = true)
 @EnableConfigurationProperties(Camunda7Properties.class)
@@ -53,12 +55,15 @@ public class Camunda7AutoConfiguration {
         Binder.get(context.getEnvironment())
             .bind("skep.camunda7.api", Vendor.class)
             .orElseGet(() -> Vendor.detect(loader));
-    return new EngineBeans(new EngineApi(vendor, loader));
+    var api = new EngineApi(vendor, loader);
+    var properties = new EngineProperties(api, (ConfigurableEnvironment) context.getEnvironment());
+    properties.report();
+    return new EngineBeans(api, properties);
   }
 
   @Bean
   static EngineEventCheck skepEngineEventCheck(ApplicationContext context) {
-    String vendor = context.getBean(EngineBeans.class).api().vendor().id();
+    Vendor vendor = context.getBean(EngineBeans.class).api().vendor();
     return new EngineEventCheck(vendor, context.getEnvironment());
   }
 
@@ -93,7 +98,7 @@ public class Camunda7AutoConfiguration {
       Camunda7Properties properties,
       ApplicationContext context) {
     Binder binder = Binder.get(context.getEnvironment());
-    String prefix = engine.api().vendor().id() + ".bpm.";
+    String prefix = engine.api().vendor().propertyPrefix();
     List<String> patterns =
         binder
             .bind(prefix + "deployment-resource-pattern", Bindable.listOf(String.class))
@@ -148,11 +153,16 @@ public class Camunda7AutoConfiguration {
     var settings =
         new JobWorkers.Settings(
             environment.getProperty("spring.application.name", "camunda7-starter"),
-            properties.threads(),
+            engine.properties().maxPoolSize().orElse(properties.threads()),
             properties.lockDuration());
     return new ApplicationLifecycle(
         context,
         engine,
+        job ->
+            models.serves(job.processDefinitionId())
+                && runner
+                    .jobTypes(models.version(job.processDefinitionKey(), job.processDefinitionId()))
+                    .contains(job.type()),
         () -> new JobWorkers(client, models, runner, handler, settings, api.loader()));
   }
 }

@@ -2,6 +2,7 @@ package io.skep.camunda7;
 
 import io.skep.spring.SkepAutoConfiguration;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.SpringBootVersion;
 import org.springframework.boot.autoconfigure.AutoConfigurationImportFilter;
 import org.springframework.boot.autoconfigure.AutoConfigurationMetadata;
 import org.springframework.context.EnvironmentAware;
@@ -9,7 +10,7 @@ import org.springframework.core.env.Environment;
 
 /// Excludes the auto-configurations of the embedded engine, its REST API and its web applications.
 /// If the embedded engine is to run, excludes the outbox instead, unless the application enables
-/// it.
+/// it. Also stops the startup on a version of Spring Boot that the starter cannot run on.
 public final class EmbeddedEngineFilter implements AutoConfigurationImportFilter, EnvironmentAware {
   private boolean isEnabled = true;
   private boolean wantsOutbox;
@@ -18,6 +19,17 @@ public final class EmbeddedEngineFilter implements AutoConfigurationImportFilter
   public void setEnvironment(Environment environment) {
     isEnabled = environment.getProperty(Camunda7Properties.ENABLED, Boolean.class, true);
     wantsOutbox = environment.getProperty("skep.transactions.enabled", Boolean.class, false);
+    if (isEnabled) requireSupported(SpringBootVersion.getVersion());
+  }
+
+  /// Spring Boot calls this filter before it loads any class that needs version 3.
+  ///
+  /// @param bootVersion null if a repackaged application does not have it
+  static void requireSupported(@Nullable String bootVersion) {
+    if (bootVersion != null && bootVersion.matches("[12]\\..*"))
+      throw new IllegalStateException(
+          "Expected Spring Boot 3 or 4 for Skep's starter, but the application uses %s. Upgrade to Spring Boot 3 and Camunda 7.20 or newer first. Until then, set %s=false to run the embedded engine"
+              .formatted(bootVersion, Camunda7Properties.ENABLED));
   }
 
   @Override
@@ -34,6 +46,6 @@ public final class EmbeddedEngineFilter implements AutoConfigurationImportFilter
 
   private static boolean isEngineStarterClass(@Nullable String name) {
     return name != null
-        && name.matches("org\\.(camunda|operaton)\\.bpm\\.spring\\.boot\\.starter\\..*");
+        && name.matches("org\\.(camunda|operaton|cibseven)\\.bpm\\.spring\\.boot\\.starter\\..*");
   }
 }

@@ -22,10 +22,16 @@ final class EngineBeans implements BeanDefinitionRegistryPostProcessor {
   private static final String STARTER = "spring.boot.starter.";
 
   private final EngineApi api;
+  private final EngineProperties properties;
   private boolean isProcessApplication;
 
-  EngineBeans(EngineApi api) {
+  EngineBeans(EngineApi api, EngineProperties properties) {
     this.api = api;
+    this.properties = properties;
+  }
+
+  EngineProperties properties() {
+    return properties;
   }
 
   EngineApi api() {
@@ -63,11 +69,9 @@ final class EngineBeans implements BeanDefinitionRegistryPostProcessor {
       register(beans, nameOf(type), type, () -> service(beans, type));
     }
     // Engine plugins of the application often inject these properties.
-    String properties =
-        STARTER + "property." + StringUtils.capitalize(api.vendor().id()) + "BpmProperties";
-    if (api.has(properties))
-      register(
-          beans, nameOf(api.type(properties)), api.type(properties), () -> api.create(properties));
+    String bound = api.vendor().propertiesClass();
+    if (api.has(bound))
+      register(beans, nameOf(api.type(bound)), api.type(bound), () -> api.create(bound));
   }
 
   private static String nameOf(Class<?> type) {
@@ -98,7 +102,7 @@ final class EngineBeans implements BeanDefinitionRegistryPostProcessor {
 
   @SuppressWarnings("ReferenceEquality")
   private Object engine(ConfigurableListableBeanFactory beans) {
-    Object rest = api.proxy(ENGINE, new Engine());
+    Object rest = api.proxy(ENGINE, new Engine(properties.engineName()));
     return Proxy.newProxyInstance(
         api.loader(),
         new Class<?>[] {api.type(ENGINE)},
@@ -111,8 +115,14 @@ final class EngineBeans implements BeanDefinitionRegistryPostProcessor {
 
   /// The methods of `ProcessEngine` that do not return a service.
   static final class Engine {
+    private final String name;
+
+    Engine(String name) {
+      this.name = name;
+    }
+
     public String getName() {
-      return "default";
+      return name;
     }
 
     public void close() {}

@@ -1,5 +1,6 @@
 package io.skep.camunda7;
 
+import io.skep.camunda7.api.Vendor;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,11 +14,10 @@ import org.springframework.core.env.Environment;
 /// Stops the startup if an `@EventListener` waits for the embedded engine's task, execution or
 /// history events, because it would silently never run.
 final class EngineEventCheck implements EventListenerFactory, Ordered {
-  private final String vendor;
+  private final Vendor vendor;
   private final Environment environment;
 
-  /// @param vendor `camunda` or `operaton`
-  EngineEventCheck(String vendor, Environment environment) {
+  EngineEventCheck(Vendor vendor, Environment environment) {
     this.vendor = vendor;
     this.environment = environment;
   }
@@ -29,14 +29,14 @@ final class EngineEventCheck implements EventListenerFactory, Ordered {
         AnnotatedElementUtils.findMergedAnnotation(method, EventListener.class);
     if (listener != null) types.addAll(List.of(listener.classes()));
     for (Class<?> type : types) {
-      if (!type.getName().startsWith("org." + vendor + ".bpm.")) continue;
+      if (!type.getName().startsWith(vendor.className(""))) continue;
       String kind =
           switch (type.getSimpleName()) {
             case "DelegateTask", "TaskEvent" -> "task";
             case "DelegateExecution", "ExecutionEvent" -> "execution";
             default -> type.getName().contains(".history.event.") ? "history" : "";
           };
-      String property = vendor + ".bpm.eventing." + kind;
+      String property = vendor.propertyPrefix() + "eventing." + kind;
       if (!kind.isEmpty() && environment.getProperty(property, Boolean.class, true))
         throw new IllegalStateException(
             "%s.%s listens for %s events of the embedded engine, which Skep does not publish. Use a listener in the model or an exporter instead, or set %s=false to start without these events"

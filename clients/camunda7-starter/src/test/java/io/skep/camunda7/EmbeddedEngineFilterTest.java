@@ -1,6 +1,8 @@
 package io.skep.camunda7;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.spring.SkepAutoConfiguration;
 import java.util.Map;
@@ -39,5 +41,25 @@ class EmbeddedEngineFilterTest {
     assertArrayEquals(
         new boolean[] {true, true, true},
         keptWith(Map.of("skep.camunda7.enabled", "false", "skep.transactions.enabled", "true")));
+  }
+
+  @Test
+  void shouldExcludeTheEngineOfEveryVendor() {
+    String[] names = {
+      "org.operaton.bpm.spring.boot.starter.OperatonBpmAutoConfiguration",
+      "org.cibseven.bpm.spring.boot.starter.CamundaBpmAutoConfiguration"
+    };
+
+    assertArrayEquals(new boolean[] {false, false}, new EmbeddedEngineFilter().match(names, null));
+  }
+
+  @Test
+  void shouldSayWhatToDoOnSpringBoot2() {
+    EmbeddedEngineFilter.requireSupported("4.1.0");
+    var failure =
+        assertThrows(
+            IllegalStateException.class, () -> EmbeddedEngineFilter.requireSupported("2.7.18"));
+
+    assertTrue(failure.getMessage().contains("uses 2.7.18. Upgrade to Spring Boot 3"));
   }
 }

@@ -14,8 +14,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.ClassUtils;
 
-/// The classes of the application's engine, accessed by name so that one implementation serves both
-/// Camunda 7 and Operaton. Names are relative, see [Vendor#className]. Thread-safe.
+/// The classes of the application's engine, accessed by name so that one implementation serves
+/// Camunda 7, Operaton and CIB seven. Names are relative, see [Vendor#className]. Thread-safe.
 ///
 /// Methods throw [IllegalStateException] if a class or method does not exist, and pass on the
 /// exceptions of the code that they call.

@@ -1,4 +1,4 @@
-/// Access to the Java API of Camunda 7 or Operaton, whichever the application uses.
+/// Access to the Java API of Camunda 7, Operaton or CIB seven, whichever the application uses.
 @NullMarked
 package io.skep.camunda7.api;
 

@@ -116,7 +116,7 @@ public final class ModelFiles {
     // The engine's jars contain models for its own tests and examples.
     boolean isOwn =
         resource.isFile() || CLASS_FOLDERS.stream().anyMatch(address(resource)::contains);
-    if (!isOwn && name.matches("org/(camunda|operaton)/(bpm|dmn)/.*")) return;
+    if (!isOwn && name.matches("org/(camunda|operaton|cibseven)/(bpm|dmn)/.*")) return;
     byte[] content = resource.getContentAsByteArray();
     byte[] earlier = files.putIfAbsent(name, content);
     if (earlier != null && !Arrays.equals(earlier, content))

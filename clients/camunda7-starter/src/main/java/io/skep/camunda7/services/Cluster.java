@@ -2,6 +2,7 @@ package io.skep.camunda7.services;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.camunda7.api.EngineApi;
+import io.skep.camunda7.api.SendInterceptor;
 import io.skep.camunda7.variables.VariableConverter;
 import io.skep.spring.client.InstanceIds;
 import io.skep.spring.client.SkepClient;
@@ -30,6 +31,7 @@ public final class Cluster {
   public final Outbox outbox;
   private final SkepClient client;
   private final InstanceIds ids;
+  private volatile SendInterceptor interceptor = (command, send) -> send.get();
 
   Cluster(
       EngineApi api,
@@ -45,7 +47,7 @@ public final class Cluster {
   }
 
   public Receipt send(Command command) {
-    Receipt receipt = call(() -> outbox.send(command));
+    Receipt receipt = interceptor.send(command, () -> call(() -> outbox.send(command)));
     boolean isNew = command.instanceId() == null;
     LastWrite.remember(isNew ? receipt.id() : command.instanceId(), command.businessId());
     return receipt;
@@ -114,6 +116,11 @@ public final class Cluster {
   public @Nullable String keyOf(String instanceId) {
     OptionalLong key = call(() -> ids.keyOf(instanceId));
     return key.isPresent() ? Long.toString(key.getAsLong()) : null;
+  }
+
+  /// Passes all further commands through an interceptor, for tests.
+  public void intercept(SendInterceptor interceptor) {
+    this.interceptor = interceptor;
   }
 
   public String tenantOr(@Nullable String chosen) {
