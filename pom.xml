@@ -58,6 +58,7 @@
     <module>clients/test-kit</module>
     <module>clients/spring-transactions</module>
     <module>clients/camunda7-starter</module>
+    <module>clients/camunda7-test</module>
     <module>examples</module>
     <module>testing/e2e</module>
   </modules>

@@ -55,7 +55,8 @@
             <configuration>
               <target>
                 <zip destfile="${project.build.directory}/${project.build.finalName}.jar" update="true" level="1">
-                  <zipfileset src="${skep.jar}" prefix="broker"/>
+                  <!-- Applications deploy every model on their class path, so the load generator's models stay out. -->
+                  <zipfileset src="${skep.jar}" prefix="broker" excludes="**/*.bpmn **/*.dmn"/>
                   <zipfileset src="${skep.jar}" includes="META-INF/LICENSE META-INF/NOTICE META-INF/THIRD-PARTY"/>
                 </zip>
               </target>

@@ -41,6 +41,7 @@ class ArchitectureTest {
           "examples",
           "clients/test-kit",
           "clients/camunda7-starter",
+          "clients/camunda7-test",
           "clients/spring-transactions");
 
   /// Else a rule would hold because there is nothing that it looks at.

@@ -35,12 +35,14 @@ final class BrokerStart {
     thread.setContextClassLoader(loader);
     try {
       Class<?> embedded = loader.loadClass(EMBEDDED);
+      Method start = embedded.getMethod("start", Path.class, Map.class);
       Path directory = newDirectory();
-      Object broker =
-          embedded
-              .getMethod("start", Path.class, Map.class)
-              .invoke(null, directory, withDefaults(settings));
-      return proxy(embedded, broker, directory);
+      try {
+        return proxy(embedded, start.invoke(null, directory, withDefaults(settings)), directory);
+      } catch (InvocationTargetException e) {
+        delete(directory);
+        throw e;
+      }
     } catch (InvocationTargetException e) {
       throw new IllegalStateException(
           "Expected a broker to start, but: " + requireNonNull(e.getCause()).getMessage(),
