@@ -7,6 +7,7 @@ import io.skep.api.model.ElementInstance;
 import io.skep.api.model.ProcessDefinition;
 import io.skep.api.model.ProcessInstance;
 import io.skep.camunda7.api.EngineApi;
+import io.skep.camunda7.api.SendInterceptor;
 import io.skep.camunda7.variables.VariableConverter;
 import io.skep.spring.client.InstanceIds;
 import io.skep.spring.client.SkepClient;
@@ -48,6 +49,7 @@ public final class Cluster {
   final LastWrite lastWrite;
   private final SkepClient client;
   private final InstanceIds ids;
+  private volatile SendInterceptor interceptor = (command, send) -> send.get();
 
   Cluster(
       EngineApi api,
@@ -71,7 +73,7 @@ public final class Cluster {
   }
 
   public Receipt send(Command command) {
-    Receipt receipt = call(() -> outbox.send(command));
+    Receipt receipt = interceptor.send(command, () -> call(() -> outbox.send(command)));
     lastWrite.remember(command, receipt);
     return receipt;
   }
@@ -230,6 +232,11 @@ public final class Cluster {
   public @Nullable String keyOf(String instanceId) {
     OptionalLong key = call(() -> ids.keyOf(instanceId));
     return key.isPresent() ? Long.toString(key.getAsLong()) : null;
+  }
+
+  /// Passes all further commands through an interceptor, for tests.
+  public void intercept(SendInterceptor interceptor) {
+    this.interceptor = interceptor;
   }
 
   public String tenantOr(@Nullable String chosen) {
