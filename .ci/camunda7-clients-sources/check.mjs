@@ -114,6 +114,27 @@ test('a fetch honors its limit, its filters and its list of variables', async ()
   assert.deepEqual(rest[0].variables, {})
 })
 
+test('a fetch filters by variables and business key, and can take the newest tasks first', async () => {
+  const instances = []
+  for (const kind of ['a', 'b', 'c', 'd', 'e']) {
+    instances.push(await start('filtered', {businessKey: kind, variables: {kind: {value: kind}, [kind]: {value: 1}}}))
+    await sleep(5)
+  }
+  const keys = async (topic, more) => (await lock('w', [{topicName: 'filtered', ...topic}], more)).map((task) => task.businessKey)
+
+  assert.deepEqual((await keys({processVariables: {kind: 'b', c: 1}})).sort(), ['b', 'c'])
+  assert.deepEqual(await keys({}, {maxTasks: 1, sorting: [{sortBy: 'createTime', sortOrder: 'desc'}]}), ['e'])
+  assert.deepEqual(await keys({businessKey: 'd'}), ['d'])
+  assert.deepEqual(await keys({}), ['a'])
+
+  const [definition] = await get('/process-definition?key=filtered&latestVersion=true')
+  assert.equal((await post(`/process-definition/${definition.id}/start`)).definitionId, definition.id)
+  await json('DELETE', `${baseUrl}/process-instance/${instances[0].id}`)
+  assert.deepEqual(await get('/process-instance/count?processDefinitionKey=filtered'), {count: 5})
+  assert.deepEqual((await get('/process-instance?variables=kind_eq_b')).map((each) => each.id), [instances[1].id])
+  assert.deepEqual(await get('/deployment?maxResults=0'), [])
+})
+
 test('a long poll ends with a task of any of its topics, or at its timeout', async () => {
   const topics = [{topicName: 'first'}, {topicName: 'second'}]
   const began = Date.now()
@@ -240,12 +261,12 @@ test('a user task is found, claimed and completed', async () => {
 })
 
 test('Skep names what it does not support', {skip: process.env.ENGINE !== 'skep'}, async () => {
-  const topic = {topicName: 'first', lockDuration: 1, businessKey: 'b'}
+  const topic = {topicName: 'first', lockDuration: 1, localVariables: true}
   const twins = [await start('payment', {businessKey: 'twin'}), await start('payment', {businessKey: 'twin'})]
 
   assert.match(await failure('GET', '/history/process-instance'), /^501 .* GET \/engine-rest\/history\/process-instance is not/)
   assert.match(await failure('DELETE', '/task/1'), /^501 .* DELETE \/engine-rest\/task\/1 is not/)
-  assert.match(await failure('POST', '/external-task/fetchAndLock', {workerId: 'w', maxTasks: 1, topics: [topic]}), /^400 .*'businessKey'/)
+  assert.match(await failure('POST', '/external-task/fetchAndLock', {workerId: 'w', maxTasks: 1, topics: [topic]}), /^400 .*'localVariables'/)
   assert.match(await failure('GET', '/task?owner=ada'), /^400 .*'owner'/)
   assert.match(await failure('POST', '/message', {messageName: 'paid', processInstanceId: twins[1].id}), /^400 .*same correlation key/)
   for (const each of twins) assert.equal(await waitsAt(each), '')

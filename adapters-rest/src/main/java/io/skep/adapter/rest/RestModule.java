@@ -11,6 +11,7 @@ import io.skep.adapter.rest.camunda7.EngineRestRoutes;
 import io.skep.adapter.rest.command.ClockRoutes;
 import io.skep.adapter.rest.command.ClusterVariableRoutes;
 import io.skep.adapter.rest.command.DecisionRoutes;
+import io.skep.adapter.rest.command.DeliveryRoutes;
 import io.skep.adapter.rest.command.DeploymentRoutes;
 import io.skep.adapter.rest.command.ElementRoutes;
 import io.skep.adapter.rest.command.GlobalListenerRoutes;
@@ -106,6 +107,10 @@ public interface RestModule {
   @Binds
   @IntoSet
   RouteTable.Source messages(MessageRoutes routes);
+
+  @Binds
+  @IntoSet
+  RouteTable.Source deliveries(DeliveryRoutes routes);
 
   @Binds
   @IntoSet

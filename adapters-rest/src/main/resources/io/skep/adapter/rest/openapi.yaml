@@ -653,6 +653,51 @@ paths:
         '503': {$ref: '#/components/responses/NotNow'}
         '504': {$ref: '#/components/responses/TooLate'}
         default: {$ref: '#/components/responses/Problem'}
+  /v2/messages/delivery:
+    post:
+      tags: [messages]
+      operationId: deliverMessage
+      summary: Correlate a message to selected process instances, whichever correlation key their model has
+      description: >-
+        Skep extension. It needs the history, and selects among the instances that the caller may update and that are not suspended.
+        If none waits for the message, it starts the processes that have a start event for it. Otherwise the request waits while a
+        selected instance has open jobs. A message that reaches an instance also starts other processes with a start event for it.
+        After 504, some receivers may have the message. To get exactly one delivery even if a gateway fails, send the messages of
+        the dry run to `/v2/messages/correlation`, each with its own idempotency key.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/MessageDeliveryRequest'}}}}
+      responses:
+        '200': {description: The result of the request., content: {application/json: {schema: {$ref: '#/components/schemas/MessageDelivery'}}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '404': {$ref: '#/components/responses/Unknown'}
+        '409': {$ref: '#/components/responses/OtherState'}
+        '503': {$ref: '#/components/responses/NotNow'}
+        '504': {$ref: '#/components/responses/TooLate'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/messages/delivery/dry-run:
+    post:
+      tags: [messages]
+      operationId: tryMessageDelivery
+      summary: List the receivers that the delivery of a message would select
+      description: Skep extension. If there is no receiver, the response has neither messages nor a start.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/MessageDeliveryDryRunRequest'}}}}
+      responses:
+        '200': {description: Nothing was changed., content: {application/json: {schema: {$ref: '#/components/schemas/MessageDelivery'}}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '409': {$ref: '#/components/responses/OtherState'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/signals/pending-receivers/search:
+    post:
+      tags: [messages]
+      operationId: searchPendingSignalReceivers
+      summary: Wait for the process instances that may be about to subscribe to a signal
+      description: >-
+        Skep extension. These instances have a listener, or a delegate or script of a converted model, under way, and their model
+        names the signal or calls another process. Only instances that the caller may update are found.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/PendingSignalReceiversRequest'}}}}
+      responses:
+        '200': {description: The result of the request., content: {application/json: {schema: {$ref: '#/components/schemas/PendingSignalReceivers'}}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        default: {$ref: '#/components/responses/Problem'}
   /v2/signals/broadcast:
     post:
       tags: [messages]
@@ -4629,6 +4674,84 @@ components:
       properties:
         path: {type: array, minItems: 2, maxItems: 32, items: {type: string}, description: 'The variable name, followed by member names or zero-based list indexes'}
         value: {description: Any JSON value}
+    MessageDelivery:
+      type: object
+      required: [messages, start, pendingInstances]
+      properties:
+        messages: {type: array, description: The correlations that were sent or would be, items: {$ref: '#/components/schemas/MessageToReceivers'}}
+        start: {description: The first process that the message starts, oneOf: [{$ref: '#/components/schemas/MessageDeliveryStart'}, {type: 'null'}]}
+        pendingInstances: {type: array, description: 'Only in a dry run that wants more receivers: up to 1,000 selected instances that do not wait for the message', items: {$ref: '#/components/schemas/PendingMessageReceiver'}}
+    MessageDeliveryDryRunRequest:
+      type: object
+      description: The same properties as in a delivery, without its variables.
+      required: [name]
+      properties:
+        name: {type: string}
+        filter: {$ref: '#/components/schemas/MessageReceiverFilter'}
+        mode: {type: string, enum: [ONE, ALL, START], default: ONE}
+        expectedCount: {type: integer, format: int64, minimum: 0}
+        requestTimeout: {type: integer, format: int64, minimum: 0, maximum: 60000, default: 0}
+        tenantId: {type: string}
+    MessageDeliveryRequest:
+      type: object
+      required: [name]
+      properties:
+        name: {type: string}
+        filter: {$ref: '#/components/schemas/MessageReceiverFilter'}
+        mode: {type: string, enum: [ONE, ALL, START], default: ONE, description: 'ONE needs exactly one subscription or a start event. ALL reaches from none to 9,999 subscriptions. START only starts processes'}
+        expectedCount: {type: integer, format: int64, minimum: 0, description: 'The request sends nothing, and gets 409, unless this many subscriptions match'}
+        requestTimeout: {type: integer, format: int64, minimum: 0, maximum: 60000, default: 10000, description: 'How long to wait for instances with open jobs, in milliseconds'}
+        variables: {type: object, additionalProperties: true}
+        tenantId: {type: string}
+    MessageDeliveryStart:
+      type: object
+      required: [processInstanceKey, processDefinitionId, processDefinitionVersion, processDefinitionKey]
+      properties:
+        processInstanceKey: {type: [string, 'null'], pattern: '^-?[0-9]+$', description: Null in a dry run}
+        processDefinitionId: {type: string}
+        processDefinitionVersion: {type: integer, format: int32}
+        processDefinitionKey: {$ref: '#/components/schemas/Key'}
+    MessageReceiver:
+      type: object
+      required: [processInstanceKey, elementInstanceKey]
+      properties:
+        processInstanceKey: {$ref: '#/components/schemas/Key'}
+        elementInstanceKey: {$ref: '#/components/schemas/Key'}
+    MessageReceiverFilter:
+      type: object
+      description: A receiver must meet all criteria. At most 100 variables are compared, and a masked variable matches nothing.
+      properties:
+        processInstanceKey: {$ref: '#/components/schemas/Key'}
+        businessId: {type: string, minLength: 1, description: An instance that the message starts gets this ID}
+        variables: {type: object, additionalProperties: true, description: Values in the scope of the process instance}
+        localVariables: {type: object, additionalProperties: true, description: Values in the scope of the element that waits}
+    MessageToReceivers:
+      type: object
+      required: [correlationKey, businessId, receivers]
+      properties:
+        correlationKey: {type: string}
+        businessId: {type: [string, 'null']}
+        receivers: {type: array, description: At most one for each process, items: {$ref: '#/components/schemas/MessageReceiver'}}
+    PendingMessageReceiver:
+      type: object
+      required: [processInstanceKey, businessId, isBusy]
+      properties:
+        processInstanceKey: {$ref: '#/components/schemas/Key'}
+        businessId: {type: [string, 'null']}
+        isBusy: {type: boolean, description: 'Whether it has open jobs, after which it may wait for the message'}
+    PendingSignalReceivers:
+      type: object
+      required: [processInstanceKeys]
+      properties:
+        processInstanceKeys: {type: array, description: The root instances that still have such work under way, items: {$ref: '#/components/schemas/Key'}}
+    PendingSignalReceiversRequest:
+      type: object
+      required: [signalName]
+      properties:
+        signalName: {type: string}
+        processInstanceKeys: {type: array, description: 'From an earlier response, to follow only these instances', items: {$ref: '#/components/schemas/Key'}}
+        requestTimeout: {type: integer, format: int64, minimum: 0, maximum: 60000, default: 0, description: 'How long to wait for them, in milliseconds'}
+        tenantId: {type: string}
     MessageDiagnosis:
       type: object
       required: [message, correlations, nearest]
@@ -4963,11 +5086,14 @@ components:
 
             Specific codes:
 
+            - `AMBIGUOUS_RECEIVER`: Several subscriptions match a message that is for one.
             - `HISTORY_DISABLED`: The request needs the history, which is disabled.
             - `INSTANCE_CANCELED`: The process instance whose result the request awaited was canceled.
             - `JOB_LEASED`: The job is leased, and the request has no `jobLeaseToken`.
             - `MESSAGE_QUEUE_FULL`: The queue of a subscription is full. Retry later, or publish the message with a time to live.
+            - `NO_RECEIVER`: No selected instance waits for the message, and it starts no process.
             - `RESPONSE_NOT_STORED`: The request with this idempotency key has run once, but its response is not available.
+            - `SHARED_CORRELATION_KEY`: The message could reach an instance that is not selected, because it has the same correlation key.
             - `TASK_LISTENER_RUNNING`: The user task waits for a listener. Retry later, with a new idempotency key if you use one.
             - `UNMAPPED_ELEMENT`: The migration has no mapping for an active element.
             - `UPGRADE_PENDING`: A partition accepts the command only after all brokers are upgraded.

@@ -429,6 +429,8 @@ public enum Feature {
   /// Partition 1 keeps the ID that the cluster's backups carry.
   CLUSTER_IDENTITY(17),
 
+  /// A leader runs a request for jobs that a gateway has chosen by key.
+  JOBS_BY_KEY(17),
   /// A forced recovery gives all partitions the controlled clock of partition 1.
   RECOVERED_CLOCK(17),
 

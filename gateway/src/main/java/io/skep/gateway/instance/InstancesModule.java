@@ -3,7 +3,9 @@ package io.skep.gateway.instance;
 import dagger.Binds;
 import dagger.Module;
 import io.skep.port.in.Restarts;
+import io.skep.port.in.query.DelegateWaits;
 import io.skep.port.in.query.InstanceTrees;
+import io.skep.port.in.query.MessageDeliveries;
 import io.skep.port.in.query.MessageDiagnoses;
 
 /// Binds the ports for process instances.
@@ -14,6 +16,12 @@ public interface InstancesModule {
 
   @Binds
   InstanceTrees trees(InstanceTreesUseCase useCase);
+
+  @Binds
+  MessageDeliveries messageDeliveries(MessageDeliveriesUseCase useCase);
+
+  @Binds
+  DelegateWaits delegateWaits(DelegateWaitsUseCase useCase);
 
   @Binds
   MessageDiagnoses messageDiagnoses(MessageDiagnosesUseCase useCase);

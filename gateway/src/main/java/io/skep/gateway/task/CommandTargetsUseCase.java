@@ -1,5 +1,6 @@
 package io.skep.gateway.task;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.skep.domain.access.PermissionType;
@@ -7,6 +8,7 @@ import io.skep.domain.search.Page;
 import io.skep.domain.search.Search;
 import io.skep.domain.view.ElementInstanceFields;
 import io.skep.domain.view.Entity;
+import io.skep.domain.view.ProcessDefinitionFields;
 import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Hit;
 import io.skep.domain.view.value.BpmnElementType;
@@ -57,6 +59,13 @@ final class CommandTargetsUseCase implements CommandTargets {
   @Override
   public CompletionStage<Hit> task(TenantScope scope, long taskKey) {
     return queries.one(PermissionBypass.toFindTarget(scope), Entity.TASK, taskKey);
+  }
+
+  @Override
+  public CompletionStage<String> tenantOfProcess(TenantScope scope, long processDefinitionKey) {
+    return queries
+        .one(PermissionBypass.toFindTarget(scope), Entity.PROCESS_DEFINITION, processDefinitionKey)
+        .thenApply(definition -> requireNonNull(ProcessDefinitionFields.TENANT_ID.of(definition)));
   }
 
   /// Makes one search for each level of nesting.

@@ -42,8 +42,8 @@ final class WorkersUseCase implements Workers {
   /// ones.
   private static final int MOST_DETAILED = 200;
 
-  private static final Condition OPEN = JobFields.END_TIME.exists(false);
-  private static final Condition.Related HAS_INCIDENT =
+  static final Condition OPEN = JobFields.END_TIME.exists(false);
+  static final Condition.Related HAS_INCIDENT =
       new Condition.Related(
           Entity.INCIDENT,
           IncidentFields.JOB_KEY,

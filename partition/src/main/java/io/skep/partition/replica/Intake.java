@@ -69,7 +69,8 @@ final class Intake {
       handlers.answer(request, harmless(listener));
       return;
     }
-    if (command instanceof StreamJobs || command instanceof EndJobStream) {
+    if ((command instanceof StreamJobs stream && stream.jobKeys().isEmpty())
+        || command instanceof EndJobStream) {
       jobs.stream(command, encoded, session, harmless(listener));
       return;
     }

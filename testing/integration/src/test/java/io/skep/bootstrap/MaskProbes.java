@@ -45,7 +45,8 @@ final class MaskProbes {
           "/v[12]/(topology|clock|cluster|changes|history/status|system/usage-metrics|jobs/statistics/.*|workers|backups.*)(\\?.*)?");
 
   private static final Pattern QUERY =
-      Pattern.compile(".*/(search|replay|expression/evaluation)|/engine-rest/task(/count)?");
+      Pattern.compile(
+          ".*/(search|replay|expression/evaluation)|/engine-rest/(task|process-instance)(/count)?");
   private static final Pattern NAME = Pattern.compile("\\{(\\w+)}");
   private static final String SHORT_PAGE = "'page':{'limit':2";
 
@@ -159,6 +160,9 @@ final class MaskProbes {
     for (String path : List.of("/engine-rest/task", "/engine-rest/task/count"))
       for (String scope : List.of("processVariables", "taskVariables"))
         all.add(probe(path, "{'%s':%s}".formatted(scope, equal.formatted(name, value))));
+    for (String path :
+        List.of("/engine-rest/process-instance", "/engine-rest/process-instance/count"))
+      all.add(probe(path, "{'variables':%s}".formatted(equal.formatted(name, value))));
     return all;
   }
 

@@ -51,7 +51,8 @@ final class Endpoints {
         case "GET" -> routes.get(path, handler);
         case "POST" -> routes.post(path, handler);
         case "PUT" -> routes.put(path, handler);
-        default -> throw new IllegalArgumentException("Expected GET, POST or PUT in " + call);
+        case "DELETE" -> routes.delete(path, handler);
+        default -> throw new IllegalArgumentException("Expected a method of HTTP in " + call);
       }
     }
   }
@@ -64,14 +65,11 @@ final class Endpoints {
   }
 
   private static Response refuse(Request request) {
-    String advice =
-        request.path().contains("/deployment")
-            ? "Convert the files with skep convert, and deploy them with skep deploy"
-            : "Use the API under /v2, which /openapi.yaml describes";
     throw new EngineError(
         501,
         EngineError.REST,
-        "%s %s is not supported. %s".formatted(request.method(), request.path(), advice));
+        "%s %s is not supported. Use the API under /v2, which /openapi.yaml describes"
+            .formatted(request.method(), request.path()));
   }
 
   /// Answers a request with the result of some work, which runs on a virtual thread.

@@ -7,6 +7,7 @@ import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.search.ReadCall;
 import io.skep.domain.engine.process.job.ActivatedJob;
 import io.skep.domain.json.JsonObject;
+import io.skep.domain.search.Order;
 import io.skep.domain.search.Page;
 import io.skep.domain.search.Search;
 import io.skep.domain.view.Entity;
@@ -14,23 +15,25 @@ import io.skep.domain.view.JobFields;
 import io.skep.domain.view.field.Hit;
 import io.skep.domain.view.value.JobState;
 import io.skep.http.JsonWriter;
-import io.skep.http.Problem;
 import io.skep.http.Response;
 import io.skep.policy.access.PollGuard;
 import io.skep.port.in.CommandGateway;
 import io.skep.port.in.JobActivation;
 import io.skep.port.in.access.Operation;
 import io.skep.port.in.query.CommandTargets;
+import io.skep.port.in.query.JobSelection;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// `POST /external-task/fetchAndLock`: activates the jobs whose types are the topics.
 record FetchAndLock(
     JobActivation activation,
+    JobSelection selection,
     CommandGateway commands,
     CommandTargets targets,
     PollGuard polls,
@@ -49,11 +52,20 @@ record FetchAndLock(
         (request, client) -> {
           var poll =
               new TopicPoll(
-                  activation, commands, receiver -> polls.guard(request.caller(), receiver));
+                  source(request), commands, receiver -> polls.guard(request.caller(), receiver));
           client.onGone(poll::abandon);
           client.onStop(poll::stop);
           endpoints.run(request, client, _ -> fetch(request, poll));
         });
+  }
+
+  private TopicPoll.Source source(Request request) {
+    return (topic, command, waitMs, receiver) -> {
+      JobSelection.Criteria criteria = topic.criteria();
+      return criteria == null
+          ? activation.activate(command, waitMs, receiver)
+          : selection.activate(request.tenants(), command, criteria, waitMs, receiver);
+    };
   }
 
   private Response fetch(Request request, TopicPoll poll) {
@@ -67,9 +79,10 @@ record FetchAndLock(
     List<JsonBody> asked = body.children("topics");
     if (asked.size() > MAX_TOPICS)
       throw body.unreadable("topics", "at most %d topics".formatted(MAX_TOPICS));
+    List<Order> orders = orders(body);
     var topics = new ArrayList<Topic>();
-    for (JsonBody each : asked) topics.add(Topic.read(request, each, worker, maxTasks, maxBytes));
-    checkOrder(body);
+    for (JsonBody each : asked)
+      topics.add(Topic.read(request, each, worker, maxTasks, maxBytes, orders));
     Dtos.refuseUnread(body);
     request.rate().count();
     if (maxTasks == 0) return response(request, List.of());
@@ -86,15 +99,23 @@ record FetchAndLock(
     }
   }
 
-  /// The jobs of a type always come by priority, and then the oldest first.
-  private static void checkOrder(JsonBody body) {
-    body.bool("usePriority", false);
+  /// Empty for the order of the engine: by priority, and then the oldest first.
+  private static List<Order> orders(JsonBody body) {
+    boolean usesPriority = body.bool("usePriority", false);
+    var directions = new ArrayList<String>();
     for (JsonBody order : body.children("sorting")) {
-      if (!order.text("sortBy", "").equals("createTime")
-          || !order.text("sortOrder", "").equalsIgnoreCase("asc"))
-        throw Problem.invalid(
-            "Expected no sorting, or createTime in ascending order, but another order is set. Skep returns the oldest tasks first");
+      if (!order.text("sortBy", "").equals("createTime"))
+        throw order.unreadable("sortBy", "createTime");
+      directions.add(order.text("sortOrder", "").toLowerCase(Locale.ROOT));
+      if (!directions.getLast().matches("asc|desc"))
+        throw order.unreadable("sortOrder", "asc or desc");
     }
+    var orders = new ArrayList<Order>();
+    if (directions.isEmpty() || directions.getFirst().equals("asc")) return orders;
+    if (usesPriority) orders.add(new Order(JobFields.PRIORITY, true));
+    orders.add(new Order(JobFields.CREATION_TIME, true));
+    orders.add(new Order(JobFields.JOB_KEY, true));
+    return orders;
   }
 
   private Response response(Request request, List<TopicPoll.Batch> batches) {

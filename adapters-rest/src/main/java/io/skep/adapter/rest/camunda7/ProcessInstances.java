@@ -3,6 +3,7 @@ package io.skep.adapter.rest.camunda7;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.adapter.rest.http.JsonBody;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.search.ReadCall;
@@ -19,14 +20,15 @@ import io.skep.http.JsonWriter;
 import io.skep.http.Problem;
 import io.skep.http.Response;
 import io.skep.port.in.access.Operation;
+import io.skep.port.in.query.CommandTargets;
 import io.skep.port.in.query.Queries;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Starts process instances, and reads them and their variables.
-record ProcessInstances(V2Calls v2, Queries queries) {
+/// Starts and cancels process instances, and reads them and their variables.
+record ProcessInstances(V2Calls v2, Queries queries, CommandTargets targets) {
   private static final String INSTANCE = "/process-instance/{id}";
 
   void addTo(Endpoints endpoints) {
@@ -38,6 +40,21 @@ record ProcessInstances(V2Calls v2, Queries queries) {
         Operation.CREATE_INSTANCE,
         "POST /process-definition/key/{key}/tenant-id/{tenant}/start",
         request -> startByKey(request, request.parameter("tenant")));
+    endpoints.addCommand(
+        Operation.CREATE_INSTANCE, "POST /process-definition/{id}/start", this::startById);
+    endpoints.addCommand(Operation.CANCEL_INSTANCE, "DELETE " + INSTANCE, this::cancel);
+    var listing = new Listing(queries, Entity.PROCESS_INSTANCE, ProcessInstanceFields.STATE);
+    for (String method : List.of("GET", "POST")) {
+      endpoints.add(
+          Operation.SEARCH_INSTANCES,
+          method + " /process-instance",
+          request ->
+              listing.list(request, InstanceQuery.read(request), each -> Instance.of(each).json()));
+      endpoints.add(
+          Operation.SEARCH_INSTANCES,
+          method + " /process-instance/count",
+          request -> Listing.count(listing.total(request, InstanceQuery.read(request))));
+    }
     endpoints.add(Operation.READ_INSTANCE, "GET " + INSTANCE, this::get);
     endpoints.add(
         Operation.READ_INSTANCE,
@@ -53,34 +70,61 @@ record ProcessInstances(V2Calls v2, Queries queries) {
 
   private Response startByKey(Request request, String tenantId) {
     String processId = request.parameter("key");
-    JsonBody body = request.body();
-    MaskGuard guard = request.tenants().guard().allowingOverwrite();
-    JsonWriter start =
-        new JsonWriter()
-            .open()
-            .text("processDefinitionId", processId)
-            .text("tenantId", tenantId)
-            .text("businessId", body.text("businessKey"))
-            .json("variables", TypedValueReader.variables(body, "variables", guard));
-    Dtos.refuseUnread(body);
     var missing =
         new EngineError(
             404, EngineError.REST, "No matching process definition with key: " + processId);
-    JsonBody started =
-        missing.ifNotFound(() -> v2.send(request, "POST /v2/process-instances", start));
-    var instance =
-        new Instance(
-            started.neededKey("processInstanceKey"),
-            processId,
-            Dtos.definitionId(
-                processId,
-                started.number("processDefinitionVersion", 0),
-                started.neededKey("processDefinitionKey")),
-            started.text("businessId"),
-            tenantId,
-            false,
-            false);
-    return Response.json(instance.json());
+    return start(
+        request, new JsonWriter().open().text("processDefinitionId", processId), tenantId, missing);
+  }
+
+  private Response startById(Request request) {
+    EngineError missing = ProcessDefinitions.missing(request);
+    long key = Dtos.keyOf(request.parameter("id"));
+    if (key <= 0) throw missing;
+    String tenantId =
+        request.tenants().isMultiTenant()
+            ? missing.ifNotFound(
+                () -> ReadCall.await(targets.tenantOfProcess(request.tenants(), key)))
+            : Tenants.DEFAULT;
+    return start(
+        request, new JsonWriter().open().key("processDefinitionKey", key), tenantId, missing);
+  }
+
+  /// @param start an open object that names the process
+  private Response start(Request request, JsonWriter start, String tenantId, EngineError missing) {
+    JsonBody body = request.body();
+    MaskGuard guard = request.tenants().guard().allowingOverwrite();
+    start
+        .text("tenantId", tenantId)
+        .text("businessId", body.text("businessKey"))
+        .json("variables", TypedValueReader.variables(body, "variables", guard));
+    Dtos.refuseUnread(body);
+    JsonNode started =
+        missing.ifNotFound(() -> v2.read(request, "POST /v2/process-instances", start));
+    return Response.json(
+        Instance.started(started, started.path("businessId").textValue(), tenantId).json());
+  }
+
+  private Response cancel(Request request) {
+    Filters options = Filters.of(request);
+    boolean mustExist = options.value("failIfNotExists") == null || options.flag("failIfNotExists");
+    options.refuseOthers();
+    EngineError missing = missing(request, 404, EngineError.INVALID_REQUEST);
+    long key = Dtos.keyOf(request.parameter("id"));
+    try {
+      if (key > 0) {
+        v2.send(
+            request,
+            "POST /v2/process-instances/{processInstanceKey}/cancellation",
+            key,
+            new JsonWriter().open());
+        return Response.done();
+      }
+    } catch (Problem e) {
+      if (e.status() != 404) throw e;
+    }
+    if (mustExist) throw missing;
+    return Response.done();
   }
 
   private Response get(Request request) {
@@ -178,6 +222,22 @@ record ProcessInstances(V2Calls v2, Queries queries) {
       @Nullable String tenantId,
       boolean hasEnded,
       boolean isSuspended) {
+
+    /// @param started has the keys of the instance and its definition, as `/v2` names them
+    static Instance started(JsonNode started, @Nullable String businessKey, String tenantId) {
+      String processId = started.path("processDefinitionId").asText();
+      return new Instance(
+          started.path("processInstanceKey").asLong(),
+          processId,
+          Dtos.definitionId(
+              processId,
+              started.path("processDefinitionVersion").asLong(),
+              started.path("processDefinitionKey").asLong()),
+          businessKey,
+          tenantId,
+          false,
+          false);
+    }
 
     static Instance of(Hit instance) {
       String processId = ProcessInstanceFields.PROCESS_DEFINITION_ID.of(instance);

@@ -6,8 +6,11 @@ import io.skep.adapter.rest.http.Request;
 import io.skep.converter.TypeVariables;
 import io.skep.domain.engine.kernel.permission.OnlyProcesses;
 import io.skep.domain.engine.process.job.JobCommand.ActivateJobs;
+import io.skep.domain.search.Order;
+import io.skep.domain.view.JobFields;
 import io.skep.http.Problem;
 import io.skep.port.in.TenantScope;
+import io.skep.port.in.query.JobSelection;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -16,14 +19,26 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param wantsVariables false for an empty list of variables, which an activation cannot express
 /// @param wantsProperties whether the job's headers are returned as `extensionProperties`
+/// @param criteria `null` if the engine can choose the jobs by itself
 record Topic(
     ActivateJobs activation,
     boolean wantsVariables,
     boolean deserializes,
-    boolean wantsProperties) {
+    boolean wantsProperties,
+    JobSelection.@Nullable Criteria criteria) {
 
+  private static final List<Order> USUAL_ORDER =
+      List.of(new Order(JobFields.PRIORITY, true), new Order(JobFields.CREATION_TIME, false));
+
+  /// @param orders empty for the order of the engine
   /// @throws Problem 400 for a filter that is not supported, 403 for a tenant of others
-  static Topic read(Request request, JsonBody topic, String worker, int maxTasks, int maxBytes) {
+  static Topic read(
+      Request request,
+      JsonBody topic,
+      String worker,
+      int maxTasks,
+      int maxBytes,
+      List<Order> orders) {
     List<String> names = topic.texts("variables");
     boolean wantsVariables = !topic.has("variables") || !names.isEmpty();
     var activation =
@@ -38,12 +53,23 @@ record Topic(
             processes(request, topic),
             false,
             false);
+    var filters = new Filters(topic);
+    if (!topic.text("businessKey", "").isEmpty())
+      filters.text("businessKey", JobFields.BUSINESS_ID);
+    if (!topic.text("processDefinitionId", "").isEmpty())
+      filters.key("processDefinitionId", JobFields.PROCESS_DEFINITION_KEY);
+    filters.anyKey("processDefinitionIdIn", JobFields.PROCESS_DEFINITION_KEY);
+    filters.anyVariable("processVariables", JobFields.PROCESS_INSTANCE_KEY);
     var read =
         new Topic(
             activation,
             wantsVariables,
             topic.bool("deserializeValues", false),
-            topic.bool("includeExtensionProperties", false));
+            topic.bool("includeExtensionProperties", false),
+            filters.size() == 0 && orders.isEmpty()
+                ? null
+                : new JobSelection.Criteria(
+                    filters.condition(), orders.isEmpty() ? USUAL_ORDER : orders));
     Dtos.refuseUnread(topic);
     return read;
   }

@@ -2,6 +2,7 @@ package io.skep.adapter.rest.camunda7;
 
 import io.skep.adapter.rest.command.Problems;
 import io.skep.domain.engine.process.job.ActivatedJob;
+import io.skep.domain.engine.process.job.JobCommand.ActivateJobs;
 import io.skep.domain.engine.process.job.JobCommand.YieldJobs;
 import io.skep.http.Problem;
 import io.skep.port.in.CommandGateway;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class TopicPoll {
   private static final long NO_WAIT = -1;
 
-  private final JobActivation activation;
+  private final Source source;
   private final CommandGateway commands;
   private final UnaryOperator<Receiver> guard;
 
@@ -35,9 +36,15 @@ final class TopicPoll {
 
   record Batch(Topic topic, List<ActivatedJob> jobs) {}
 
+  /// Activates the jobs of one topic, as [JobActivation#activate] does.
+  interface Source {
+    JobActivation.Request activate(
+        Topic topic, ActivateJobs command, long waitMs, Receiver receiver);
+  }
+
   /// @param guard puts the check of the caller's rights before a receiver
-  TopicPoll(JobActivation activation, CommandGateway commands, UnaryOperator<Receiver> guard) {
-    this.activation = activation;
+  TopicPoll(Source source, CommandGateway commands, UnaryOperator<Receiver> guard) {
+    this.source = source;
     this.commands = commands;
     this.guard = guard;
   }
@@ -102,7 +109,7 @@ final class TopicPoll {
         for (Topic topic : topics) {
           Receiver receiver = guard.apply(new TopicReceiver(topic));
           requests.add(
-              activation.activate(topic.activation().withMaxJobs(maxJobs), waitMs, receiver));
+              source.activate(topic, topic.activation().withMaxJobs(maxJobs), waitMs, receiver));
         }
         return end.join();
       } finally {

@@ -67,13 +67,12 @@ final class TypedValueReader {
   }
 
   /// Reads a property as [#variables] does, without the types, for comparisons.
-  static Map<String, String> values(JsonBody body, String property) {
+  static JsonObject values(JsonBody body, String property) {
     JsonObject typed = body.object(property);
-    var values = new LinkedHashMap<String, String>();
+    var values = new LinkedHashMap<String, byte[]>();
     for (int i = 0; i < typed.size(); i++)
-      values.put(
-          typed.name(i), new String(reader(typed.name(i), typed.value(i)).read().json(), UTF_8));
-    return values;
+      values.put(typed.name(i), reader(typed.name(i), typed.value(i)).read().json());
+    return objectOf(values);
   }
 
   private static TypedValueReader reader(String name, byte[] typed) {

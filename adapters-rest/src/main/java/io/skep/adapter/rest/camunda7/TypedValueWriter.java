@@ -3,6 +3,7 @@ package io.skep.adapter.rest.camunda7;
 import static io.skep.converter.TypeVariables.typeVariable;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.skep.adapter.rest.http.Attachments;
 import io.skep.converter.TypeVariables;
 import io.skep.domain.access.MaskedVariables;
 import io.skep.domain.json.Json;
@@ -57,9 +58,9 @@ final class TypedValueWriter {
     return value == null ? null : typed(name, value);
   }
 
-  /// The content of a `File` or `Bytes` variable.
+  /// The content of a `File` or `Bytes` variable, or the text of a string, number or boolean.
   ///
-  /// @throws Problem 404 if there is no such variable, 403 if it is masked, 400 for another type
+  /// @throws Problem 404 if there is no such variable, 403 if it is masked, 400 for another value
   Response download(String name) {
     byte[] value = variables.get(name);
     if (value == null) throw missing(name);
@@ -74,8 +75,13 @@ final class TypedValueWriter {
     if (type.equals("Bytes") && value[0] == '"' && TypedValueReader.isBase64(Json.unquote(value)))
       file = new StoredFile(name, "", "", Json.unquote(value));
     if (file != null) return file.download();
+    if (value[0] != '{' && value[0] != '[' && value[0] != 'n')
+      return Attachments.of(
+          "value.txt",
+          "text/plain; charset=UTF-8",
+          value[0] == '"' ? Json.unquote(value).getBytes(UTF_8) : value);
     throw Problem.invalid(
-        "Expected the variable '%s' to be of the type File or Bytes, but it is not. Get it without /data"
+        "Expected the variable '%s' to be a file, bytes, a string, a number or a boolean, but it is not. Get it without /data"
             .formatted(name));
   }
 

@@ -8,22 +8,19 @@ import io.skep.adapter.rest.http.JsonBody;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.search.ReadCall;
 import io.skep.domain.json.JsonObject;
-import io.skep.domain.search.Hits;
-import io.skep.domain.search.Page;
-import io.skep.domain.search.Search;
-import io.skep.domain.search.Tally;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.TaskFields;
+import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Hit;
 import io.skep.http.JsonWriter;
 import io.skep.http.Problem;
 import io.skep.http.Response;
 import io.skep.port.in.access.Operation;
 import io.skep.port.in.query.CommandTargets;
+import io.skep.port.in.query.DelegateWaits;
 import io.skep.port.in.query.Inbox;
 import io.skep.port.in.query.Queries;
 import io.skep.port.in.query.Worklist;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,9 +28,15 @@ import java.util.Set;
 
 /// The calls under `/task`.
 record UserTasks(
-    V2Calls v2, Queries queries, CommandTargets targets, Worklist worklist, Inbox inbox) {
+    V2Calls v2,
+    Queries queries,
+    CommandTargets targets,
+    Worklist worklist,
+    Inbox inbox,
+    DelegateWaits delegates) {
   private static final String TASK = "/task/{id}";
   private static final String NOT_FOUND = "NotFoundException";
+  private static final long DELEGATE_WAIT_MS = 5_000;
 
   void addTo(Endpoints endpoints) {
     for (String method : List.of("GET", "POST")) {
@@ -51,45 +54,33 @@ record UserTasks(
   }
 
   private Response list(Request request) {
-    var query = new TaskQuery(request);
-    int first = paging(request, "firstResult", 0);
-    int max = paging(request, "maxResults", Integer.MAX_VALUE);
-    int limit = Math.min(max, Page.MAX_LIMIT);
-    var tasks = new ArrayList<Hit>();
-    Hits hits;
-    do {
-      var page = new Page(limit - tasks.size(), first + tasks.size(), null, null);
-      var search = new Search(Entity.TASK, query.condition(), query.orders(), page, false);
-      hits = ReadCall.await(queries.search(request.tenants(), search));
-      tasks.addAll(hits.hits());
-    } while (hits.isCut() && !hits.hits().isEmpty());
-    if (max > limit && tasks.size() == limit)
-      throw Problem.invalid(
-          "Expected fewer than %d tasks, but there are more. Narrow the query, or set maxResults"
-              .formatted(limit));
+    Filters query = TaskQuery.read(request);
+    List<Hit> tasks = listing().page(request, query);
+    if (tasks.isEmpty() && awaitDelegates(request, query)) tasks = listing().page(request, query);
     Set<Long> suspended = ReadCall.await(inbox.suspendedAmong(request.tenants(), tasks));
     var out = new JsonWriter().openArray();
     for (Hit task : tasks) write(task, suspended.contains(task.id()), out);
     return Response.json(out.closeArray());
   }
 
-  private static int paging(Request request, String name, int otherwise) {
-    String text = request.query(name);
-    if (text == null) return otherwise;
-    int max = name.equals("firstResult") ? Page.MAX_LIMIT : Integer.MAX_VALUE;
-    if (text.matches("[0-9]{1,10}") && Long.parseLong(text) <= max) return Integer.parseInt(text);
-    throw Problem.invalid(
-        "Expected %s to be a number from 0 to %d, but it is '%s'".formatted(name, max, text));
+  private Response count(Request request) {
+    Filters query = TaskQuery.read(request);
+    long count = listing().total(request, query);
+    if (count == 0 && awaitDelegates(request, query)) count = listing().total(request, query);
+    return Listing.count(count);
   }
 
-  private Response count(Request request) {
-    var tally =
-        new Tally(Entity.TASK, new TaskQuery(request).condition(), List.of(TaskFields.STATE), null);
-    long count =
-        ReadCall.await(queries.count(request.tenants(), tally)).stream()
-            .mapToLong(Tally.Group::count)
-            .sum();
-    return Response.json(new JsonWriter().open().number("count", count).close());
+  private Listing listing() {
+    return new Listing(queries, Entity.TASK, TaskFields.STATE);
+  }
+
+  /// Clients expect an instance's next task to exist when their start or completion has returned.
+  ///
+  /// @return whether the query is worth repeating
+  private boolean awaitDelegates(Request request, Filters query) {
+    Condition instance = TaskQuery.instanceOf(query);
+    return instance != null
+        && ReadCall.await(delegates.beforeRead(request.tenants(), instance, DELEGATE_WAIT_MS));
   }
 
   private Response get(Request request) {

@@ -2,8 +2,11 @@ package io.skep.adapter.rest.camunda7;
 
 import static java.util.Objects.requireNonNull;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.skep.adapter.rest.http.Handler;
 import io.skep.adapter.rest.http.JsonBody;
+import io.skep.adapter.rest.http.Part;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
 import io.skep.adapter.rest.search.ReadCall;
@@ -12,7 +15,10 @@ import io.skep.http.Client;
 import io.skep.http.JsonWriter;
 import io.skep.http.Response;
 import io.skep.http.ResponseStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
@@ -20,6 +26,8 @@ import java.util.concurrent.CompletableFuture;
 /// tenants, permissions and masks, and their commands write the audit entries. Each method waits
 /// for the response, and throws the handler's [io.skep.http.Problem].
 final class V2Calls {
+  private static final ObjectMapper JSON = new ObjectMapper();
+
   private final Map<String, Handler> handlers = new HashMap<>();
 
   V2Calls(RouteTable table) {
@@ -32,6 +40,16 @@ final class V2Calls {
   /// @param body an object that is still open
   JsonBody send(Request request, String route, JsonWriter body) {
     return send(route, request.forwarded(Map.of(), body.close().bytes()));
+  }
+
+  /// The same for a response that may exceed the limits of a request's body.
+  JsonNode read(Request request, String route, JsonWriter body) {
+    return tree(call(route, request.forwarded(Map.of(), body.close().bytes())));
+  }
+
+  /// Calls a route that takes a form.
+  JsonNode read(Request request, String route, List<Part> form) {
+    return tree(call(route, request.forwarded(form)));
   }
 
   /// Calls a route with one key in its path.
@@ -51,9 +69,21 @@ final class V2Calls {
   }
 
   private JsonBody send(String route, Request forwarded) {
+    return JsonBody.parse(call(route, forwarded));
+  }
+
+  private static JsonNode tree(byte[] json) {
+    try {
+      return JSON.readTree(json);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private byte[] call(String route, Request forwarded) {
     var client = new WaitingClient(new CompletableFuture<>());
     requireNonNull(handlers.get(route), route).handle(forwarded, client);
-    return JsonBody.parse(ReadCall.await(client.response()).body());
+    return ReadCall.await(client.response()).body();
   }
 
   private record WaitingClient(CompletableFuture<Response> response) implements Client {

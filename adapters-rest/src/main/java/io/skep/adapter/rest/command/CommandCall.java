@@ -75,14 +75,18 @@ final class CommandCall<A extends Answer> implements OneCommandHandler {
     long ms = timeoutMs.applyAsLong(request);
     if (!request.isForm()) request.body().refuseRest();
     request.rate().count(command);
-    Command traced = commands.takesTraces() ? request.traced(command) : command;
-    Command restricted = Tenants.restrict(traced, request);
-    Command own =
-        request.isByHand()
-            ? request.caller().attributeByHand(restricted)
-            : request.caller().attribute(restricted);
+    Command own = inCallersName(command, request, commands);
     IdempotencyKey key = request.idempotencyKey();
     commands.send(key == null ? own : key.around(own), ms, reply -> reply(reply, command, client));
+  }
+
+  /// Adds the request's trace, and its caller's scope and name, to a command.
+  static Command inCallersName(Command command, Request request, CommandGateway commands) {
+    Command traced = commands.takesTraces() ? request.traced(command) : command;
+    Command restricted = Tenants.restrict(traced, request);
+    return request.isByHand()
+        ? request.caller().attributeByHand(restricted)
+        : request.caller().attribute(restricted);
   }
 
   private void reply(Reply reply, Command command, Client client) {

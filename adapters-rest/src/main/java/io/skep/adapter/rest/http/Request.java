@@ -35,6 +35,7 @@ public final class Request {
   private final Caller caller;
   private final TenantScope tenants;
   private @Nullable JsonBody body;
+  private @Nullable List<Part> parts;
   private boolean convertsScalars;
 
   /// `null` if the body has come in whole.
@@ -76,6 +77,13 @@ public final class Request {
     copy.rate = rate;
     copy.idempotencyKey = idempotencyKey;
     copy.refusals = refusals;
+    return copy;
+  }
+
+  /// The same for a request with a form, whose parts are replaced.
+  public Request forwarded(List<Part> parts) {
+    Request copy = forwarded(Map.of(), new byte[0]);
+    copy.parts = parts;
     return copy;
   }
 
@@ -308,6 +316,6 @@ public final class Request {
   ///
   /// @throws Problem if it is of another type or malformed
   public List<Part> parts() {
-    return Part.read(new FormStream(this));
+    return parts != null ? parts : Part.read(new FormStream(this));
   }
 }

@@ -44,7 +44,8 @@ public final class ReadCall {
         client.answerLater(inRoom(request, read), failure -> reported(request, failure));
   }
 
-  private static RuntimeException reported(Request request, Throwable failure) {
+  /// The same as [#problem], and reports a missing permission for the audit log.
+  public static RuntimeException reported(Request request, Throwable failure) {
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
     if (cause instanceof ReadForbiddenException forbidden)
       request.refused(requireNonNull(forbidden.getMessage()));

@@ -36,7 +36,7 @@ class TopicPollTest {
   private final List<PartitionRequest> sent = new CopyOnWriteArrayList<>();
   private final TopicPoll poll =
       new TopicPoll(
-          (command, waitMs, _, receiver) -> {
+          (_, command, waitMs, receiver) -> {
             calls.add(new Call(command, waitMs, receiver));
             return () -> canceled.add(command.type() + " " + waitMs);
           },
@@ -141,7 +141,7 @@ class TopicPollTest {
     List<Topic> topics =
         Stream.of(types)
             .map(type -> new ActivateJobs(type, "w", 1, maxJobs, List.of(), List.of(), 1 << 20))
-            .map(activation -> new Topic(activation, true, false, false))
+            .map(activation -> new Topic(activation, true, false, false, null))
             .toList();
     return CompletableFuture.supplyAsync(
         () ->

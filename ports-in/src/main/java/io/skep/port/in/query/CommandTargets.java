@@ -19,6 +19,10 @@ public interface CommandTargets {
   /// reach the caller before a command has done that.
   CompletionStage<Hit> task(TenantScope scope, long taskKey);
 
+  /// The tenant of a process definition of the caller's tenants. This checks no permission, so the
+  /// result is only for a command that does.
+  CompletionStage<String> tenantOfProcess(TenantScope scope, long processDefinitionKey);
+
   /// Those of some element instances that are an iteration of a multi-instance activity, or inside
   /// one. This checks no permission: pass only the elements of jobs or tasks that the caller has.
   CompletionStage<Set<Long>> insideMultiInstance(TenantScope scope, Set<Long> elementInstanceKeys);

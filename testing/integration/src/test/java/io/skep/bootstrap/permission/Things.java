@@ -73,7 +73,7 @@ public final class Things {
   /// The ids of the things here; none if the permission is given on `*` only.
   static List<String> idsOf(Permit permit) {
     return switch (permit.resourceType()) {
-      case PROCESS_DEFINITION -> List.of("order", "simple", "quick");
+      case PROCESS_DEFINITION -> List.of("order", "simple", "quick", "delegating");
       case DECISION_DEFINITION -> List.of("price");
       case DECISION_REQUIREMENTS_DEFINITION -> List.of("prices");
       case RESOURCE ->
@@ -210,6 +210,7 @@ public final class Things {
       case "newForm" -> deploy("spare.form", FORM.formatted("spare"), "formKey");
       case "newResource" -> deploy("spare", id, "resourceKey");
       case "newInstance" -> start("simple", id);
+      case "newDelegatingInstance" -> start("delegating", id);
       case "newSuspendedInstance" -> {
         String key = start("simple", id);
         run("POST /v2/process-instances/" + key + "/suspension", "");

@@ -163,7 +163,8 @@ public sealed interface JobCommand extends Command {
   }
 
   /// Waits for jobs that a worker wants pushed. A gateway sends it without keys; the partition's
-  /// leader keeps it until there are jobs, puts in their keys, and only then has it run.
+  /// leader keeps it until there are jobs, puts in their keys, and only then has it run. With
+  /// [Feature#JOBS_BY_KEY], a gateway can name the keys itself; the request then runs at once.
   ///
   /// @param streamId by which the gateway tells its streams apart
   /// @param tenantIds one; whoever wants the jobs of several opens a stream for each

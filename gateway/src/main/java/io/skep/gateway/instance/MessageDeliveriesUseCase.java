@@ -1,0 +1,178 @@
+package io.skep.gateway.instance;
+
+import io.skep.domain.engine.Answer.MessageTaken;
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.Rejection;
+import io.skep.domain.engine.process.message.CorrelationCommand.CorrelateAtOnce;
+import io.skep.domain.json.JsonObject;
+import io.skep.domain.problem.ProblemCode;
+import io.skep.port.in.CommandGateway;
+import io.skep.port.in.TenantScope;
+import io.skep.port.in.query.MessageDeliveries;
+import io.skep.port.in.query.ReadingException;
+import io.skep.port.out.Clock;
+import io.skep.port.out.Reply;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.function.UnaryOperator;
+
+/// Sends the messages that a [ReceiverSearch] has planned.
+final class MessageDeliveriesUseCase implements MessageDeliveries {
+  private static final long CONFIGURED_TIMEOUT = 0;
+
+  /// A search can show a subscription before the partition of its correlation key has it.
+  private static final long OPENING_MS = 5_000;
+
+  private final OpenWork work;
+  private final CommandGateway commands;
+  private final Clock clock;
+
+  @Inject
+  MessageDeliveriesUseCase(OpenWork work, CommandGateway commands, Clock clock) {
+    this.work = work;
+    this.commands = commands;
+    this.clock = clock;
+  }
+
+  @Override
+  public CompletionStage<Result> plan(TenantScope scope, Selection selection, long waitMs) {
+    return CompletableFuture.supplyAsync(
+        () -> new ReceiverSearch(work, scope, selection).plan(new Backoff(clock, waitMs)),
+        Thread::startVirtualThread);
+  }
+
+  @Override
+  public CompletionStage<Result> deliver(
+      TenantScope scope,
+      Selection selection,
+      long waitMs,
+      JsonObject variables,
+      UnaryOperator<Command> envelope) {
+    return CompletableFuture.supplyAsync(
+        () -> {
+          var search = new ReceiverSearch(work, scope, selection);
+          Result plan = search.plan(new Backoff(clock, waitMs));
+          return plan instanceof Found found
+              ? new Delivery(search, selection, variables, envelope).run(found)
+              : plan;
+        },
+        Thread::startVirtualThread);
+  }
+
+  private final class Delivery {
+    private final ReceiverSearch search;
+    private final Selection selection;
+    private final JsonObject variables;
+    private final UnaryOperator<Command> envelope;
+    private final List<Message> sent = new ArrayList<>();
+
+    Delivery(
+        ReceiverSearch search,
+        Selection selection,
+        JsonObject variables,
+        UnaryOperator<Command> envelope) {
+      this.search = search;
+      this.selection = selection;
+      this.variables = variables;
+      this.envelope = envelope;
+    }
+
+    Result run(Found plan) {
+      Start start = plan.start();
+      if (start != null) {
+        Reply reply = correlate("", selection.businessId());
+        if (reply instanceof Reply.Answered(MessageTaken taken))
+          return new Found(
+              List.of(),
+              new Start(
+                  taken.processInstanceKey(),
+                  start.processId(),
+                  start.version(),
+                  start.definitionKey()),
+              List.of());
+        if (!isNotFound(reply)) return new Failed(reply);
+      }
+      for (Message message : plan.messages()) {
+        Reply reply = send(message);
+        if (reply instanceof Reply.Answered(MessageTaken _)) sent.add(message);
+        else if (!isNotFound(reply)) return new Failed(sent.isEmpty() ? reply : partial(reply));
+      }
+      if (!sent.isEmpty() || selection.mode() == Mode.ALL)
+        return new Found(List.copyOf(sent), null, List.of());
+      String text =
+          plan.pending().stream().anyMatch(Pending::isBusy)
+              ? "Expected a selected instance to wait for the message '%s', but it still has open jobs. Check their workers, and send the message again"
+              : "Expected a selected instance to wait for the message '%s', or a process to start with it, but there is neither";
+      return new Failed(
+          new Reply.Answered(
+              new Rejection(
+                  Rejection.Reason.NOT_FOUND,
+                  text.replace("%s", selection.name()),
+                  ProblemCode.NO_RECEIVER)));
+    }
+
+    /// The reply is "not found" only if the receivers no longer wait.
+    private Reply send(Message message) {
+      var backoff = new Backoff(clock, OPENING_MS);
+      try {
+        if (isBehindOpenSubscription(message))
+          return new Reply.Refused(
+              Reply.Reason.INTERRUPTED,
+              "an instance that has received it still waits for it with the same correlation key",
+              -1);
+        while (true) {
+          Reply reply = correlate(message.correlationKey(), message.businessId());
+          if (!isNotFound(reply) || !search.isAwaited(message)) return reply;
+          if (!backoff.pause())
+            return new Reply.Refused(
+                Reply.Reason.UNREACHABLE,
+                "Expected the subscription to the message '%s' to be open on the partition of its correlation key, but it is not yet: try again"
+                    .formatted(selection.name()),
+                -1);
+        }
+      } catch (CompletionException e) {
+        return ReadingException.replyOf(e);
+      }
+    }
+
+    /// A non-interrupting subscription would take the messages of those that share its address.
+    private boolean isBehindOpenSubscription(Message message) {
+      if (sent.isEmpty()) return false;
+      Message last = sent.getLast();
+      return last.correlationKey().equals(message.correlationKey())
+          && last.businessId().equals(message.businessId())
+          && search.isAwaited(last);
+    }
+
+    private Reply correlate(String correlationKey, String businessId) {
+      var command =
+          new CorrelateAtOnce(
+              selection.name(), correlationKey, variables, selection.tenantId(), businessId);
+      return commands.ask(envelope.apply(command), CONFIGURED_TIMEOUT).join();
+    }
+
+    /// Clients repeat a request whose failure says that nothing has happened.
+    private Reply partial(Reply failure) {
+      String reason =
+          switch (failure) {
+            case Reply.Refused refused -> refused.message();
+            case Reply.Answered(Rejection rejection) -> rejection.message();
+            case Reply.Answered other -> other.toString();
+          };
+      return new Reply.Refused(
+          Reply.Reason.INTERRUPTED,
+          "Expected the message '%s' to reach all selected instances, but it has reached only some: %s"
+              .formatted(selection.name(), reason),
+          -1);
+    }
+  }
+
+  private static boolean isNotFound(Reply reply) {
+    return reply instanceof Reply.Answered(Rejection rejection)
+        && rejection.reason() == Rejection.Reason.NOT_FOUND;
+  }
+}

@@ -1,0 +1,28 @@
+package io.skep.port.in.query;
+
+import io.skep.domain.view.field.Condition;
+import io.skep.port.in.TenantScope;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+
+/// Waits for the jobs that Camunda 7 runs before a call returns: listeners, and the delegates and
+/// scripts of converted models. External tasks are wait states there, and do not count. Each method
+/// follows only the instances that have such a job when it begins. The returned stages fail like
+/// those of [Queries].
+public interface DelegateWaits {
+
+  /// Waits for the instances that the caller may update, and that may be about to subscribe to a
+  /// signal: their model names the signal, or calls another process.
+  ///
+  /// @param among the keys of root instances to wait for instead; empty for all
+  /// @param waitMs 0 to look only once
+  /// @return the keys of the root instances that still have such jobs
+  CompletionStage<List<Long>> beforeSignal(
+      TenantScope scope, String tenantId, String signalName, List<Long> among, long waitMs);
+
+  /// Waits for the instances of the caller's tenants that match a condition, and for those that
+  /// they call. This checks no permission, so the result must not reach the caller.
+  ///
+  /// @return whether any running instance matches
+  CompletionStage<Boolean> beforeRead(TenantScope scope, Condition instances, long waitMs);
+}
