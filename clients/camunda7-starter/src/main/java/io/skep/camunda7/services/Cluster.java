@@ -9,6 +9,7 @@ import io.skep.spring.client.SkepException;
 import io.skep.spring.transaction.Command;
 import io.skep.spring.transaction.Outbox;
 import io.skep.spring.transaction.Receipt;
+import io.skep.spring.transaction.ReceiverLookup;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Date;
@@ -26,6 +27,7 @@ public final class Cluster {
   public static final Map<String, ?> RUNNING = Map.of("$in", List.of("ACTIVE", "SUSPENDED"));
 
   public final EngineApi api;
+  final ReceiverLookup receivers;
   public final VariableConverter variables;
   public final Outbox outbox;
   private final SkepClient client;
@@ -38,6 +40,7 @@ public final class Cluster {
       InstanceIds ids,
       Outbox outbox) {
     this.api = api;
+    receivers = new ReceiverLookup(client);
     this.variables = variables;
     this.client = client;
     this.ids = ids;

@@ -1,7 +1,16 @@
 package io.skep.camunda7.services;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.api.model.MessageDelivery;
+import io.skep.api.model.MessageDeliveryStart;
+import io.skep.api.model.MessageReceiver;
+import io.skep.api.model.MessageToReceivers;
+import io.skep.api.model.PendingMessageReceiver;
+import io.skep.camunda7.api.UnsupportedCallException;
+import io.skep.camunda7.services.Receivers.Expected;
 import io.skep.spring.transaction.Command;
+import io.skep.spring.transaction.Inbox;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -12,15 +21,17 @@ import org.jspecify.annotations.Nullable;
 
 /// A `MessageCorrelationBuilder`.
 ///
-/// In Camunda 7 the sender selects the receiver, and in Skep the model defines a correlation key.
-/// This class finds the selected subscription and sends the message with that subscription's key.
+/// Skep plans the delivery in a dry run, so that a mismatch throws before the transaction commits.
+/// A receiver that already waits gets the planned message. For one that is still on its way, the
+/// outbox keeps the criteria, and repeats the dry run.
 public final class Correlation {
-  private static final String SUBSCRIPTIONS = "message-subscriptions";
+  /// For how many possible receivers the types of replaced variables are looked up.
+  private static final int MAX_TYPE_LOOKUPS = 10;
 
   private final Cluster cluster;
   private final String name;
   private final Map<String, JsonNode> payload = new LinkedHashMap<>();
-  private final List<Map<String, String>> conditions = new ArrayList<>();
+  private final Map<String, JsonNode> conditions = new LinkedHashMap<>();
   private @Nullable String businessKey;
   private @Nullable String instanceId;
   private @Nullable String tenantId;
@@ -42,7 +53,9 @@ public final class Correlation {
   }
 
   public Correlation processInstanceVariableEquals(String variable, @Nullable Object value) {
-    conditions.add(Map.of("name", variable, "value", cluster.jsonText(value)));
+    conditions.put(
+        cluster.required("a variable name", variable),
+        cluster.json(Collections.singletonMap("value", value)).get("value"));
     return this;
   }
 
@@ -98,104 +111,133 @@ public final class Correlation {
   }
 
   public Object correlateStartMessage() {
-    JsonNode event = startEvent();
-    if (event == null) throw mismatch("No process definition matches");
-    return start(event);
+    MessageDelivery plan = planStart();
+    if (!plan.hasStart()) throw mismatch("No process definition matches");
+    return start(plan.start());
+  }
+
+  private MessageDelivery planStart() {
+    return new Receivers(cluster, name, cluster.tenantOr(tenantId), null, null, Map.of())
+        .plan("START", false);
   }
 
   private List<Object> deliver(boolean toAll) {
-    if (!onlyStarts) {
-      LastWrite.settle(cluster, instanceId, businessKey);
-      Receivers selected = Receivers.select(cluster, instanceId, businessKey, conditions, tenantId);
-      // In this order, an instance that reaches its wait state meanwhile is seen by one of the two.
-      List<JsonNode> waiting = selected.subscriptions(name);
-      Receivers.Moving moving = waiting.isEmpty() ? selected.moving() : null;
-      if (waiting.isEmpty()) waiting = selected.subscriptions(name);
-      if (waiting.size() > 1 && !toAll)
-        throw mismatch("Expected one execution, but %d match".formatted(waiting.size()));
-      if (!waiting.isEmpty()) return sendTo(waiting);
-      if (moving != null && (instanceId != null || startEvent() == null))
-        return sendWhenWaiting(moving);
+    // No instance has an empty business key.
+    if (onlyStarts || "".equals(businessKey))
+      return instanceId == null ? send(planStart(), cluster.tenantOr(tenantId)) : List.of();
+    LastWrite.settle(cluster, instanceId, businessKey);
+    Scope scope = instanceId == null ? null : Scope.find(cluster, instanceId);
+    if (instanceId != null && scope == null) return List.of();
+    var selected =
+        new Receivers(
+            cluster,
+            name,
+            tenantId == null && scope != null ? scope.tenantId() : cluster.tenantOr(tenantId),
+            scope == null ? null : scope.instance(),
+            businessKey,
+            conditions);
+    // Starts are read before the plan, so that one which is sent meanwhile is not missed.
+    List<Expected> unstarted = selected.unstarted();
+    if (scope != null && scope.start() != null) {
+      if (!unstarted.isEmpty()) return sendLater(selected, unstarted);
+      String key = cluster.keyOf(scope.instance());
+      return key == null ? List.of() : deliver(selected.only(key), unstarted, toAll);
     }
-    JsonNode event = instanceId == null ? startEvent() : null;
-    return event == null ? List.of() : List.of(result("ProcessDefinition", start(event)));
+    return deliver(selected, unstarted, toAll);
   }
 
-  /// Skep delivers one message to one instance of each process that waits with its key.
-  private List<Object> sendTo(List<JsonNode> waiting) {
-    Map<List<String>, List<JsonNode>> byKey = new LinkedHashMap<>();
-    for (JsonNode each : waiting) {
-      var key = List.of(each.path("tenantId").asText(), each.path("correlationKey").asText());
-      byKey.computeIfAbsent(key, absent -> new ArrayList<>()).add(each);
+  private List<Object> deliver(Receivers selected, List<Expected> unstarted, boolean toAll) {
+    String mode = toAll ? "ALL" : "ONE";
+    boolean stores = cluster.outbox.wouldStore();
+    // Without criteria, the busy instance may well be that of the sending delegate.
+    boolean expectsNone = !selected.hasCriteria() && Inbox.isRunningJob();
+    boolean waits = stores ? (toAll && !Inbox.isRunningJob()) : !expectsNone;
+    MessageDelivery plan = selected.plan(mode, waits);
+    boolean looksAhead = !expectsNone && (selected.hasCriteria() || !toAll);
+    var expected = new ArrayList<>(looksAhead ? unstarted : List.<Expected>of());
+    if (looksAhead && isEmpty(plan) && expected.isEmpty()) {
+      expected.addAll(selected.expectedIn(plan, stores));
+      // An instance's last command may have left the outbox since the plan.
+      boolean wasIdle = plan.pendingInstances().stream().noneMatch(PendingMessageReceiver::isBusy);
+      if (expected.isEmpty() && wasIdle && !plan.pendingInstances().isEmpty()) {
+        plan = selected.plan(mode, waits);
+        if (isEmpty(plan)) expected.addAll(selected.expectedIn(plan, stores));
+      }
     }
-    byKey.forEach((key, selected) -> requireNoOthers(key.get(0), key.get(1), selected.size()));
-    byKey.forEach(
-        (key, selected) -> {
-          Map<String, Integer> byProcess = new LinkedHashMap<>();
-          int sent = 0;
-          for (JsonNode each : selected) {
-            if (byProcess.merge(each.path("processDefinitionId").asText(), 1, Integer::sum) <= sent)
-              continue;
-            sent++;
-            Map<String, JsonNode> values =
-                Scope.replacing(cluster, each.path("elementInstanceKey").asText(), payload);
-            Command message =
-                Command.correlate(name, key.get(1), values).with("tenantId", key.get(0));
-            send(message.orderedBy(cluster.instanceIdOf(each), Cluster.text(each, "businessId")));
-          }
-        });
-    return waiting.stream().map(each -> result(() -> cluster.instanceIdOf(each))).toList();
+    if (!toAll)
+      return isEmpty(plan) ? sendLater(selected, expected) : send(plan, selected.tenantId());
+    var results = new ArrayList<>(send(plan, selected.tenantId()));
+    if (plan.hasStart() || !(stores || isEmpty(plan))) return results;
+    for (Expected each : expected)
+      results.addAll(sendLater(selected.only(each.id()), List.of(each)));
+    return results;
   }
 
-  private void requireNoOthers(String tenant, String key, int selected) {
-    Map<String, ?> filter =
-        Map.of("messageName", name, "correlationKey", key, "tenantId", tenant, "isOpen", true);
-    if (cluster.count(SUBSCRIPTIONS, filter) > selected)
-      throw cluster.failure(
-          "Expected only the selected instance to wait for the message '%s' with the correlation key '%s', but others do too. Give the message a correlation key that identifies one instance",
-          name, key);
+  private static boolean isEmpty(MessageDelivery plan) {
+    return plan.messages().isEmpty() && !plan.hasStart();
   }
 
-  private List<Object> sendWhenWaiting(Receivers.Moving receiver) {
-    Map<String, JsonNode> values = Scope.replacing(cluster, receiver.id(), payload);
-    Command message = Command.correlate(name, null, values).with("tenantId", receiver.tenantId());
-    // A business key also selects the instances that this one will call.
-    boolean byBusinessKey = instanceId == null && conditions.isEmpty();
+  private List<Object> send(MessageDelivery plan, String receiverTenant) {
+    if (plan.hasStart()) return List.of(result("ProcessDefinition", start(plan.start())));
+    var results = new ArrayList<Object>();
+    for (MessageToReceivers planned : plan.messages()) {
+      MessageReceiver first = planned.receivers().get(0);
+      Map<String, JsonNode> values = Scope.replacing(cluster, first.elementInstanceKey(), payload);
+      Command message =
+          Command.correlate(name, planned.correlationKey(), values)
+              .with("businessId", planned.hasBusinessId() ? planned.businessId() : null)
+              .with("tenantId", receiverTenant)
+              .orderedBy(idOf(first), null);
+      try {
+        cluster.send(message);
+      } catch (RuntimeException e) {
+        throw Cluster.isRejection(e, 404) ? mismatch("The execution no longer waits") : e;
+      }
+      for (MessageReceiver each : planned.receivers()) results.add(result(() -> idOf(each)));
+    }
+    return results;
+  }
+
+  private String idOf(MessageReceiver receiver) {
+    return cluster.idOf(Long.parseLong(receiver.processInstanceKey()));
+  }
+
+  /// Sends one message to whichever selected instance waits for it first.
+  private List<Object> sendLater(Receivers selected, List<Expected> candidates) {
+    if (candidates.isEmpty()) return List.of();
+    Map<String, JsonNode> values = payload;
+    for (Expected each : candidates.subList(0, Math.min(candidates.size(), MAX_TYPE_LOOKUPS)))
+      values = Scope.replacing(cluster, each.id(), values);
+    Command message =
+        Command.deliver(name, selected.filter(), values).with("tenantId", selected.tenantId());
+    Expected only = candidates.size() == 1 ? candidates.get(0) : null;
     try {
-      cluster.send(message.orderedBy(byBusinessKey ? null : receiver.id(), receiver.businessId()));
+      cluster.send(
+          only == null
+              ? message.orderedBy(null, businessKey)
+              : message.orderedBy(only.id(), only.businessId()));
     } catch (RuntimeException e) {
       if (Cluster.isRejection(e, 404)) return List.of();
       throw e;
     }
-    return List.of(result(receiver::id));
+    return List.of(
+        result(
+            () -> {
+              if (only != null) return only.id();
+              throw new UnsupportedCallException(
+                  "The receiver of a message that several instances are on their way to",
+                  "Select one instance with processInstanceId, or do not use the result.");
+            }));
   }
 
-  private void send(Command message) {
-    try {
-      cluster.send(message);
-    } catch (RuntimeException e) {
-      throw Cluster.isRejection(e, 404) ? mismatch("The execution no longer waits") : e;
-    }
-  }
-
-  private @Nullable JsonNode startEvent() {
-    Map<String, ?> filter =
-        Map.of(
-            "messageName",
-            name,
-            "messageSubscriptionType",
-            "START_EVENT",
-            "tenantId",
-            cluster.tenantOr(tenantId));
-    return cluster.first(SUBSCRIPTIONS, filter);
-  }
-
-  private Object start(JsonNode event) {
+  private Object start(MessageDeliveryStart definition) {
     Command start =
         Command.startByMessage(name, payload)
             .with("businessId", businessKey)
             .with("tenantId", tenantId);
-    return Instance.started(cluster, cluster.send(start).id(), businessKey, () -> event);
+    ObjectNode fields = definition.json().deepCopy();
+    fields.put("tenantId", cluster.tenantOr(tenantId));
+    return Instance.started(cluster, cluster.send(start).id(), businessKey, () -> fields);
   }
 
   private Object result(Supplier<String> receiverId) {

@@ -1,6 +1,10 @@
 package io.skep.camunda7.services;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.api.model.CreateProcessInstanceRequest;
+import io.skep.api.model.MessageDelivery;
+import io.skep.api.model.PendingMessageReceiver;
+import io.skep.spring.client.SkepException;
 import io.skep.spring.transaction.Command;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -9,117 +13,97 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// The instances that the sender of a message has selected.
-final class Receivers {
-  private static final Map<String, ?> OPEN_JOB =
-      Map.of("$notIn", List.of("COMPLETED", "CANCELED", "ERROR_THROWN"));
+/// The criteria of a message. Skep selects the receivers by them. This class adds what only the
+/// application knows: the instances that have commands in its outbox.
+///
+/// @param instanceId the application's ID of an instance, or its key
+/// @param variables values in the scope of the instance
+record Receivers(
+    Cluster cluster,
+    String messageName,
+    String tenantId,
+    @Nullable String instanceId,
+    @Nullable String businessKey,
+    Map<String, JsonNode> variables) {
 
-  private final Cluster cluster;
-  private final Map<String, Object> filter = new LinkedHashMap<>();
-  private final List<Command> starts = new ArrayList<>();
+  /// An instance that may wait for the message later.
+  record Expected(String id, @Nullable String businessId) {}
 
-  /// Null if the sender has named no criterion.
-  private @Nullable List<JsonNode> instances;
-
-  /// An instance that has not reached its next wait states.
-  record Moving(String id, @Nullable String businessId, @Nullable String tenantId) {}
-
-  private Receivers(Cluster cluster) {
-    this.cluster = cluster;
+  boolean hasCriteria() {
+    return instanceId != null || businessKey != null || !variables.isEmpty();
   }
 
-  /// @param conditions comparisons of variables
-  static Receivers select(
-      Cluster cluster,
-      @Nullable String instanceId,
-      @Nullable String businessKey,
-      List<Map<String, String>> conditions,
-      @Nullable String tenantId) {
-    var selected = new Receivers(cluster);
-    if (tenantId != null) selected.filter.put("tenantId", tenantId);
-    if (instanceId == null && businessKey == null && conditions.isEmpty()) return selected;
-    var running = new LinkedHashMap<>(selected.filter);
-    running.put("state", "ACTIVE");
-    if (businessKey != null) running.put("businessId", businessKey);
-    if (!conditions.isEmpty()) running.put("variables", conditions);
-    // Starts are read before instances, so that one which is sent meanwhile is not missed.
-    if (instanceId != null) {
-      Scope scope = Scope.find(cluster, instanceId);
-      Command start = scope == null ? null : scope.start();
-      if (start != null) selected.starts.add(start);
-      if (scope == null || start != null) selected.instances = List.of();
-      else {
-        running.put("processInstanceKey", scope.instance());
-        running.putIfAbsent("tenantId", scope.tenantId());
-        selected.filter.putIfAbsent("tenantId", scope.tenantId());
-      }
-    } else if (businessKey != null) {
-      selected.starts.addAll(cluster.outbox.pendingStarts(businessKey));
-    } else {
+  /// Returns the filter of a delivery.
+  Map<String, Object> filter() {
+    var filter = new LinkedHashMap<String, Object>();
+    if (instanceId != null) filter.put("processInstanceKey", instanceId);
+    if (businessKey != null) filter.put("businessId", businessKey);
+    if (!variables.isEmpty()) filter.put("variables", variables);
+    return filter;
+  }
+
+  /// Returns the same criteria for one instance.
+  Receivers only(String id) {
+    return new Receivers(cluster, messageName, tenantId, id, businessKey, variables);
+  }
+
+  /// Asks Skep what the message would do.
+  ///
+  /// @param mode `ONE`, `ALL` or `START`
+  /// @param waits whether Skep waits for instances that have work under way
+  MessageDelivery plan(String mode, boolean waits) {
+    var request =
+        Map.of("name", messageName, "tenantId", tenantId, "mode", mode, "filter", filter());
+    try {
+      return cluster.receivers.ofMessage(request, waits);
+    } catch (SkepException e) {
+      String reason = String.valueOf(e.getMessage());
+      throw (RuntimeException)
+          (e.hasCode("AMBIGUOUS_RECEIVER")
+              ? cluster.api.create(
+                  "engine.MismatchingMessageCorrelationException", messageName, reason)
+              : cluster.api.create("engine.ProcessEngineException", reason, e));
+    }
+  }
+
+  /// Returns the selected instances whose starts have not been sent.
+  List<Expected> unstarted() {
+    List<@Nullable Command> starts = new ArrayList<>();
+    if (instanceId != null) starts.add(cluster.outbox.pendingStart(instanceId));
+    else if (businessKey != null) starts.addAll(cluster.outbox.pendingStarts(businessKey));
+    else
       cluster.outbox.uncommitted().stream()
           .map(Command::instanceId)
           .filter(id -> id != null && cluster.outbox.isUncommitted(id))
           .distinct()
-          .map(cluster.outbox::pendingStart)
-          .filter(Objects::nonNull)
-          .forEach(selected.starts::add);
-    }
-    selected.starts.removeIf(start -> !matches(start, businessKey, conditions));
-    if (selected.instances == null)
-      selected.instances = cluster.search("process-instances", running);
-    return selected;
+          .forEach(id -> starts.add(cluster.outbox.pendingStart(id)));
+    var expected = new ArrayList<Expected>();
+    for (Command start : starts)
+      if (start != null && matches(start))
+        expected.add(new Expected(Objects.requireNonNull(start.instanceId()), start.businessId()));
+    return expected;
   }
 
-  private static boolean matches(
-      Command start, @Nullable String businessKey, List<Map<String, String>> conditions) {
-    JsonNode variables = start.body().path("variables");
-    return (businessKey == null || businessKey.equals(start.businessId()))
-        && conditions.stream()
+  private boolean matches(Command start) {
+    var request = new CreateProcessInstanceRequest(start.body());
+    JsonNode given = request.variables();
+    return request.tenantId().equals(tenantId)
+        && (businessKey == null || businessKey.equals(start.businessId()))
+        && variables.entrySet().stream()
             .allMatch(
-                each -> variables.path(each.get("name")).toString().equals(each.get("value")));
+                each -> given.path(each.getKey()).toString().equals(each.getValue().toString()));
   }
 
-  /// Returns their open subscriptions for a message.
-  List<JsonNode> subscriptions(String messageName) {
-    if (instances != null && instances.isEmpty()) return List.of();
-    var open = new LinkedHashMap<>(filter);
-    open.putAll(Map.of("messageName", messageName, "isOpen", true));
-    if (instances != null)
-      open.put(
-          "processInstanceKey", Map.of("$in", instances.stream().map(Receivers::keyOf).toList()));
-    return cluster.search("message-subscriptions", open);
-  }
-
-  /// Returns one of them that has unsent commands or open jobs, and so may yet wait for a message.
-  @Nullable Moving moving() {
-    if (!starts.isEmpty()) {
-      Command start = starts.get(0);
-      return new Moving(
-          Objects.requireNonNull(start.instanceId()),
-          start.businessId(),
-          Cluster.text(start.body(), "tenantId"));
+  /// Returns those of a plan's pending instances that have unsent commands or, if `orJobs` is set,
+  /// work under way.
+  List<Expected> expectedIn(MessageDelivery plan, boolean orJobs) {
+    var expected = new ArrayList<Expected>();
+    for (PendingMessageReceiver each : plan.pendingInstances()) {
+      String id = cluster.idOf(Long.parseLong(each.processInstanceKey()));
+      String businessId = each.hasBusinessId() ? each.businessId() : null;
+      if ((orJobs && each.isBusy()) || cluster.outbox.hasPending(id, businessId))
+        expected.add(new Expected(id, businessId));
     }
-    for (JsonNode instance : Objects.requireNonNullElse(instances, List.<JsonNode>of())) {
-      var candidate =
-          new Moving(
-              cluster.instanceIdOf(instance),
-              Cluster.text(instance, "businessId"),
-              Cluster.text(instance, "tenantId"));
-      Map<String, ?> jobs =
-          Map.of(
-              "tenantId",
-              instance.path("tenantId"),
-              "$or",
-              LastWrite.inOrBelow(List.of(keyOf(instance))),
-              "state",
-              OPEN_JOB);
-      if (cluster.outbox.hasPending(candidate.id(), candidate.businessId())
-          || cluster.first("jobs", jobs) != null) return candidate;
-    }
-    return null;
-  }
-
-  private static String keyOf(JsonNode instance) {
-    return instance.path("processInstanceKey").asText();
+    return expected;
   }
 }

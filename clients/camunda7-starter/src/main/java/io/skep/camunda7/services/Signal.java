@@ -2,7 +2,9 @@ package io.skep.camunda7.services;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.spring.transaction.Command;
+import io.skep.spring.transaction.Inbox;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +35,14 @@ public final class Signal {
   }
 
   public void send() {
-    cluster.send(Command.signal(name, payload).with("tenantId", tenantId));
+    List<Command> earlier = cluster.outbox.uncommitted();
+    // A delegate's own instance would move on while the signal waits, and could then catch it.
+    boolean waits = !Inbox.isRunningJob() || !earlier.isEmpty();
+    Command signal =
+        waits
+            ? Command.signalAfterDelegates(
+                name, payload, earlier.stream().anyMatch(Command::waitsForDelegates))
+            : Command.signal(name, payload);
+    cluster.send(signal.with("tenantId", tenantId));
   }
 }

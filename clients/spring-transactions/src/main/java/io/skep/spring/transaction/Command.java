@@ -16,12 +16,21 @@ public final class Command {
   /// Stands for the key of the command's instance, which may not exist yet.
   static final String INSTANCE = "{instance}";
 
+  /// The property of a message whose receiver is not known yet. It is stored, and never sent.
+  static final String FILTER = "filter";
+
+  /// The same for a signal that waits for delegates; see [SignalWait].
+  static final String WAIT = "wait";
+
   private static final int MAX_ID_CHARS = 256;
 
   /// What the outbox has to know about a command. The names are stored.
   enum Kind {
     START,
     MESSAGE,
+    /// A message with a [#FILTER]. Release 0.4 leaves a row of this kind or the next to others.
+    SELECTION,
+    SIGNAL,
     JOB_RESULT,
     OTHER
   }
@@ -103,6 +112,22 @@ public final class Command {
         .orderedByKey(correlationKey);
   }
 
+  /// Delivers a message to the one instance that a filter selects. The outbox repeats it as it does
+  /// [#correlate]. Needs a server of release 0.5 or later.
+  ///
+  /// @param filter as in `POST /v2/messages/delivery`, but its `processInstanceKey` may be any
+  ///   instance ID
+  public static Command deliver(String name, Map<String, ?> filter, Map<String, ?> variables) {
+    return of(Kind.SELECTION, "POST", "/v2/messages/correlation")
+        .with("name", name)
+        .with(FILTER, filter)
+        .with("variables", variables);
+  }
+
+  boolean needsReceiver() {
+    return kind == Kind.SELECTION && body.has(FILTER);
+  }
+
   /// Publishes a message. Skep buffers it if you add a `timeToLive` in milliseconds.
   public static Command publish(String name, String correlationKey, Map<String, ?> variables) {
     return of("POST", "/v2/messages/publication")
@@ -120,6 +145,24 @@ public final class Command {
     return of("POST", "/v2/signals/broadcast")
         .with("signalName", name)
         .with("variables", variables);
+  }
+
+  /// Broadcasts a signal after the earlier commands, and after the delegates and listeners of the
+  /// instances that may be about to subscribe to it. It waits at most a minute, or without a
+  /// transaction for the request timeout. Needs a server of release 0.5 or later.
+  ///
+  /// @param followsSignal whether it also waits for earlier signals of this kind
+  public static Command signalAfterDelegates(
+      String name, Map<String, ?> variables, boolean followsSignal) {
+    return of(Kind.SIGNAL, "POST", "/v2/signals/broadcast")
+        .with("signalName", name)
+        .with("variables", variables)
+        .with(WAIT, SignalWait.state(followsSignal));
+  }
+
+  /// Returns whether this command is from [#signalAfterDelegates], and still has to wait.
+  public boolean waitsForDelegates() {
+    return kind == Kind.SIGNAL && body.has(WAIT);
   }
 
   /// Sets variables of an instance or of one of its elements.

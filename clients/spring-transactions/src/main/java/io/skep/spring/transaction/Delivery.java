@@ -48,7 +48,8 @@ final class Delivery {
         settleWithoutKey(row);
         return;
       }
-      Command command = row.command();
+      Command command = SignalWait.release(row, tables, requests.receivers);
+      if (command == null) return;
       if (!Requests.isResolved(command)) {
         if (waitsForStart(command)) {
           tables.postpone(row, backoffMs(row.attempts()), false, "Waits for its instance to start");

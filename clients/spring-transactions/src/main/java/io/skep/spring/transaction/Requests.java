@@ -24,10 +24,12 @@ final class Requests {
 
   private final SkepClient client;
   private final InstanceIds ids;
+  final ReceiverLookup receivers;
 
   Requests(SkepClient client, InstanceIds ids) {
     this.client = client;
     this.ids = ids;
+    receivers = new ReceiverLookup(client);
   }
 
   Command withTenant(Command command) {
@@ -36,6 +38,7 @@ final class Requests {
   }
 
   static boolean isResolved(Command command) {
+    if (command.needsReceiver() || command.waitsForDelegates()) return false;
     return !command.path.contains(Command.INSTANCE) && !lacksCorrelationKey(command);
   }
 
@@ -49,6 +52,8 @@ final class Requests {
   /// @throws SkepException with status 404 if that does not exist
   Command resolve(Command command) {
     if (isResolved(command)) return command;
+    if (command.needsReceiver()) return receivers.resolve(command, this::keyOf);
+    if (command.waitsForDelegates()) return SignalWait.await(command, receivers);
     if (lacksCorrelationKey(command)) return command.with("correlationKey", receiverOf(command));
     return command.at(command.path.replace(Command.INSTANCE, keyOf(command.instanceId)));
   }
@@ -124,7 +129,7 @@ final class Requests {
   static boolean isTooEarly(Command command, SkepException failure) {
     if (command.path.startsWith("/v2/user-tasks/"))
       return failure.isRejection(409) && failure.hasCode("TASK_LISTENER_RUNNING");
-    return command.kind == Command.Kind.MESSAGE
+    return (command.kind == Command.Kind.MESSAGE || command.kind == Command.Kind.SELECTION)
         && (failure.isRejection(404) || failure.isRejection(409));
   }
 

@@ -153,6 +153,16 @@ final class Tables {
     return number(sql, instanceId, text(businessId)) > 0;
   }
 
+  /// Returns whether an earlier command is on its way, other than one that waits for its receiver.
+  ///
+  /// @param orSignal whether an earlier signal counts, even if it waits
+  boolean hasUnsentBefore(Row row, boolean orSignal) {
+    String sql =
+        "select count(*) from skep_outbox where status = 'PENDING' and seq_no < (select seq_no from skep_outbox where command_id = ?) and "
+            + (orSignal ? "(waits = 0 or kind = 'SIGNAL')" : "waits = 0 and kind <> 'SIGNAL'");
+    return number(sql, row.id()) > 0;
+  }
+
   long countPending() {
     return number("select count(*) from skep_outbox where status = 'PENDING'");
   }
