@@ -15,6 +15,7 @@ import io.skep.spring.client.SkepException;
 import io.skep.spring.transaction.Command;
 import io.skep.spring.transaction.Outbox;
 import io.skep.spring.transaction.Receipt;
+import io.skep.spring.transaction.ReceiverLookup;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
@@ -43,6 +44,7 @@ public final class Cluster {
   private static final int KEYS_PER_SEARCH = 400;
 
   public final EngineApi api;
+  final ReceiverLookup receivers;
   public final VariableConverter variables;
   public final Outbox outbox;
   final Models models;
@@ -58,6 +60,7 @@ public final class Cluster {
       InstanceIds ids,
       Outbox outbox) {
     this.api = api;
+    receivers = new ReceiverLookup(client);
     this.variables = variables;
     this.client = client;
     this.ids = ids;

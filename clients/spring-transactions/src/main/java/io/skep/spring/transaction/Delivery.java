@@ -51,7 +51,8 @@ final class Delivery {
         settleWithoutKey(row);
         return true;
       }
-      Command command = row.command();
+      Command command = SignalWait.release(row, tables, requests.receivers);
+      if (command == null) return;
       if (!Requests.isResolved(command)) {
         if (waitsForStart(command)) {
           tables.postpone(row, backoffMs(row.attempts()), false, "Waits for its instance to start");
