@@ -151,7 +151,7 @@ public class Camunda7AutoConfiguration {
       ApplicationContext context) {
     EngineApi api = engine.api();
     var runner = new CodeRunner(new Application(api, context, converter, models, instanceIds));
-    var retries = RetrySettings.of(context.getEnvironment(), api.vendor().id());
+    var retries = RetrySettings.of(context.getEnvironment(), api.vendor().propertyPrefix());
     var handler = new JobHandler(client, inbox, models, runner, retries);
     Environment environment = context.getEnvironment();
     var settings =

@@ -70,7 +70,9 @@ final class GuardedTransport implements McpClientTransport {
     sessionHeaders.forEach(call::header);
     String method = message.path("method").asText("");
     ServiceCall.Response response =
-        method.equals(McpSchema.METHOD_TOOLS_CALL) ? postOnce(call, message) : call.post(message);
+        method.equals(McpSchema.METHOD_TOOLS_CALL)
+            ? call.changes().post(message)
+            : call.post(message);
     if (response.status() / 100 != 2) {
       throw response.failure(
           String.valueOf(response.status()),
@@ -88,20 +90,6 @@ final class GuardedTransport implements McpClientTransport {
     throw new ConnectorException(
         GuardedHttp.UNREADABLE,
         "Expected the MCP server's response to '%s', but it sent none".formatted(method));
-  }
-
-  /// A tool call may have had its effect unless the server has refused it.
-  private ServiceCall.Response postOnce(ServiceCall call, JsonNode message) {
-    ServiceCall.Response response;
-    try {
-      response = call.post(message);
-    } catch (RuntimeException e) {
-      work.progress().unconfirmed();
-      throw e;
-    }
-    if (response.status() / 100 == 2) work.progress().succeeded(response.status(), false);
-    else if (response.status() >= 500) work.progress().unconfirmed();
-    return response;
   }
 
   /// Passes the response with an id to the session, and returns whether there is one.

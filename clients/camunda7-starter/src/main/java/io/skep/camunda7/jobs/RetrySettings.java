@@ -21,17 +21,17 @@ public final class RetrySettings {
 
   /// Reads `default-number-of-retries` and the generic property `failedJobRetryTimeCycle`.
   ///
-  /// @param vendor `camunda` or `operaton`
+  /// @param prefix of the engine's properties, such as `camunda.bpm.`
   /// @throws IllegalArgumentException if a value is invalid
-  public static RetrySettings of(Environment environment, String vendor) {
+  public static RetrySettings of(Environment environment, String prefix) {
     Binder binder = Binder.get(environment);
-    String count = vendor + ".bpm.default-number-of-retries";
+    String count = prefix + "default-number-of-retries";
     int attempts = binder.bind(count, Integer.class).orElseGet(() -> 3);
     if (attempts < 1)
       throw new IllegalArgumentException(
           "Expected %s to be at least 1, but it is %d".formatted(count, attempts));
     RetryCycle withoutCycle = RetryCycle.withoutPause(attempts);
-    String generic = vendor + ".bpm.generic-properties.properties";
+    String generic = prefix + "generic-properties.properties";
     String text = cycleOf(binder, generic);
     RetryCycle usual = text.isBlank() ? withoutCycle : RetryCycle.parse(text);
     if (usual == null)

@@ -26,7 +26,7 @@ class RetrySettingsTest {
             name.startsWith("OPERATON")
                 ? new SystemEnvironmentPropertySource("test-systemEnvironment", values)
                 : new MapPropertySource("test", values));
-    return RetrySettings.of(environment, "operaton").usual;
+    return RetrySettings.of(environment, "operaton.bpm.").usual;
   }
 
   @Test

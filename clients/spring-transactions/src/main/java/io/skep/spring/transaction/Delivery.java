@@ -52,7 +52,7 @@ final class Delivery {
         return true;
       }
       Command command = SignalWait.release(row, tables, requests.receivers);
-      if (command == null) return;
+      if (command == null) return false;
       if (!Requests.isResolved(command)) {
         if (waitsForStart(command)) {
           tables.postpone(row, backoffMs(row.attempts()), false, "Waits for its instance to start");

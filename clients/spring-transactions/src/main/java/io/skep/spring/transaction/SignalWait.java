@@ -49,13 +49,14 @@ final class SignalWait {
     if (mayWait
         && known.isEmpty()
         && tables.hasUnsentBefore(row, state.path(FOLLOWS_SIGNAL).asBoolean())) {
-      tables.awaitReceiver(row, pauseMs, "Waits for earlier commands");
+      tables.awaitReceiver(row, pauseMs, row.waits() + 1, "Waits for earlier commands");
       return null;
     }
     List<String> pending = pending(signal, lookup, known, false);
     if (mayWait && !pending.isEmpty()) {
       if (tables.rewrite(row, signal.with(Command.WAIT, Map.of(INSTANCES, pending))))
-        tables.awaitReceiver(row, pauseMs, "Waits for the delegates of its receivers");
+        tables.awaitReceiver(
+            row, pauseMs, row.waits() + 1, "Waits for the delegates of its receivers");
       return null;
     }
     Command ready = released(signal, pending);
