@@ -10,7 +10,9 @@ import io.skep.camunda7.code.Application;
 import io.skep.camunda7.code.CodeRunner;
 import io.skep.camunda7.deployment.ApplicationModels;
 import io.skep.camunda7.deployment.Deployer;
+import io.skep.camunda7.deployment.DeploymentRecord;
 import io.skep.camunda7.deployment.ModelFiles;
+import io.skep.camunda7.deployment.RuntimeDeployer;
 import io.skep.camunda7.jobs.JobHandler;
 import io.skep.camunda7.jobs.JobWorkers;
 import io.skep.camunda7.services.ServicesConfiguration;
@@ -37,13 +39,14 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 
 /// Runs a Camunda 7 or Operaton application on Skep, unless `skep.camunda7.enabled` is false.
 @AutoConfiguration(after = SkepAutoConfiguration.class)
 @ConditionalOnProperty(name = Camunda7Properties.ENABLED, matchIfMissing = true)
 @EnableConfigurationProperties(Camunda7Properties.class)
-@Import(ServicesConfiguration.class)
+@Import({ServicesConfiguration.class, FurtherServicesConfiguration.class})
 public class Camunda7AutoConfiguration {
 
   @Bean
@@ -109,10 +112,21 @@ public class Camunda7AutoConfiguration {
             || binder.bind(prefix + "auto-deployment-enabled", Boolean.class).orElseGet(() -> true);
     boolean deploys =
         binder.bind("skep.camunda7.deploy", Boolean.class).orElseGet(() -> deploysByDefault);
+    var record = DeploymentRecord.atStartup(context, engine.api(), engine.isProcessApplication(), files);
     JsonNode deployment =
-        deploys && !converted.isEmpty() ? deployer.deploy(converted) : MissingNode.getInstance();
+        deploys && !converted.isEmpty() ? deployer.deploy(record.addTo(converted)) : MissingNode.getInstance();
     return new ApplicationModels(
         client, engine.api(), files, converted, deployment, properties.processes());
+  }
+
+  @Bean
+  @Lazy(false)
+  RuntimeDeployer skepRuntimeDeployer(
+      SkepClient client,
+      ApplicationModels models,
+      Camunda7Properties properties,
+      ApplicationContext context) {
+    return new RuntimeDeployer(client, models, conversionOptions(properties, context), context);
   }
 
   private static Map<String, Object> conversionOptions(

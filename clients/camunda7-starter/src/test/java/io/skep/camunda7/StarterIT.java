@@ -419,7 +419,7 @@ class StarterIT {
     var failure =
         assertThrows(
             UnsupportedCallException.class,
-            () -> engine.getHistoryService().createHistoricTaskInstanceQuery());
+            () -> engine.getHistoryService().createHistoricBatchQuery());
 
     assertTrue(failure.getMessage().contains("/v2/process-instances/search"));
     assertEquals(

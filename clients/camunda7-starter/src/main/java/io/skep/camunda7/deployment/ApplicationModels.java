@@ -1,29 +1,49 @@
 package io.skep.camunda7.deployment;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.api.model.Deployed;
+import io.skep.api.model.DeployedProcess;
+import io.skep.api.model.Deployment;
+import io.skep.api.model.ProcessDefinition;
 import io.skep.camunda7.api.EngineApi;
 import io.skep.camunda7.api.UnsupportedCallException;
 import io.skep.camunda7.model.ProcessModel;
 import io.skep.spring.client.SkepClient;
-import java.io.ByteArrayInputStream;
+import io.skep.spring.client.SkepException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// The processes that the application serves, in all their deployed versions. Thread-safe.
 public final class ApplicationModels {
+  private static final Logger LOG = LoggerFactory.getLogger(ApplicationModels.class);
+
+  /// The newest original of a process.
+  ///
+  /// @param order a key from its deployment, or 0 if the application has not deployed it
+  private record Latest(long order, OriginalFile file) {}
+
   private final SkepClient client;
   private final EngineApi api;
-  private final Set<String> processIds = new TreeSet<>();
-  private final Map<String, ProcessModel> current = new HashMap<>();
-  private final Map<String, byte[]> originals = new HashMap<>();
+  private final Set<String> processIds = new ConcurrentSkipListSet<>();
+  private final Map<String, ProcessModel> current = new ConcurrentHashMap<>();
+  private final Map<String, Latest> latest = new ConcurrentHashMap<>();
   private final Map<String, ProcessModel> byKey = new ConcurrentHashMap<>();
-  private final Map<String, Object> modelInstances = new ConcurrentHashMap<>();
+  private final Map<OriginalFile, Object> modelInstances = new ConcurrentHashMap<>();
+  private final Set<Originals.Recorded> adopted = ConcurrentHashMap.newKeySet();
+  private final List<Consumer<List<ProcessModel>>> listeners = new CopyOnWriteArrayList<>();
+  private final Originals originals;
+  private volatile @Nullable String followedPrefix;
 
   /// @param originalFiles the application's files, by name
   /// @param convertedFiles the same after their conversion
@@ -38,29 +58,98 @@ public final class ApplicationModels {
       Collection<String> otherProcessIds) {
     this.client = client;
     this.api = api;
+    originals = new Originals(client, originalFiles, convertedFiles, new Deployment(deployment));
     convertedFiles.forEach(
         (name, content) -> {
           if (!name.endsWith(".bpmn")) return;
-          byte[] original = originalFiles.getOrDefault(name, originalFiles.get(name + "20.xml"));
+          OriginalFile original = OriginalFile.find(originalFiles, name);
           for (ProcessModel model : ProcessModel.read(name, content)) {
             current.put(model.id(), model);
-            if (original != null) originals.put(model.id(), original);
+            if (original != null) latest.put(model.id(), new Latest(0, original));
           }
         });
     processIds.addAll(current.keySet());
     processIds.addAll(otherProcessIds);
-    for (JsonNode each : deployment.path("deployments")) {
-      JsonNode process = each.path("processDefinition");
-      ProcessModel model = current.get(process.path("processDefinitionId").asText());
-      if (model != null) byKey.put(process.path("processDefinitionKey").asText(), model);
+    for (Deployed each : new Deployment(deployment).deployments()) {
+      DeployedProcess process = each.processDefinition();
+      ProcessModel model = current.get(process.processDefinitionId());
+      if (model == null) continue;
+      byKey.put(process.processDefinitionKey(), model);
+      long order = Long.parseLong(process.processDefinitionKey());
+      latest.computeIfPresent(model.id(), (id, own) -> new Latest(order, own.file()));
     }
+  }
+
+  public Originals originals() {
+    return originals;
+  }
+
+  /// Returns the newest original of a process that the application serves, without a request.
+  public @Nullable OriginalFile latestOriginal(String processId) {
+    Latest found = latest.get(processId);
+    return found == null ? null : found.file();
+  }
+
+  /// Passes the processes of each later `createDeployment` to the listener, on the caller's thread.
+  public void onDeployment(Consumer<List<ProcessModel>> listener) {
+    listeners.add(listener);
+  }
+
+  /// Serves the processes that this replica has just deployed.
+  void add(Originals.Recorded deployment, DeploymentRecord record, Map<String, byte[]> converted) {
+    var models = new ArrayList<ProcessModel>();
+    converted.forEach(
+        (name, content) -> {
+          if (name.endsWith(".bpmn")) models.addAll(ProcessModel.read(name, content));
+        });
+    models.forEach(each -> current.put(each.id(), each));
+    adopt(deployment, record);
+    listeners.forEach(each -> each.accept(models));
+  }
+
+  /// From now on also serves the deployments whose records have names with this prefix.
+  void follow(String prefix) {
+    followedPrefix = prefix;
+    try {
+      adoptFollowed();
+    } catch (SkepException e) {
+      LOG.warn("Cannot list the application's earlier deployments yet: {}", e.getMessage());
+    }
+  }
+
+  private void adoptFollowed() {
+    String prefix = followedPrefix;
+    if (prefix == null) return;
+    try {
+      for (Originals.Recorded each : originals.deployments(prefix))
+        if (!adopted.contains(each)) adopt(each, originals.record(each));
+    } catch (SkepException e) {
+      // Only an application that calls createDeployment needs the permission to read resources.
+      if (!e.isRejection(403)) throw e;
+    }
+  }
+
+  private void adopt(Originals.Recorded deployment, DeploymentRecord record) {
+    for (var file : record.files().entrySet()) {
+      if (!file.getKey().matches(".*\\.bpmn(20\\.xml)?")) continue;
+      var original = new OriginalFile(file.getKey(), file.getValue());
+      for (SourceElement process : original.root().find("process")) {
+        if (process.text("isExecutable").equals("false")) continue;
+        latest.merge(
+            process.id(),
+            new Latest(deployment.key(), original),
+            (one, other) -> one.order() > other.order() ? one : other);
+        processIds.add(process.id());
+      }
+    }
+    adopted.add(deployment);
   }
 
   public boolean serves(String processId) {
     return processIds.contains(processId);
   }
 
-  /// Returns the processes in the application's files.
+  /// Returns the processes in the application's files, and those that this replica has deployed.
   public List<ProcessModel> current() {
     return List.copyOf(current.values());
   }
@@ -69,17 +158,17 @@ public final class ApplicationModels {
   ///
   /// @throws io.skep.spring.client.SkepException if a request fails
   public List<ProcessModel> deployed() {
+    adoptFollowed();
     var models = new ArrayList<ProcessModel>();
     if (processIds.isEmpty()) return models;
     var filter = new HashMap<String, Object>();
     filter.put("processDefinitionId", Map.of("$in", processIds));
     filter.put("tenantId", client.tenantOrDefault());
-    for (JsonNode each : client.search("process-definitions", filter))
-      if (!each.path("state").asText().equals("DELETED"))
-        models.add(
-            version(
-                each.path("processDefinitionKey").asText(),
-                each.path("processDefinitionId").asText()));
+    for (JsonNode each : client.search("process-definitions", filter)) {
+      var definition = new ProcessDefinition(each);
+      if (!definition.state().equals("DELETED"))
+        models.add(version(definition.processDefinitionKey(), definition.processDefinitionId()));
+    }
     return models;
   }
 
@@ -101,15 +190,12 @@ public final class ApplicationModels {
 
   /// Returns the engine's `BpmnModelInstance` of the application's unconverted file.
   public Object modelInstance(String processId) {
-    byte[] original = originals.get(processId);
+    OriginalFile original = latestOriginal(processId);
     if (original == null)
       throw new UnsupportedCallException(
           "getBpmnModelInstance for a model outside the application",
           "Add the model of '%s' to the application's resources.".formatted(processId));
     return modelInstances.computeIfAbsent(
-        processId,
-        id ->
-            api.callStatic(
-                "model.bpmn.Bpmn", "readModelFromStream", new ByteArrayInputStream(original)));
+        original, file -> api.callStatic("model.bpmn.Bpmn", "readModelFromStream", file.open()));
   }
 }

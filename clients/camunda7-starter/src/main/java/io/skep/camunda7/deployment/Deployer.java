@@ -1,6 +1,12 @@
 package io.skep.camunda7.deployment;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.api.model.ConversionFile;
+import io.skep.api.model.ConversionFinding;
+import io.skep.api.model.ConversionResult;
+import io.skep.api.model.ConversionResults;
+import io.skep.api.model.Deployment;
+import io.skep.api.model.DeploymentWarning;
 import io.skep.spring.client.SkepClient;
 import io.skep.spring.client.SkepException;
 import java.time.Duration;
@@ -10,6 +16,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,6 +42,11 @@ public final class Deployer {
   /// @return the converted files and generated forms, by name
   /// @throws IllegalStateException if a file has an error, or if the cluster rejects the request
   public Map<String, byte[]> convert(Map<String, byte[]> files, Map<String, Object> options) {
+    return convert(files, options, files.keySet());
+  }
+
+  /// Converts the `wanted` files. The others only supply the decisions and forms that these name.
+  Map<String, byte[]> convert(Map<String, byte[]> files, Map<String, Object> options, Set<String> wanted) {
     var results = new LinkedHashMap<String, byte[]>();
     if (files.isEmpty()) return results;
     var encoded = new ArrayList<Map<String, String>>();
@@ -46,13 +58,12 @@ public final class Deployer {
     request.put("files", encoded);
     request.put("starter", true);
     var errors = new ArrayList<String>();
-    for (JsonNode file :
-        retry("convert", () -> client.post("/v2/conversions", request)).path("files")) {
-      for (JsonNode finding : file.path("findings")) report(file, finding, errors);
-      for (JsonNode result : file.path("results"))
-        results.put(
-            result.path("name").asText(),
-            Base64.getDecoder().decode(result.path("content").asText()));
+    JsonNode response = retry("convert", () -> client.post("/v2/conversions", request));
+    for (ConversionResult file : new ConversionResults(response).files()) {
+      if (!wanted.contains(file.source())) continue;
+      for (ConversionFinding finding : file.findings()) report(file, finding, errors);
+      for (ConversionFile result : file.results())
+        results.put(result.name(), Base64.getDecoder().decode(result.content()));
     }
     if (!errors.isEmpty())
       throw new IllegalStateException(
@@ -60,17 +71,17 @@ public final class Deployer {
     return results;
   }
 
-  private static void report(JsonNode file, JsonNode finding, List<String> errors) {
-    String severity = finding.path("severity").asText();
-    String element = finding.path("elementId").asText();
+  private static void report(ConversionResult file, ConversionFinding finding, List<String> errors) {
+    String severity = finding.severity();
+    String element = finding.elementId();
     String text =
         "%s:%d: %s%s To do: %s"
             .formatted(
-                file.path("source").asText(),
-                finding.path("line").asInt(),
+                file.source(),
+                finding.line(),
                 element.isEmpty() ? "" : element + ": ",
-                finding.path("message").asText(),
-                finding.path("advice").asText());
+                finding.message(),
+                finding.advice());
     switch (severity) {
       case "ERROR" -> errors.add(text);
       case "HANDWORK" -> LOG.warn("{}", text);
@@ -84,12 +95,12 @@ public final class Deployer {
   /// @throws IllegalStateException if the cluster rejects the deployment
   public JsonNode deploy(Map<String, byte[]> files) {
     JsonNode response = retry("deploy", () -> client.deploy(files));
-    for (JsonNode warning : response.path("warnings"))
+    for (DeploymentWarning warning : new Deployment(response).warnings())
       LOG.warn(
           "{}: {}: {}",
-          warning.path("processDefinitionId").asText(),
-          warning.path("elementId").asText(),
-          warning.path("message").asText());
+          warning.processDefinitionId(),
+          warning.elementId(),
+          warning.message());
     LOG.info("Deployed {} to Skep", files.keySet());
     return response;
   }

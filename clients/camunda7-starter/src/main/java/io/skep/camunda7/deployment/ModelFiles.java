@@ -61,6 +61,26 @@ public final class ModelFiles {
     }
   }
 
+  /// Returns whether the name is that of a BPMN, DMN or form file.
+  static boolean isModel(String name) {
+    return SUFFIXES.stream().anyMatch(suffix -> name.endsWith("." + suffix));
+  }
+
+  /// Returns the name of the first process archive that has one, or an empty text.
+  static String archiveName(ResourcePatternResolver resolver) {
+    try {
+      for (Resource descriptor : resolver.getResources("classpath*:" + DESCRIPTOR)) {
+        byte[] content = descriptor.getContentAsByteArray();
+        if (new String(content, UTF_8).isBlank()) continue;
+        for (Element archive : children(Xml.parse(DESCRIPTOR, content), "process-archive"))
+          if (archive.hasAttribute("name")) return archive.getAttribute("name");
+      }
+      return "";
+    } catch (IOException e) {
+      throw new UncheckedIOException("Cannot read " + DESCRIPTOR + ": " + e.getMessage(), e);
+    }
+  }
+
   private void addArchives(Resource descriptor, @Nullable String tenantId) throws IOException {
     String url = descriptor.getURL().toString();
     String root = classesIn(url.substring(0, url.length() - DESCRIPTOR.length()));

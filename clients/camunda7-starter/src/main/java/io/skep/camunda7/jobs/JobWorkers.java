@@ -80,6 +80,7 @@ public final class JobWorkers {
 
   @SuppressWarnings("FutureReturnValueIgnored") // Both tasks handle their failures.
   public void start() {
+    models.onDeployment(this::serve);
     serve(models.current());
     timer.scheduleWithFixedDelay(this::discover, 0, DISCOVERY_INTERVAL.toMillis(), MILLISECONDS);
     long renewalMs = settings.lockDuration().toMillis() / 3;

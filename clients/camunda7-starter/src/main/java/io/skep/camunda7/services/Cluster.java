@@ -31,6 +31,8 @@ public final class Cluster {
   private final SkepClient client;
   private final InstanceIds ids;
 
+  volatile StartVariables startVariables = (given, processId, definitionKey) -> given;
+
   Cluster(
       EngineApi api,
       VariableConverter variables,

@@ -191,8 +191,9 @@ public final class Correlation {
   }
 
   private Object start(JsonNode event) {
+    var values = cluster.startVariables.addTo(payload, null, Cluster.text(event, "processDefinitionKey"));
     Command start =
-        Command.startByMessage(name, payload)
+        Command.startByMessage(name, values)
             .with("businessId", businessKey)
             .with("tenantId", tenantId);
     return Instance.started(cluster, cluster.send(start).id(), businessKey, () -> event);

@@ -66,8 +66,9 @@ public final class Instantiation {
   }
 
   public Object execute() {
+    var values = cluster.startVariables.addTo(cluster.json(variables), processId, definitionKey);
     Command start =
-        Command.start(String.valueOf(processId), cluster.json(variables))
+        Command.start(String.valueOf(processId), values)
             .with("businessId", businessKey)
             .with("tenantId", tenantId)
             .with("startInstructions", instructions.isEmpty() ? null : instructions);

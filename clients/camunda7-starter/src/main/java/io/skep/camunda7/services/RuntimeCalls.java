@@ -161,8 +161,8 @@ public final class RuntimeCalls extends VariableCalls {
     return cluster.api.proxy("engine.runtime.ProcessInstanceQuery", new InstanceSearch(cluster));
   }
 
-  /// Skep does not record the reason.
   public void deleteProcessInstance(String id, @Nullable String reason) {
+    HistoryMarks.beforeDeletion(cluster, id, reason);
     change(id, Command::cancel);
   }
 

@@ -7,6 +7,7 @@ import io.skep.spring.client.InstanceIds;
 import io.skep.spring.client.SkepClient;
 import io.skep.spring.transaction.Outbox;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -22,6 +23,11 @@ public class ServicesConfiguration {
       InstanceIds ids,
       Outbox outbox) {
     cluster = new Cluster(api, variables, client, ids, outbox);
+  }
+
+  @Autowired
+  void setStartVariables(ObjectProvider<StartVariables> provider) {
+    cluster.startVariables = (given, id, key) -> provider.getObject().addTo(given, id, key);
   }
 
   @Bean

@@ -66,7 +66,7 @@ class ConvertTest {
             "src/Ship.java",
             """
             import org.camunda.bpm.engine.HistoryService;
-            class Ship { HistoryService history; void run() { history.createHistoricTaskInstanceQuery(); } }
+            class Ship { HistoryService history; void run() { history.createHistoricBatchQuery(); } }
             """);
 
     // when

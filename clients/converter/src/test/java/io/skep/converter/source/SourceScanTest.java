@@ -23,7 +23,7 @@ class SourceScanTest {
           log("execution.createIncident(\\"in a string\\")", '"');
           execution.getProcessEngineServices()
               .getHistoryService()
-              .createHistoricTaskInstanceQuery().list();
+              .createHistoricBatchQuery().list();
           this.runtime.createProcessInstanceQuery().incidentMessageLike("%").list();
           runtime.createProcessInstanceQuery().list().stream();
           tasks.archive();
@@ -46,7 +46,7 @@ class SourceScanTest {
         List.of(
             "3 'org.camunda.bpm.engine.impl.context.Context' is internal to the engine, and no engine runs in the application.",
             "8 The starter does not support DelegateExecution.setVariable.",
-            "13 The starter does not support HistoryService.createHistoricTaskInstanceQuery.",
+            "13 The starter does not support HistoryService.createHistoricBatchQuery.",
             "14 The starter does not support ProcessInstanceQuery.incidentMessageLike."),
         describe(findings));
     assertTrue(findings.get(2).advice().contains("/v2/process-instances/search"));

@@ -1,0 +1,5 @@
+/// The `DecisionService`, and the Java types of decision results.
+@NullMarked
+package io.skep.camunda7.decision;
+
+import org.jspecify.annotations.NullMarked;

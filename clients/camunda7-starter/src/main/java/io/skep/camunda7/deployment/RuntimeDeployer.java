@@ -1,0 +1,73 @@
+package io.skep.camunda7.deployment;
+
+import io.skep.api.model.Deployed;
+import io.skep.api.model.Deployment;
+import io.skep.api.model.Resource;
+import io.skep.spring.client.SkepClient;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
+import org.springframework.context.ApplicationContext;
+
+/// Converts and deploys files for `RepositoryService.createDeployment`. Thread-safe.
+public final class RuntimeDeployer {
+  private final SkepClient client;
+  private final ApplicationModels models;
+  private final Map<String, Object> options;
+  private final String prefix;
+
+  /// Makes the application serve what it, or another replica of it, has deployed this way before.
+  ///
+  /// @param options further fields of the request `POST /v2/conversions`
+  public RuntimeDeployer(
+      SkepClient client,
+      ApplicationModels models,
+      Map<String, Object> options,
+      ApplicationContext context) {
+    this.client = client;
+    this.models = models;
+    this.options = options;
+    List<String> packages =
+        AutoConfigurationPackages.has(context) ? AutoConfigurationPackages.get(context) : List.of();
+    String application =
+        context.getEnvironment().getProperty("spring.application.name", packages.toString());
+    prefix = DeploymentRecord.PREFIX + DeploymentRecord.hash(application) + "-";
+    models.follow(prefix);
+  }
+
+  public ApplicationModels models() {
+    return models;
+  }
+
+  /// Deploys the models among the record's files, and has the workers serve them.
+  ///
+  /// @param neighbours further files whose decisions and forms the models may name
+  /// @param reusesVersions whether unchanged files keep their versions
+  /// @throws IllegalStateException if a model has an error, or if a request fails
+  public Originals.Recorded deploy(
+      DeploymentRecord record, Map<String, byte[]> neighbours, boolean reusesVersions) {
+    var files = new TreeMap<>(models.originals().files());
+    files.putAll(neighbours);
+    files.keySet().removeIf(name -> !name.matches(".*\\.(dmn|dmn11\\.xml|form)"));
+    files.putAll(record.files());
+    files.keySet().removeIf(name -> !ModelFiles.isModel(name));
+    var deployer = new Deployer(client, Duration.ZERO);
+    Map<String, byte[]> converted = deployer.convert(files, options, record.files().keySet());
+    var response = new Deployment(deployer.deploy(record.addTo(converted, prefix, reusesVersions)));
+    // The record is the only file that is not a model.
+    Deployed stored =
+        response.deployments().stream().filter(Deployed::hasResource).findFirst().orElseThrow();
+    var entry =
+        response.unchangedKeys().isEmpty()
+            ? new Originals.Recorded(
+                Long.parseLong(response.deploymentKey()),
+                Long.parseLong(stored.resource().resourceKey()),
+                stored.resource().resourceName())
+            : Originals.Recorded.of(
+                new Resource(client.get("/v2/resources/" + stored.resource().resourceKey())));
+    models.add(entry, record, converted);
+    return entry;
+  }
+}

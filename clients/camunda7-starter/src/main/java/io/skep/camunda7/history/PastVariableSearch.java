@@ -1,0 +1,140 @@
+package io.skep.camunda7.history;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.api.model.UserTask;
+import io.skep.api.model.Variable;
+import io.skep.camunda7.api.UnsupportedCallException;
+import io.skep.camunda7.query.Values;
+import io.skep.camunda7.repository.Definitions;
+import io.skep.camunda7.variables.VariableConverter;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// A `HistoricVariableInstanceQuery`.
+final class PastVariableSearch extends PastSearch<PastVariable> {
+  private String @Nullable [] taskIds;
+
+  PastVariableSearch(Definitions definitions) {
+    super(definitions, "HistoricVariableInstance", "variables");
+  }
+
+  @Override
+  protected boolean hasRowPerItem() {
+    return false;
+  }
+
+  @Override
+  protected boolean complete(Map<String, Object> filter) {
+    if (!super.complete(filter)) return false;
+    if (taskIds == null) return true;
+    var scopes = new ArrayList<String>();
+    for (String id : taskIds) {
+      JsonNode task = cluster.get("user-tasks", required(id));
+      if (task != null) scopes.add(new UserTask(task).elementInstanceKey());
+    }
+    filter.put("scopeKey", Map.of("$in", scopes));
+    return !scopes.isEmpty();
+  }
+
+  @Override
+  protected List<PastVariable> rows(List<JsonNode> items) {
+    List<Variable> found =
+        items.stream()
+            .map(Variable::new)
+            .filter(each -> !VariableConverter.isTypeVariable(each.name()))
+            .toList();
+    var types = new HashMap<List<String>, Variable>();
+    List<String> tenants = found.stream().map(Variable::tenantId).distinct().toList();
+    for (List<String> keys : Values.batches(found.stream().map(Variable::processInstanceKey).toList())) {
+      Map<String, ?> filter =
+          Map.of(
+              "processInstanceKey", Map.of("$in", keys),
+              "tenantId", Map.of("$in", tenants),
+              "name", Map.of("$like", VariableConverter.typeVariable("*")));
+      for (JsonNode each : cluster.search("variables", filter)) {
+        var type = new Variable(each);
+        types.put(List.of(type.scopeKey(), type.name()), type);
+      }
+    }
+    return found.stream()
+        .map(
+            each ->
+                new PastVariable(
+                    definitions,
+                    each,
+                    types.get(List.of(each.scopeKey(), VariableConverter.typeVariable(each.name())))))
+        .filter(PastVariable::isApplicationVariable)
+        .toList();
+  }
+
+  @Override
+  public Object processDefinitionId(String id) {
+    return keepEqual("definitionId", PastVariable::getProcessDefinitionId, id);
+  }
+
+  @Override
+  public Object processDefinitionKey(String key) {
+    return keepEqual("definitionKey", PastVariable::getProcessDefinitionKey, key);
+  }
+
+  public Object processInstanceIdIn(String[] ids) {
+    return whereInstanceIn("ids", Arrays.asList(required(ids)));
+  }
+
+  public Object taskIdIn(String[] ids) {
+    taskIds = required(ids).clone();
+    return keepIn("task", PastVariable::getTaskId, ids);
+  }
+
+  public Object activityInstanceIdIn(String[] ids) {
+    return keepIn("activity", PastVariable::getActivityInstanceId, ids);
+  }
+
+  public Object variableId(String id) {
+    return where("variableKey", "$eq", keyIn(id));
+  }
+
+  private String checked(String name) {
+    if (!required(name).matches("nrOf(Active|Completed)?Instances")) return name;
+    throw new UnsupportedCallException(
+        "A query for the variable " + name, "Count the activity instances of the loop.");
+  }
+
+  public Object variableName(String name) {
+    return where("name", "$eq", checked(name));
+  }
+
+  public Object variableNameIn(String[] names) {
+    return where("name", "$in", Arrays.stream(required(names)).map(this::checked).toList());
+  }
+
+  public Object variableNameLike(String pattern) {
+    return whereLike("name", pattern);
+  }
+
+  public Object variableValueEquals(String name, @Nullable Object value) {
+    variableName(name);
+    if (name.equals("loopCounter")) return keepEqual("value", PastVariable::getValue, value);
+    return where("value", "$eq", cluster.jsonText(value));
+  }
+
+  public Object variableTypeIn(String[] types) {
+    String[] names =
+        Arrays.stream(required(types)).map(each -> each.toLowerCase(Locale.ROOT)).toArray(String[]::new);
+    return keepIn("type", PastVariable::getTypeName, names);
+  }
+
+  /// A value is converted only when the caller reads it.
+  public Object disableBinaryFetching() {
+    return this;
+  }
+
+  public Object orderByVariableName() {
+    return orderBy(PastVariable::getName);
+  }
+}

@@ -1,0 +1,62 @@
+package io.skep.camunda7.query;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.camunda7.api.EngineApi;
+import io.skep.camunda7.services.Cluster;
+import io.skep.spring.client.SkepClient;
+import java.time.Duration;
+import java.time.OffsetDateTime;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Date;
+import java.util.LinkedHashSet;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Converts values of Skep's responses, in which an empty text means that there is none.
+@SuppressWarnings("JavaUtilDate") // The engine's API has this type.
+public final class Values {
+  private Values() {}
+
+  public static @Nullable String orNull(String text) {
+    return text.isEmpty() ? null : text;
+  }
+
+  public static @Nullable String tenant(String tenantId) {
+    return tenantId.equals(Cluster.DEFAULT_TENANT) ? null : tenantId;
+  }
+
+  public static @Nullable Date date(String text) {
+    return text.isEmpty() ? null : Date.from(OffsetDateTime.parse(text).toInstant());
+  }
+
+  /// Returns the milliseconds between two times, or null if one is missing.
+  public static @Nullable Long duration(String start, String end) {
+    if (start.isEmpty() || end.isEmpty()) return null;
+    return Duration.between(OffsetDateTime.parse(start), OffsetDateTime.parse(end)).toMillis();
+  }
+
+  /// Parses a value that a response has as JSON text.
+  public static JsonNode json(String text) {
+    try {
+      return SkepClient.json().readTree(text);
+    } catch (JsonProcessingException e) {
+      throw new IllegalStateException("Expected a value in JSON, but it is not", e);
+    }
+  }
+
+  /// Returns the engine's current time, which tests can set.
+  public static long nowMs(EngineApi api) {
+    return ((Date) api.callStatic("engine.impl.util.ClockUtil", "getCurrentTime")).getTime();
+  }
+
+  /// Splits keys into lists that are short enough for one search.
+  public static List<List<String>> batches(Collection<String> keys) {
+    List<String> all = List.copyOf(new LinkedHashSet<>(keys));
+    var batches = new ArrayList<List<String>>();
+    for (int from = 0; from < all.size(); from += 200)
+      batches.add(all.subList(from, Math.min(from + 200, all.size())));
+    return batches;
+  }
+}
