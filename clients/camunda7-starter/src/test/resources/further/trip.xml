@@ -13,7 +13,7 @@
       </camunda:formData></extensionElements>
     </startEvent>
     <parallelGateway id="fork"/>
-    <serviceTask id="price" camunda:expression="${nights * 2}" camunda:resultVariable="cost"/>
+    <serviceTask id="price" camunda:expression="${nights > 0}" camunda:resultVariable="hasCost"/>
     <userTask id="approve" name="Approve" camunda:candidateGroups="managers" camunda:formKey="app:approve">
       <extensionElements><camunda:formData>
         <camunda:formField id="nights" type="long"/>
@@ -39,7 +39,7 @@
     <sequenceFlow id="f5" sourceRef="approve" targetRef="join"/>
     <sequenceFlow id="f6" sourceRef="join" targetRef="rate"/>
     <sequenceFlow id="f7" sourceRef="rate" targetRef="call"/>
-    <sequenceFlow id="f8" sourceRef="call" targetRef="booked"><conditionExpression xsi:type="tFormalExpression">${cost > 0}</conditionExpression></sequenceFlow>
+    <sequenceFlow id="f8" sourceRef="call" targetRef="booked"><conditionExpression xsi:type="tFormalExpression">${hasCost}</conditionExpression></sequenceFlow>
   </process>
   <process id="booking" isExecutable="true">
     <startEvent id="b-start"><messageEventDefinition messageRef="asked"/></startEvent>

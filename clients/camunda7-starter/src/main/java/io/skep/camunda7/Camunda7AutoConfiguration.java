@@ -112,9 +112,12 @@ public class Camunda7AutoConfiguration {
             || binder.bind(prefix + "auto-deployment-enabled", Boolean.class).orElseGet(() -> true);
     boolean deploys =
         binder.bind("skep.camunda7.deploy", Boolean.class).orElseGet(() -> deploysByDefault);
-    var record = DeploymentRecord.atStartup(context, engine.api(), engine.isProcessApplication(), files);
+    var record =
+        DeploymentRecord.atStartup(context, engine.api(), engine.isProcessApplication(), files);
     JsonNode deployment =
-        deploys && !converted.isEmpty() ? deployer.deploy(record.addTo(converted)) : MissingNode.getInstance();
+        deploys && !converted.isEmpty()
+            ? deployer.deploy(record.addTo(converted))
+            : MissingNode.getInstance();
     return new ApplicationModels(
         client, engine.api(), files, converted, deployment, properties.processes());
   }

@@ -41,7 +41,8 @@ class FurtherServicesConfiguration {
 
   @Bean
   EngineService skepRepositoryCalls(Definitions definitions, RuntimeDeployer deployer) {
-    return new EngineService("engine.RepositoryService", new RepositoryCalls(definitions, deployer));
+    return new EngineService(
+        "engine.RepositoryService", new RepositoryCalls(definitions, deployer));
   }
 
   @Bean

@@ -34,7 +34,10 @@ public final class DecisionCalls {
 
   public Object evaluateDecisionTableByKeyAndVersion(
       String key, @Nullable Integer version, @Nullable Map<String, ?> variables) {
-    return new Evaluation(definitions, true, key, false).version(version).variables(variables).evaluate();
+    return new Evaluation(definitions, true, key, false)
+        .version(version)
+        .variables(variables)
+        .evaluate();
   }
 
   public Object evaluateDecisionTableById(String id, @Nullable Map<String, ?> variables) {

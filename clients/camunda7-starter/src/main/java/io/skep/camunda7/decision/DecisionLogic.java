@@ -128,12 +128,15 @@ public final class DecisionLogic {
             Date.from(
                 json.asText().matches(".*(Z|[-+]\\d\\d:\\d\\d)")
                     ? OffsetDateTime.parse(json.asText()).toInstant()
-                    : LocalDateTime.parse(json.asText()).atZone(ZoneId.systemDefault()).toInstant());
+                    : LocalDateTime.parse(json.asText())
+                        .atZone(ZoneId.systemDefault())
+                        .toInstant());
         default -> untyped(json);
       };
     } catch (ArithmeticException | NumberFormatException | DateTimeException e) {
       throw cluster.failure(
-          "Expected a value of the type '%s' in the decision '%s', but got %s", type, decision.id(), text);
+          "Expected a value of the type '%s' in the decision '%s', but got %s",
+          type, decision.id(), text);
     }
   }
 

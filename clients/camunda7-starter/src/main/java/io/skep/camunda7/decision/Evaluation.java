@@ -88,10 +88,14 @@ final class Evaluation {
     String prefix = "dmn.engine.impl.DmnDecision";
     var rows = new ArrayList<Object>();
     for (List<DecisionLogic.Cell> cells : logic.result(matched, response.output())) {
-      Object row = cluster.api.create(prefix + (needsTable ? "RuleResultImpl" : "ResultEntriesImpl"));
+      Object row =
+          cluster.api.create(prefix + (needsTable ? "RuleResultImpl" : "ResultEntriesImpl"));
       for (DecisionLogic.Cell cell : cells)
         EngineApi.call(
-            row, "putValue", cell.column().attribute("name"), cluster.variables.typed(cell.value()));
+            row,
+            "putValue",
+            cell.column().attribute("name"),
+            cluster.variables.typed(cell.value()));
       rows.add(row);
     }
     return cluster.api.create(prefix + (needsTable ? "TableResultImpl" : "ResultImpl"), rows);

@@ -46,7 +46,8 @@ public final class Deployer {
   }
 
   /// Converts the `wanted` files. The others only supply the decisions and forms that these name.
-  Map<String, byte[]> convert(Map<String, byte[]> files, Map<String, Object> options, Set<String> wanted) {
+  Map<String, byte[]> convert(
+      Map<String, byte[]> files, Map<String, Object> options, Set<String> wanted) {
     var results = new LinkedHashMap<String, byte[]>();
     if (files.isEmpty()) return results;
     var encoded = new ArrayList<Map<String, String>>();
@@ -71,7 +72,8 @@ public final class Deployer {
     return results;
   }
 
-  private static void report(ConversionResult file, ConversionFinding finding, List<String> errors) {
+  private static void report(
+      ConversionResult file, ConversionFinding finding, List<String> errors) {
     String severity = finding.severity();
     String element = finding.elementId();
     String text =
@@ -96,11 +98,7 @@ public final class Deployer {
   public JsonNode deploy(Map<String, byte[]> files) {
     JsonNode response = retry("deploy", () -> client.deploy(files));
     for (DeploymentWarning warning : new Deployment(response).warnings())
-      LOG.warn(
-          "{}: {}: {}",
-          warning.processDefinitionId(),
-          warning.elementId(),
-          warning.message());
+      LOG.warn("{}: {}: {}", warning.processDefinitionId(), warning.elementId(), warning.message());
     LOG.info("Deployed {} to Skep", files.keySet());
     return response;
   }

@@ -44,7 +44,9 @@ public record DeploymentRecord(
             .asSubclass(Annotation.class);
     for (String bean : context.getBeanNamesForAnnotation(annotation))
       if (name.isEmpty())
-        name = String.valueOf(AnnotationUtils.getValue(context.findAnnotationOnBean(bean, annotation)));
+        name =
+            String.valueOf(
+                AnnotationUtils.getValue(context.findAnnotationOnBean(bean, annotation)));
     if (name.isEmpty()) name = context.getEnvironment().getProperty("spring.application.name", "");
     return new DeploymentRecord(name.isEmpty() ? null : name, "process application", files);
   }

@@ -59,7 +59,8 @@ public final class Originals {
     for (Deployed each : deployment.deployments()) {
       var process = each.processDefinition();
       var decisions = each.decisionRequirements();
-      OriginalFile file = OriginalFile.find(files, process.resourceName() + decisions.resourceName());
+      OriginalFile file =
+          OriginalFile.find(files, process.resourceName() + decisions.resourceName());
       if (file != null)
         ofStartup.put(process.processDefinitionKey() + decisions.decisionRequirementsKey(), file);
     }

@@ -72,7 +72,10 @@ public record SourceElement(
   /// Returns the documentation as Camunda 7 joins it, or null if there is none.
   public @Nullable String documentation() {
     List<String> texts =
-        find("documentation").stream().map(SourceElement::text).filter(each -> !each.isEmpty()).toList();
+        find("documentation").stream()
+            .map(SourceElement::text)
+            .filter(each -> !each.isEmpty())
+            .toList();
     return texts.isEmpty() ? null : String.join("\n\n", texts);
   }
 }

@@ -66,7 +66,8 @@ public final class ExternalTaskCalls {
   }
 
   private void send(Job job, Command command) {
-    cluster.send(command.orderedBy(cluster.instanceIdOf(job.json()), Values.orNull(job.businessId())));
+    cluster.send(
+        command.orderedBy(cluster.instanceIdOf(job.json()), Values.orNull(job.businessId())));
   }
 
   /// Converts variables, and clears each type variable that would still describe a replaced value.
@@ -95,7 +96,10 @@ public final class ExternalTaskCalls {
   }
 
   public void complete(
-      String id, String worker, @Nullable Map<String, ?> variables, @Nullable Map<String, ?> locals) {
+      String id,
+      String worker,
+      @Nullable Map<String, ?> variables,
+      @Nullable Map<String, ?> locals) {
     Job job = ownJob(id, worker);
     Map<String, JsonNode> json = json(job, variables);
     json(job, locals).forEach((name, value) -> json.put("local:" + name, value));
@@ -116,12 +120,14 @@ public final class ExternalTaskCalls {
       long retryTimeoutMs) {
     if (retries < 0 || retryTimeoutMs < 0)
       throw cluster.failure(
-          "Expected retries and a timeout of 0 or more, but got %d and %d", retries, retryTimeoutMs);
+          "Expected retries and a timeout of 0 or more, but got %d and %d",
+          retries, retryTimeoutMs);
     Job job = ownJob(id, worker);
     // Camunda 7 keeps the earlier details if there are no new ones.
     String kept = details != null ? details : new ExternalJob(definitions, job).getErrorDetails();
     String text =
-        Objects.requireNonNullElse(message, "") + (kept == null ? "" : ExternalJob.BEFORE_DETAILS + kept);
+        Objects.requireNonNullElse(message, "")
+            + (kept == null ? "" : ExternalJob.BEFORE_DETAILS + kept);
     send(
         job,
         command(job, "POST", "/failure")
@@ -139,7 +145,11 @@ public final class ExternalTaskCalls {
   }
 
   public void handleBpmnError(
-      String id, String worker, String code, @Nullable String message, @Nullable Map<String, ?> variables) {
+      String id,
+      String worker,
+      String code,
+      @Nullable String message,
+      @Nullable Map<String, ?> variables) {
     Job job = ownJob(id, worker);
     send(
         job,

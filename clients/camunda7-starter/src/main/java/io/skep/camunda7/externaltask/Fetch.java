@@ -107,7 +107,8 @@ final class Fetch {
               "Expected to read the job %s, but it is not visible. Allow the application's user to read its process instance",
               each.jobKey());
         var task =
-            new ExternalJob(definitions, new Job(job), variablesOf(each, topic), topic.hasProperties);
+            new ExternalJob(
+                definitions, new Job(job), variablesOf(each, topic), topic.hasProperties);
         tasks.add(cluster.api.proxy("engine.externaltask.LockedExternalTask", task));
       }
     }

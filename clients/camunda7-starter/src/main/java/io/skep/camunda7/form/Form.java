@@ -75,7 +75,8 @@ final class Form {
   /// Camunda 7 evaluates the attributes of a task, but not those of a start event.
   private @Nullable String evaluated(String attribute) {
     String text = element.attribute(attribute);
-    Object value = text == null || element.kind().equals("startEvent") ? text : scope.evaluate(text);
+    Object value =
+        text == null || element.kind().equals("startEvent") ? text : scope.evaluate(text);
     return value == null ? null : value.toString();
   }
 
@@ -120,7 +121,9 @@ final class Form {
       Object value = scope.getVariableTyped((String) EngineApi.get(field, "getId"));
       if (value != null)
         EngineApi.call(
-            field, "setValue", EngineApi.get(EngineApi.get(field, "getType"), "convertToFormValue", value));
+            field,
+            "setValue",
+            EngineApi.get(EngineApi.get(field, "getType"), "convertToFormValue", value));
       fields.add(field);
     }
     return fields;
@@ -184,7 +187,8 @@ final class Form {
     return handler;
   }
 
-  private static Map<String, @Nullable String> byId(List<SourceElement> elements, String attribute) {
+  private static Map<String, @Nullable String> byId(
+      List<SourceElement> elements, String attribute) {
     var values = new LinkedHashMap<String, @Nullable String>();
     for (SourceElement each : elements) values.put(each.id(), each.attribute(attribute));
     return values;
@@ -197,7 +201,8 @@ final class Form {
       case "string", "long", "boolean" -> api.create(type);
       case "enum" -> api.create(type, byId(field.find("value"), "name"));
       case "date" ->
-          api.create(type, Objects.requireNonNullElse(field.attribute("datePattern"), "dd/MM/yyyy"));
+          api.create(
+              type, Objects.requireNonNullElse(field.attribute("datePattern"), "dd/MM/yyyy"));
       default ->
           throw new UnsupportedCallException(
               "The custom type '%s' of the form field '%s'".formatted(name, field.id()),

@@ -50,7 +50,8 @@ public final class FormCalls {
                     cluster.failure(
                         "Expected a none start event in '%s', but there is none", definitionId));
     var scope = new FormScope(cluster, () -> FormScope.emptyMap(cluster));
-    return new Form(cluster.api, beans, initial, scope, () -> definitions.proxy(definition), Object::new);
+    return new Form(
+        cluster.api, beans, initial, scope, () -> definitions.proxy(definition), Object::new);
   }
 
   private Form taskForm(@Nullable String taskId) {
@@ -70,7 +71,8 @@ public final class FormCalls {
         () -> definitions.proxy(definitions.process(key)),
         () ->
             EngineApi.get(
-                EngineApi.get(EngineApi.get(tasks, "createTaskQuery"), "taskId", id), "singleResult"));
+                EngineApi.get(EngineApi.get(tasks, "createTaskQuery"), "taskId", id),
+                "singleResult"));
   }
 
   public Object getStartFormData(String definitionId) {
@@ -124,6 +126,10 @@ public final class FormCalls {
       String definitionId, @Nullable String businessKey, @Nullable Map<String, ?> values) {
     Object variables = startForm(definitionId).submit(values);
     return EngineApi.get(
-        service("RuntimeService"), "startProcessInstanceById", definitionId, businessKey, variables);
+        service("RuntimeService"),
+        "startProcessInstanceById",
+        definitionId,
+        businessKey,
+        variables);
   }
 }

@@ -12,7 +12,8 @@ import org.springframework.util.function.SingletonSupplier;
 /// The variables that a form's defaults and validators see, as a `DelegateExecution`. It collects
 /// what a submission sets.
 final class FormScope {
-  private static final Pattern VARIABLE = Pattern.compile("[$#]\\{\\s*([\\p{L}_][\\w\\p{L}]*)\\s*}");
+  private static final Pattern VARIABLE =
+      Pattern.compile("[$#]\\{\\s*([\\p{L}_][\\w\\p{L}]*)\\s*}");
 
   /// The engine's `VariableMap` with the submitted values.
   final Object written;
@@ -58,7 +59,8 @@ final class FormScope {
   @Nullable Object evaluate(String text) {
     if (!text.contains("${") && !text.contains("#{")) return text;
     Matcher name = VARIABLE.matcher(text);
-    if (name.matches() && name.group(1).matches("true|false")) return Boolean.valueOf(name.group(1));
+    if (name.matches() && name.group(1).matches("true|false"))
+      return Boolean.valueOf(name.group(1));
     if (name.matches() && hasVariable(name.group(1))) return getVariable(name.group(1));
     throw new UnsupportedCallException(
         "The expression %s in a form, which does not name an existing variable,".formatted(text),

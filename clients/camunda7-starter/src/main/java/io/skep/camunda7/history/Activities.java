@@ -17,13 +17,12 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Derives Camunda 7's activity instances from the element instances of one process instance.
 ///
-/// Camunda 7 has none for link throw events, compensation boundary events and what the converter
-/// has added. At a joining gateway it has one for each token, where Skep has one for each join.
+/// Camunda 7 has none for link events, compensation boundary events and what the converter has
+/// added. At a joining gateway it has one for each token, where Skep has one for each join.
 final class Activities {
   static final String BODY = "#multiInstanceBody";
 
@@ -77,8 +76,8 @@ final class Activities {
   private void add(ElementInstance element) {
     SourceElement source = sourceOf(element);
     if (source == null) return;
-    if (Set.of("intermediateThrowEvent:link", "boundaryEvent:compensate")
-        .contains(source.kind() + ":" + source.event())) return;
+    if (source.event().equals("link")) return;
+    if (source.kind().equals("boundaryEvent") && source.event().equals("compensate")) return;
     if (element.type().equals("MULTI_INSTANCE_BODY")
         && source.find("multiInstanceLoopCharacteristics").isEmpty()) return;
     var span =
@@ -113,13 +112,17 @@ final class Activities {
           if (container == null) return;
           for (SourceElement each : container.children())
             if (each.kind().matches("(parallel|inclusive)Gateway"))
-              addTokens(each, container, members, scope == null ? instance.endDate() : scope.endDate());
+              addTokens(
+                  each, container, members, scope == null ? instance.endDate() : scope.endDate());
         });
   }
 
   /// Replaces each join by the tokens that it has consumed, and adds those that are left.
   private void addTokens(
-      SourceElement gateway, SourceElement container, List<ElementInstance> members, String scopeEnd) {
+      SourceElement gateway,
+      SourceElement container,
+      List<ElementInstance> members,
+      String scopeEnd) {
     List<SourceElement> flows = flows(container, "targetRef", gateway.id());
     if (flows.size() < 2) return;
     List<Deque<ElementInstance>> queues =
@@ -145,7 +148,9 @@ final class Activities {
   }
 
   private static List<SourceElement> flows(SourceElement container, String end, String id) {
-    return container.find("sequenceFlow").stream().filter(each -> each.text(end).equals(id)).toList();
+    return container.find("sequenceFlow").stream()
+        .filter(each -> each.text(end).equals(id))
+        .toList();
   }
 
   /// Returns the element instances that have sent a token along the flow, oldest first.

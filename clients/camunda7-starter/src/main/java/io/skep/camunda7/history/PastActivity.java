@@ -113,7 +113,8 @@ final class PastActivity extends PastItem {
       case "endEvent" -> event + "EndEvent";
       case "boundaryEvent" -> "boundary" + StringUtils.capitalize(event);
       case "intermediateCatchEvent" -> "intermediate" + StringUtils.capitalize(event) + "Catch";
-      case "intermediateThrowEvent" -> "intermediate" + StringUtils.capitalize(event) + "ThrowEvent";
+      case "intermediateThrowEvent" ->
+          "intermediate" + StringUtils.capitalize(event) + "ThrowEvent";
       default -> source.kind();
     };
   }

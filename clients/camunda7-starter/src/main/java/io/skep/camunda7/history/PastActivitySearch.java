@@ -44,7 +44,9 @@ final class PastActivitySearch extends PastSearch<PastActivity> {
           Map.of("processInstanceKey", Map.of("$in", keys), "tenantId", Map.of("$in", tenants));
       for (JsonNode each : cluster.search("element-instances", filter)) {
         var element = new ElementInstance(each);
-        elements.computeIfAbsent(element.processInstanceKey(), key -> new ArrayList<>()).add(element);
+        elements
+            .computeIfAbsent(element.processInstanceKey(), key -> new ArrayList<>())
+            .add(element);
       }
     }
     var rows = new ArrayList<PastActivity>();

@@ -20,7 +20,8 @@ final class PastDecision extends PastItem {
   private final boolean hasInputs;
   private final boolean hasOutputs;
 
-  PastDecision(Definitions definitions, DecisionInstance item, boolean hasInputs, boolean hasOutputs) {
+  PastDecision(
+      Definitions definitions, DecisionInstance item, boolean hasInputs, boolean hasOutputs) {
     super(
         definitions,
         InstanceIds.isKey(item.processInstanceKey()) ? item.processInstanceKey() : "",
@@ -50,13 +51,17 @@ final class PastDecision extends PastItem {
             "decisionEvaluationKey", item.decisionEvaluationKey(),
             "decisionDefinitionKey", item.rootDecisionDefinitionKey());
     List<JsonNode> found = search("decision-instances", filter);
-    return found.isEmpty() ? null : new DecisionInstance(found.get(0)).decisionEvaluationInstanceKey();
+    return found.isEmpty()
+        ? null
+        : new DecisionInstance(found.get(0)).decisionEvaluationInstanceKey();
   }
 
   public String getDecisionDefinitionId() {
     return "%s:%d:%s"
         .formatted(
-            item.decisionDefinitionId(), item.decisionDefinitionVersion(), item.decisionDefinitionKey());
+            item.decisionDefinitionId(),
+            item.decisionDefinitionVersion(),
+            item.decisionDefinitionKey());
   }
 
   public String getDecisionDefinitionKey() {
@@ -99,7 +104,9 @@ final class PastDecision extends PastItem {
     DecisionInstance details = details(hasOutputs, "includeOutputs");
     return clauses(
         "Output",
-        logic().outputs(details.matchedRules(), details.result()).stream().flatMap(List::stream).toList());
+        logic().outputs(details.matchedRules(), details.result()).stream()
+            .flatMap(List::stream)
+            .toList());
   }
 
   public @Nullable Double getCollectResultValue() {

@@ -22,7 +22,8 @@ final class PastDecisionSearch extends PastSearch<PastDecision> {
     return items.stream()
         .map(
             each ->
-                new PastDecision(definitions, new DecisionInstance(each), includesInputs, includesOutputs))
+                new PastDecision(
+                    definitions, new DecisionInstance(each), includesInputs, includesOutputs))
         .toList();
   }
 

@@ -132,7 +132,8 @@ final class PastIncident extends PastItem {
   public boolean isDeleted() {
     if (isOpen()) return false;
     long key = Long.parseLong(item.incidentKey());
-    for (JsonNode each : search("incidents", Map.of("elementInstanceKey", item.elementInstanceKey())))
+    for (JsonNode each :
+        search("incidents", Map.of("elementInstanceKey", item.elementInstanceKey())))
       if (Long.parseLong(new Incident(each).incidentKey()) > key) return false;
     Job job = job();
     if (job != null) return job.state().equals("CANCELED") && job.retries() == 0;
@@ -143,6 +144,7 @@ final class PastIncident extends PastItem {
             : element(item.elementInstanceKey()).state();
     if (!state.equals("TERMINATED")) return false;
     throw new UnsupportedCallException(
-        "Asking whether the incident of a canceled activity was resolved or deleted", "Call isOpen.");
+        "Asking whether the incident of a canceled activity was resolved or deleted",
+        "Call isOpen.");
   }
 }

@@ -34,7 +34,8 @@ final class PastIncidentSearch extends PastSearch<PastIncident> {
         roots.add(new ProcessInstance(found).rootProcessInstanceKey());
     }
     Map<String, ?> any = Map.of("$in", roots);
-    filter.put("$or", List.of(Map.of("processInstanceKey", any), Map.of("rootProcessInstanceKey", any)));
+    filter.put(
+        "$or", List.of(Map.of("processInstanceKey", any), Map.of("rootProcessInstanceKey", any)));
   }
 
   @Override

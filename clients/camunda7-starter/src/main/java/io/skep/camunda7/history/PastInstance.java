@@ -66,7 +66,8 @@ final class PastInstance extends PastItem {
     return instance().state().equals("TERMINATED");
   }
 
-  /// Camunda 7 counts a deletion through its Java API as internal, and one through REST as external.
+  /// Camunda 7 counts a deletion through its Java API as internal, and one through REST as
+  /// external.
   public String getState() {
     if (!isTerminated()) return instance().state();
     PastInstance deleted = deletedRoot();
@@ -91,7 +92,9 @@ final class PastInstance extends PastItem {
         new PastInstance(
             definitions,
             new ProcessInstance(read("process-instances", instance().parentProcessInstanceKey())));
-    return caller.deletionEnded(instance().parentElementInstanceKey()) ? caller.deletedRoot() : null;
+    return caller.deletionEnded(instance().parentElementInstanceKey())
+        ? caller.deletedRoot()
+        : null;
   }
 
   /// Returns whether this instance's termination ended the element. After an interruption by an
@@ -112,7 +115,8 @@ final class PastInstance extends PastItem {
     JsonNode mark = mark(HistoryMarks.DELETE_REASON);
     if (mark != null || !instance().hasSuspendedDate()) return mark;
     throw new UnsupportedCallException(
-        "HistoricProcessInstance.%s for an instance that was deleted while suspended".formatted(call),
+        "HistoricProcessInstance.%s for an instance that was deleted while suspended"
+            .formatted(call),
         "Call getEndTime, or activate an instance before you delete it.");
   }
 

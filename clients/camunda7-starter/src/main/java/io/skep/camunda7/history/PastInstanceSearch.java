@@ -24,7 +24,9 @@ final class PastInstanceSearch extends PastSearch<PastInstance> {
 
   @Override
   protected List<PastInstance> rows(List<JsonNode> items) {
-    return items.stream().map(each -> new PastInstance(definitions, new ProcessInstance(each))).toList();
+    return items.stream()
+        .map(each -> new PastInstance(definitions, new ProcessInstance(each)))
+        .toList();
   }
 
   @Override

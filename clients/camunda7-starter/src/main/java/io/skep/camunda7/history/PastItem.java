@@ -46,7 +46,8 @@ abstract class PastItem {
   final JsonNode read(String resource, String key) {
     JsonNode found = cluster.get(resource, key);
     if (found != null) return found;
-    throw cluster.missing("Expected '%s' among the %s, but it has expired or is deleted", key, resource);
+    throw cluster.missing(
+        "Expected '%s' among the %s, but it has expired or is deleted", key, resource);
   }
 
   /// Searches in the tenant of this item.
@@ -76,7 +77,10 @@ abstract class PastItem {
 
   public @Nullable String getRootProcessInstanceId() {
     if (instanceKey.isEmpty()) return null;
-    return idOf(instance().hasParentProcessInstanceKey() ? instance().rootProcessInstanceKey() : instanceKey);
+    return idOf(
+        instance().hasParentProcessInstanceKey()
+            ? instance().rootProcessInstanceKey()
+            : instanceKey);
   }
 
   public @Nullable String getProcessDefinitionId() {
@@ -84,7 +88,9 @@ abstract class PastItem {
   }
 
   public @Nullable String getProcessDefinitionKey() {
-    return instanceKey.isEmpty() ? null : definitions.process(definitionKey()).processDefinitionId();
+    return instanceKey.isEmpty()
+        ? null
+        : definitions.process(definitionKey()).processDefinitionId();
   }
 
   public @Nullable String getTenantId() {

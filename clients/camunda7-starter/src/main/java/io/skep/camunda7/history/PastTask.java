@@ -43,7 +43,8 @@ final class PastTask extends PastItem {
   }
 
   public @Nullable String getDescription() {
-    OriginalFile file = definitions.processFile("HistoricTaskInstance.getDescription", definitionKey());
+    OriginalFile file =
+        definitions.processFile("HistoricTaskInstance.getDescription", definitionKey());
     return literal("description", file.require(item.elementId()).documentation());
   }
 

@@ -33,7 +33,8 @@ final class PastTaskSearch extends PastSearch<PastTask> {
   }
 
   public Object activityInstanceIdIn(String[] ids) {
-    return where("elementInstanceKey", "$in", Arrays.stream(required(ids)).map(this::keyIn).toList());
+    return where(
+        "elementInstanceKey", "$in", Arrays.stream(required(ids)).map(this::keyIn).toList());
   }
 
   public Object processInstanceBusinessKey(String key) {

@@ -50,7 +50,8 @@ final class PastVariableSearch extends PastSearch<PastVariable> {
             .toList();
     var types = new HashMap<List<String>, Variable>();
     List<String> tenants = found.stream().map(Variable::tenantId).distinct().toList();
-    for (List<String> keys : Values.batches(found.stream().map(Variable::processInstanceKey).toList())) {
+    for (List<String> keys :
+        Values.batches(found.stream().map(Variable::processInstanceKey).toList())) {
       Map<String, ?> filter =
           Map.of(
               "processInstanceKey", Map.of("$in", keys),
@@ -67,7 +68,8 @@ final class PastVariableSearch extends PastSearch<PastVariable> {
                 new PastVariable(
                     definitions,
                     each,
-                    types.get(List.of(each.scopeKey(), VariableConverter.typeVariable(each.name())))))
+                    types.get(
+                        List.of(each.scopeKey(), VariableConverter.typeVariable(each.name())))))
         .filter(PastVariable::isApplicationVariable)
         .toList();
   }
@@ -125,7 +127,9 @@ final class PastVariableSearch extends PastSearch<PastVariable> {
 
   public Object variableTypeIn(String[] types) {
     String[] names =
-        Arrays.stream(required(types)).map(each -> each.toLowerCase(Locale.ROOT)).toArray(String[]::new);
+        Arrays.stream(required(types))
+            .map(each -> each.toLowerCase(Locale.ROOT))
+            .toArray(String[]::new);
     return keepIn("type", PastVariable::getTypeName, names);
   }
 

@@ -50,7 +50,10 @@ public final class Directory {
           .replaceAll(
               name ->
                   Matcher.quoteReplacement(
-                      prefix + (prefix.equals(OWN) ? name.group(1) : name.group(1).toUpperCase(Locale.ROOT))));
+                      prefix
+                          + (prefix.equals(OWN)
+                              ? name.group(1)
+                              : name.group(1).toUpperCase(Locale.ROOT))));
     }
 
     /// Also commits if the pool's connections do not do so themselves.
@@ -65,7 +68,8 @@ public final class Directory {
       // A database that cannot be reached is not a missing table.
       jdbc().execute((Connection each) -> each.getAutoCommit());
       try {
-        for (String table : TABLES) jdbc().queryForList(sql("select * from {" + table + "} where 1 = 0"));
+        for (String table : TABLES)
+          jdbc().queryForList(sql("select * from {" + table + "} where 1 = 0"));
         return true;
       } catch (DataAccessException e) {
         return false;
@@ -79,7 +83,10 @@ public final class Directory {
       boolean isSqlServer = product.contains("SQL Server");
       for (String statement : SCHEMA) {
         String typed =
-            sql(isSqlServer ? statement.replace("varchar", "nvarchar").replace("timestamp", "datetime2") : statement);
+            sql(
+                isSqlServer
+                    ? statement.replace("varchar", "nvarchar").replace("timestamp", "datetime2")
+                    : statement);
         try {
           inTransaction(() -> jdbc().update(typed));
         } catch (DataAccessException e) {
@@ -101,7 +108,8 @@ public final class Directory {
   /// Finds or creates the tables. If that is impossible, each use of the directory throws an
   /// `UnsupportedCallException` that says why.
   public static Directory open(ApplicationContext context, EngineApi api) {
-    for (String name : context.getBeanNamesForType(api.type("engine.impl.cfg.ProcessEnginePlugin"), true, false))
+    for (String name :
+        context.getBeanNamesForType(api.type("engine.impl.cfg.ProcessEnginePlugin"), true, false))
       if ((name + context.getType(name)).matches("(?i).*(identityProvider|ldap|keycloak).*"))
         return new Directory(
             null,
@@ -113,11 +121,13 @@ public final class Directory {
     String engineBean = vendor + "BpmDataSource";
     DataSource ofEngine =
         context.containsBean(engineBean) ? context.getBean(engineBean, DataSource.class) : primary;
-    String prefix = binder.bind(vendor + ".bpm.database.table-prefix", String.class).orElseGet(() -> "");
+    String prefix =
+        binder.bind(vendor + ".bpm.database.table-prefix", String.class).orElseGet(() -> "");
     if (ofEngine != null && new Tables(ofEngine, prefix + "ACT_ID_").exist())
       return new Directory(new Tables(ofEngine, prefix + "ACT_ID_"), "");
     if (primary == null)
-      return new Directory(null, "They are stored in the application's database. Add a DataSource.");
+      return new Directory(
+          null, "They are stored in the application's database. Add a DataSource.");
     var own = new Tables(primary, OWN);
     boolean creates =
         binder.bind("skep.transactions.create-tables", Boolean.class).orElseGet(() -> true);
@@ -125,8 +135,7 @@ public final class Directory {
     if (own.exist()) return new Directory(own, "");
     return new Directory(
         null,
-        "Create these tables, and restart the application: "
-            + own.sql(String.join("; ", SCHEMA)));
+        "Create these tables, and restart the application: " + own.sql(String.join("; ", SCHEMA)));
   }
 
   boolean isAvailable() {

@@ -60,7 +60,6 @@ abstract class DirectorySearch extends Query<Map<String, Object>> {
   protected final List<Map<String, Object>> candidates() {
     String condition = clauses.isEmpty() ? "" : " where " + String.join(" and ", clauses.keySet());
     return directory.rows(
-        "select * from " + table + condition + " order by id_",
-        clauses.values().toArray());
+        "select * from " + table + condition + " order by id_", clauses.values().toArray());
   }
 }

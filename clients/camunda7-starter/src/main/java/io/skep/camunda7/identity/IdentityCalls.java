@@ -48,7 +48,12 @@ public final class IdentityCalls {
     EngineApi.call(user, "setPassword", Values.orNull(property.apply("password")));
     String groupId = vendor + "-admin";
     Object group = newGroup(groupId);
-    EngineApi.call(group, "setName", vendor.equals("camunda") ? "camunda BPM Administrators" : StringUtils.capitalize(vendor) + " BPM Administrators");
+    EngineApi.call(
+        group,
+        "setName",
+        vendor.equals("camunda")
+            ? "camunda BPM Administrators"
+            : StringUtils.capitalize(vendor) + " BPM Administrators");
     EngineApi.call(group, "setType", "SYSTEM");
     try {
       directory.inTransaction(
@@ -78,7 +83,8 @@ public final class IdentityCalls {
 
   public void setAuthentication(
       @Nullable String userId, @Nullable List<String> groupIds, @Nullable List<String> tenantIds) {
-    setAuthentication(api.create("engine.impl.identity.Authentication", userId, groupIds, tenantIds));
+    setAuthentication(
+        api.create("engine.impl.identity.Authentication", userId, groupIds, tenantIds));
   }
 
   /// In Camunda 7, the tenants of an authentication limit what its calls can see and change.
@@ -132,7 +138,11 @@ public final class IdentityCalls {
   }
 
   public void saveGroup(Object group) {
-    save("group", cluster.required("a group", group), List.of("name_", "type_"), List.of("getName", "getType"));
+    save(
+        "group",
+        cluster.required("a group", group),
+        List.of("name_", "type_"),
+        List.of("getName", "getType"));
   }
 
   private void save(String kind, Object entity, List<String> columns, List<String> getters) {
@@ -149,7 +159,8 @@ public final class IdentityCalls {
               .formatted(table, String.join(", ", columns), "?, ".repeat(columns.size()));
       // The check keeps the caller's transaction usable, which a failed statement may not.
       if (exists(table, id) || !inserts(insert, values.toArray()))
-        throw api.exception("engine.BadUserRequestException", "The %s already exists".formatted(kind));
+        throw api.exception(
+            "engine.BadUserRequestException", "The %s already exists".formatted(kind));
     } else {
       values.add(revision);
       String update =
@@ -158,7 +169,8 @@ public final class IdentityCalls {
       if (directory.update(update, values.toArray()) == 0)
         throw api.exception(
             "engine.OptimisticLockingException",
-            "Expected to save the %s '%s', but it has changed since it was read".formatted(kind, id));
+            "Expected to save the %s '%s', but it has changed since it was read"
+                .formatted(kind, id));
     }
     EngineApi.call(entity, "setRevision", revision + 1);
   }
@@ -202,7 +214,8 @@ public final class IdentityCalls {
     if (!exists("{group}", cluster.required("a group ID", groupId)))
       throw cluster.missing("Expected a group with the ID '%s', but there is none", groupId);
     if (directory.groupsOf(userId).contains(groupId)
-        || !inserts("insert into {membership} (user_id_, group_id_) values (?, ?)", userId, groupId))
+        || !inserts(
+            "insert into {membership} (user_id_, group_id_) values (?, ?)", userId, groupId))
       throw cluster.failure("The user '%s' is already a member of the group '%s'", userId, groupId);
   }
 

@@ -15,7 +15,8 @@ record Passwords(EngineApi api, Directory directory) {
   private static final int MAX_ATTEMPTS = 10;
 
   private Object manager() {
-    return api.create(DIGEST + "PasswordManager", api.create(DIGEST + "Sha512HashDigest"), List.of());
+    return api.create(
+        DIGEST + "PasswordManager", api.create(DIGEST + "Sha512HashDigest"), List.of());
   }
 
   /// Gives a `UserEntity` the hash of its new password, if it has one.
@@ -54,6 +55,7 @@ record Passwords(EngineApi api, Directory directory) {
   }
 
   void unlock(String userId) {
-    directory.update("update {user} set attempts_ = 0, lock_exp_time_ = null where id_ = ?", userId);
+    directory.update(
+        "update {user} set attempts_ = 0, lock_exp_time_ = null where id_ = ?", userId);
   }
 }

@@ -59,7 +59,8 @@ public abstract class Query<T> {
     return this;
   }
 
-  protected final Query<T> keepEqual(String criterion, Getter<T, ?> getter, @Nullable Object value) {
+  protected final Query<T> keepEqual(
+      String criterion, Getter<T, ?> getter, @Nullable Object value) {
     Object wanted = required(value);
     return keep(criterion, row -> wanted.equals(getter.of(row)));
   }

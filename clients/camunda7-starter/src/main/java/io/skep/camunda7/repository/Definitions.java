@@ -15,8 +15,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.ConcurrentLruCache;
 
-/// Reads deployed definitions and their original files for all services. Thread-safe. Methods
-/// throw the engine's exceptions.
+/// Reads deployed definitions and their original files for all services. Thread-safe. Methods throw
+/// the engine's exceptions.
 public final class Definitions {
   public final Cluster cluster;
   public final SkepClient client;

@@ -141,7 +141,8 @@ final class NewDeployment {
       if (earlier != null && changed.isEmpty()) return earlier.proxy();
     }
     var record = new DeploymentRecord(name, source, deploysChangedOnly ? changed : files);
-    Originals.Recorded entry = definitions.call(() -> deployer.deploy(record, files, filtersDuplicates));
+    Originals.Recorded entry =
+        definitions.call(() -> deployer.deploy(record, files, filtersDuplicates));
     if (TransactionSynchronizationManager.isSynchronizationActive())
       TransactionSynchronizationManager.registerSynchronization(new Undo(definitions, entry));
     return new RecordedDeployment(definitions, entry).proxy();
@@ -159,8 +160,8 @@ final class NewDeployment {
       boolean hasSameSource = earlier.source() == null || earlier.source().equals(source);
       if (!Objects.equals(name, earlier.name()) || !hasSameSource) continue;
       for (var file : earlier.files().entrySet()) {
-        if (!open.remove(file.getKey()) || !Arrays.equals(file.getValue(), files.get(file.getKey())))
-          continue;
+        if (!open.remove(file.getKey())
+            || !Arrays.equals(file.getValue(), files.get(file.getKey()))) continue;
         changed.remove(file.getKey());
         if (newest == null) newest = all.get(i);
       }

@@ -32,7 +32,8 @@ public final class RepositoryCalls {
   }
 
   public Object createDeploymentQuery() {
-    return cluster.api.proxy("engine.repository.DeploymentQuery", new DeploymentSearch(definitions));
+    return cluster.api.proxy(
+        "engine.repository.DeploymentQuery", new DeploymentSearch(definitions));
   }
 
   public Object createDeployment() {
@@ -76,7 +77,8 @@ public final class RepositoryCalls {
   }
 
   private Map<String, byte[]> filesOf(String deploymentId) {
-    Originals.Recorded entry = definitions.deployment(cluster.required("a deployment ID", deploymentId));
+    Originals.Recorded entry =
+        definitions.deployment(cluster.required("a deployment ID", deploymentId));
     return entry == null ? Map.of() : new RecordedDeployment(definitions, entry).record().files();
   }
 

@@ -191,7 +191,8 @@ public final class Correlation {
   }
 
   private Object start(JsonNode event) {
-    var values = cluster.startVariables.addTo(payload, null, Cluster.text(event, "processDefinitionKey"));
+    var values =
+        cluster.startVariables.addTo(payload, null, Cluster.text(event, "processDefinitionKey"));
     Command start =
         Command.startByMessage(name, values)
             .with("businessId", businessKey)

@@ -20,7 +20,8 @@ public final class HistoryMarks {
   private HistoryMarks() {}
 
   /// Stores the reason for a deletion that follows, unless the instance accepts no variables.
-  static void beforeDeletion(Cluster cluster, @Nullable String instanceId, @Nullable String reason) {
+  static void beforeDeletion(
+      Cluster cluster, @Nullable String instanceId, @Nullable String reason) {
     String id = cluster.required("a process instance ID", instanceId);
     for (Command each : cluster.outbox.uncommitted())
       if (id.equals(each.instanceId()) && each.path().matches(".*/(suspension|cancellation)"))

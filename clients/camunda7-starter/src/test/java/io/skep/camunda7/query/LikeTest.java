@@ -19,7 +19,8 @@ class LikeTest {
         String text = draw(random, "a", ".", "%", "_", "\\");
 
         assertEquals(
-            new JdbcTemplate(database).queryForObject("select cast(? as varchar) like ?", Boolean.class, text, pattern),
+            new JdbcTemplate(database)
+                .queryForObject("select cast(? as varchar) like ?", Boolean.class, text, pattern),
             Like.regex(pattern, false).matcher(text).matches(),
             text + " like " + pattern + ", repeat with -Dseed=" + seed);
       }
@@ -28,7 +29,8 @@ class LikeTest {
 
   private static String draw(SplittableRandom random, String... parts) {
     var text = new StringBuilder();
-    for (int left = random.nextInt(4); left > 0; left--) text.append(parts[random.nextInt(parts.length)]);
+    for (int left = random.nextInt(4); left > 0; left--)
+      text.append(parts[random.nextInt(parts.length)]);
     return text.toString();
   }
 
