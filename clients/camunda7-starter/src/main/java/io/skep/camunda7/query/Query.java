@@ -145,16 +145,18 @@ public abstract class Query<T> {
 
   /// Returns up to `limit` matching rows, in their order.
   List<T> first(int limit) {
-    Comparator<T> comparator = (one, other) -> 0;
+    var comparators = new ArrayList<Comparator<T>>();
     for (Order<T> order : orders)
-      comparator =
-          comparator.thenComparing(
-              order.isDescending() ? order.comparator().reversed() : order.comparator());
+      comparators.add(order.isDescending() ? order.comparator().reversed() : order.comparator());
     if (tieBreaker != null)
-      comparator =
-          comparator.thenComparing(
-              orders.get(tiedOrder).isDescending() ? tieBreaker.reversed() : tieBreaker);
-    return matching().sorted(comparator).limit(limit).toList();
+      comparators.add(orders.get(tiedOrder).isDescending() ? tieBreaker.reversed() : tieBreaker);
+    Stream<T> rows = matching();
+    return comparators.stream()
+        .reduce(Comparator::thenComparing)
+        .map(rows::sorted)
+        .orElse(rows)
+        .limit(limit)
+        .toList();
   }
 
   private Stream<T> matching() {
