@@ -53,6 +53,8 @@ public final class Cluster {
   private final InstanceIds ids;
   private volatile SendInterceptor interceptor = (command, send) -> send.get();
 
+  volatile StartVariables startVariables = (given, processId, definitionKey) -> given;
+
   Cluster(
       EngineApi api,
       VariableConverter variables,

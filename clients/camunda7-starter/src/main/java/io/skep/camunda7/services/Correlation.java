@@ -231,8 +231,9 @@ public final class Correlation {
   }
 
   private Object start(MessageDeliveryStart definition) {
+    var values = cluster.startVariables.addTo(payload, null, definition.processDefinitionKey());
     Command start =
-        Command.startByMessage(name, payload)
+        Command.startByMessage(name, values)
             .with("businessId", businessKey)
             .with("tenantId", tenantId);
     ObjectNode fields = definition.json().deepCopy();
