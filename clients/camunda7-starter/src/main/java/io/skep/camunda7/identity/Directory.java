@@ -116,7 +116,7 @@ public final class Directory {
             "The plugin '%s' provided them. Ask that provider directly, and declare a bean of the type %s."
                 .formatted(name, UserGroups.class.getName()));
     Binder binder = Binder.get(context.getEnvironment());
-    String vendor = api.vendor().id();
+    String vendor = api.vendor().propertyPrefix().replace(".bpm.", "");
     DataSource primary = context.getBeanProvider(DataSource.class).getIfUnique();
     String engineBean = vendor + "BpmDataSource";
     DataSource ofEngine =

@@ -34,7 +34,7 @@ public final class IdentityCalls {
   /// Creates the user of `camunda.bpm.admin-user` and its group, as the engine's starter does.
   /// Applications rely on them when they create memberships. The user gets no rights in Skep.
   public void createAdminUser(Environment environment) {
-    String vendor = api.vendor().id();
+    String vendor = api.vendor().propertyPrefix().replace(".bpm.", "");
     Binder binder = Binder.get(environment);
     Function<String, String> property =
         name -> binder.bind(vendor + ".bpm.admin-user." + name, String.class).orElseGet(() -> "");
