@@ -42,7 +42,7 @@ class NewerSearchesTest {
   }
 
   @Test
-  void shouldTellAMalformedKeyOfADecisionInstanceFromAnUnknownOne() {
+  void shouldDistinguishAMalformedKeyOfADecisionInstanceFromAnUnknownOne() {
     String get = "GET /v2/decision-instances/";
 
     assertEquals(400, assertThrows(Problem.class, () -> fixture.json(get + "abc")).status());
