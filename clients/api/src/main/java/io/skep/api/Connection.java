@@ -145,8 +145,9 @@ public final class Connection implements AutoCloseable {
   /// Without this call, the JVM waits 300 ms for the client's thread when it exits.
   @Override
   public void close() {
-    // Java 17 cannot close a client. Its thread ends when the client is no longer referenced.
-    if (!(client instanceof AutoCloseable)) return;
+    // Before Java 21, a client cannot be closed. Its thread ends when the client is no longer
+    // referenced.
+    if (Runtime.version().feature() < 21) return;
     try {
       HttpClient.class.getMethod("shutdownNow").invoke(client);
     } catch (ReflectiveOperationException e) {
