@@ -28,6 +28,7 @@ public final class JobHandler {
   private static final int MAX_MESSAGE_LENGTH = 8000;
   private static final Duration RELEASE_DELAY = Duration.ofMillis(500);
 
+  final Deliveries deliveries;
   private final SkepClient client;
   private final Inbox inbox;
   private final ApplicationModels models;
@@ -46,6 +47,7 @@ public final class JobHandler {
     this.inbox = inbox;
     this.models = models;
     this.runner = runner;
+    deliveries = new Deliveries(client, inbox);
     origins = new Origins(client, models);
     retries = new Retries(client, settings);
   }
@@ -75,7 +77,15 @@ public final class JobHandler {
   void run(Work work, Runnable stopExtending) {
     ActivatedJob job = work.job();
     try {
-      inbox.handle(JobIdentity.of(job.json()), () -> runner.run(job, work.model(), work.code()));
+      inbox.handle(
+          JobIdentity.of(job.json()),
+          () -> {
+            deliveries.requireTurn(job);
+            return runner.run(job, work.model(), work.code());
+          });
+    } catch (Deliveries.NoTurn e) {
+      stopExtending.run();
+      release(job);
     } catch (Exception | Error e) {
       stopExtending.run();
       try {
@@ -120,7 +130,7 @@ public final class JobHandler {
       CodeFailures.record(Long.parseLong(job.processInstanceKey()), failure);
       CodeFailures.record(Long.parseLong(found.instanceKey()), failure);
     }
-    if (work.needsTurn()) Turns.giveUp(client, job);
+    if (work.needsTurn() && !deliveries.giveUpTurn(job)) return;
     client.post(
         "/v2/jobs/" + job.jobKey() + "/failure",
         Map.of(

@@ -76,7 +76,7 @@ public final class JobWorkers {
     executor = Executors.newFixedThreadPool(settings.threads(), threads("skep-job-", loader));
     timer = Executors.newScheduledThreadPool(4, threads("skep-job-timer-", loader));
     pollerThreads = threads("skep-job-poller-", loader);
-    var turns = new Turns(client, models, runner, settings.lockDuration());
+    var turns = new Turns(client, models, runner, handler.deliveries, settings.lockDuration());
     lanes = new Lanes(turns, this::execute, timer, this::finish);
   }
 

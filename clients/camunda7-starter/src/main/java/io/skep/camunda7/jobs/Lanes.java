@@ -17,7 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// The jobs of this replica that wait for their turn, in one lane for each process instance. Only
-/// the first job of a lane asks for the turn, and no job holds a thread while it waits.
+/// one job of a lane at a time asks for the turn, and no job holds a thread while it waits.
 /// Thread-safe.
 final class Lanes {
   private static final Logger LOG = LoggerFactory.getLogger(Lanes.class);
@@ -136,6 +136,17 @@ final class Lanes {
 
   private synchronized @Nullable Claim next(Lane lane) {
     if (lane.claims.isEmpty()) lanes.remove(lane.key);
+    // A job with a mark can be further back, and keeps the mark until it is asked.
+    List<Long> holders =
+        lane.stall.holders.stream().map(job -> Long.valueOf(job.jobKey())).toList();
+    lane.stall.holders = List.of();
+    if (!holders.isEmpty())
+      for (var claims = lane.claims.iterator(); claims.hasNext(); ) {
+        Claim claim = claims.next();
+        if (!holders.contains(claim.jobKey)) continue;
+        claims.remove();
+        return claim;
+      }
     return lane.claims.poll();
   }
 

@@ -47,24 +47,36 @@ final class Turns {
     WAIT,
     /// Only Skep can put its current variables together. It keeps its mark.
     ACTIVATE_AGAIN,
-    /// It has ended, timed out or been suspended.
+    /// It has ended, timed out or been suspended, or another delivery has run it.
     GONE
   }
 
-  /// What a lane knows about jobs that should run first, but that no worker takes.
+  /// What a lane knows about the jobs that it waits for.
   static final class Stall {
+    /// Those that had a mark at the last look.
+    List<Job> holders = List.of();
+
+    /// The types of those that no worker takes.
     final Set<String> skippedTypes = new HashSet<>();
+
     String state = "";
     long sinceNanos;
   }
 
   private final SkepClient client;
+  private final Deliveries deliveries;
   private final Duration lockDuration;
   private final EarlierJobs earlier;
   private final AtomicBoolean lacksHistory = new AtomicBoolean();
 
-  Turns(SkepClient client, ApplicationModels models, CodeRunner runner, Duration lockDuration) {
+  Turns(
+      SkepClient client,
+      ApplicationModels models,
+      CodeRunner runner,
+      Deliveries deliveries,
+      Duration lockDuration) {
     this.client = client;
+    this.deliveries = deliveries;
     this.lockDuration = lockDuration;
     earlier = new EarlierJobs(client, models, runner);
   }
@@ -82,20 +94,11 @@ final class Turns {
         && !job.state().equals("ERROR_THROWN");
   }
 
-  private static int ownPriority(ActivatedJob job) {
+  static int ownPriority(ActivatedJob job) {
     return isMark(job.priority()) ? job.priority() - MARK : job.priority();
   }
 
-  /// Removes a job's mark. If that fails, the job finds its mark again at its next attempt.
-  static void giveUp(SkepClient client, ActivatedJob job) {
-    try {
-      change(client, job, Map.of("priority", ownPriority(job)));
-    } catch (SkepException e) {
-      LOG.debug("Cannot reset the priority of job {}: {}", job.jobKey(), e.getMessage());
-    }
-  }
-
-  private static void change(SkepClient client, ActivatedJob job, Map<String, ?> changes) {
+  static void change(SkepClient client, ActivatedJob job, Map<String, ?> changes) {
     client.send("PATCH", "/v2/jobs/" + job.jobKey(), Map.of("changeset", changes), null);
   }
 
@@ -112,10 +115,12 @@ final class Turns {
         if (!isUrgent(claim, 4) && waitsForEarlierJob(claim, stall)) return Outcome.WAIT;
         if (!mark(claim)) return Outcome.GONE;
       }
-      return confirm(claim);
+      return confirm(claim, stall);
     } catch (SkepException e) {
       if (e.isRejection(403) || e.hasCode("HISTORY_DISABLED")) return withoutHistory(claim);
       if (!e.isTransient()) throw e;
+      // No worker can take a job during an outage.
+      stall.state = "";
       LOG.debug("Cannot take the turn for job {}: {}", claim.jobKey, e.getMessage());
       return Outcome.WAIT;
     }
@@ -132,7 +137,8 @@ final class Turns {
     List<Job> jobs = earlier.than(claim, stall.skippedTypes);
     // A change of the priority whose response was lost has left this job with a mark.
     if (jobs.stream().anyMatch(job -> isOwn(job, claim))) return false;
-    if (jobs.isEmpty() || jobs.stream().anyMatch(Turns::holds)) {
+    stall.holders = jobs.stream().filter(Turns::holds).toList();
+    if (jobs.isEmpty() || !stall.holders.isEmpty()) {
       stall.state = "";
       return !jobs.isEmpty();
     }
@@ -167,7 +173,7 @@ final class Turns {
     return true;
   }
 
-  private Outcome confirm(Claim claim) {
+  private Outcome confirm(Claim claim, Stall stall) {
     ActivatedJob job = claim.work.job();
     Map<String, ?> filter =
         Map.of(
@@ -175,7 +181,8 @@ final class Turns {
             "$or", List.of(MARKED, Map.of("jobKey", job.jobKey())));
     List<Job> jobs = client.search("jobs", filter).stream().map(Job::new).toList();
     Job own = jobs.stream().filter(each -> isOwn(each, claim)).findFirst().orElse(null);
-    if (own == null) return withoutHistory(claim);
+    // A restore can have removed the job.
+    if (own == null) return mark(claim) ? withoutHistory(claim) : Outcome.GONE;
     if (own.hasEndTime()) return Outcome.GONE;
     if (!own.processDefinitionKey().equals(job.processDefinitionKey()))
       return Outcome.ACTIVATE_AGAIN;
@@ -183,6 +190,8 @@ final class Turns {
       claim.isMarked = false;
       return Outcome.WAIT;
     }
+    // From here on, the job runs only with its mark.
+    ((ObjectNode) job.json()).put("priority", own.priority());
     List<Job> others = jobs.stream().filter(each -> !isOwn(each, claim) && holds(each)).toList();
     if (others.isEmpty()) return refresh(claim, claim.hasMetHolder);
     if (isUrgent(claim, 2)) {
@@ -193,9 +202,10 @@ final class Turns {
       return refresh(claim, false);
     }
     claim.hasMetHolder = true;
+    stall.holders = others;
     if (others.stream().anyMatch(other -> prevails(other, own))) {
       claim.isMarked = false;
-      giveUp(client, job);
+      if (!deliveries.giveUpTurn(job)) return Outcome.GONE;
     }
     return Outcome.WAIT;
   }

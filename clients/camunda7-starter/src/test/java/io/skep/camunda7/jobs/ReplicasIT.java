@@ -19,6 +19,7 @@ import io.skep.spring.client.SkepClient;
 import io.skep.spring.transaction.Outbox;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -173,10 +174,7 @@ class ReplicasIT {
   @Test
   void shouldResumeTheTurnOfAReplicaThatDied() {
     // given a replica that has taken the turn for the second job, and never answers
-    List<Lifecycle> workers =
-        REPLICAS.stream()
-            .map(each -> each.getBean("skepApplicationLifecycle", Lifecycle.class))
-            .toList();
+    List<Lifecycle> workers = REPLICAS.stream().map(ReplicasIT::workersOf).toList();
     workers.forEach(Lifecycle::stop);
     String key;
     try {
@@ -203,6 +201,92 @@ class ReplicasIT {
 
     // then
     AWAIT.untilAsserted(() -> assertEquals(List.of("second", "first"), LOG));
+    awaitTasks(key, "takeover-done", 1);
+  }
+
+  private static Lifecycle workersOf(ConfigurableApplicationContext replica) {
+    return replica.getBean("skepApplicationLifecycle", Lifecycle.class);
+  }
+
+  /// Activates the two jobs of the process `takeover`, and returns their keys, lowest first.
+  private static List<String> takeBothJobs() {
+    Map<String, ?> poll = Map.of("type", "work.note", "timeout", 600_000, "maxJobsToActivate", 2);
+    var jobs = new ArrayList<ActivatedJob>();
+    AWAIT.until(
+        "both jobs",
+        () -> {
+          jobs.addAll(new ActivatedJobs(client.post("/v2/jobs/activation", poll)).jobs());
+          return jobs.size() == 2;
+        });
+    return jobs.stream().map(ActivatedJob::jobKey).sorted().toList();
+  }
+
+  private static void mark(String jobKey, int timeoutMs) {
+    Map<String, ?> changes = Map.of("priority", 2_000_000_000, "timeout", timeoutMs);
+    client.send("PATCH", "/v2/jobs/" + jobKey, Map.of("changeset", changes), null);
+  }
+
+  /// Lets a marked job time out, and waits until a replica has activated it.
+  private static void redeliver(String jobKey) {
+    mark(jobKey, 1);
+    Instant later = Instant.now().plusSeconds(10);
+    AWAIT.until(
+        "the delivery",
+        () -> {
+          var job = new Job(client.search("jobs", Map.of("jobKey", jobKey)).getFirst());
+          return job.hasDeadline() && Instant.parse(job.deadline()).isAfter(later);
+        });
+  }
+
+  @Test
+  void shouldRunTwoMarkedJobsThatOneReplicaTakesOver() {
+    // given a replica that died before one of its jobs gave up its mark
+    REPLICAS.forEach(each -> workersOf(each).stop());
+    try {
+      String key = start("takeover", 0);
+      List<String> jobs = takeBothJobs();
+      mark(jobs.getLast(), 600_000);
+
+      // when
+      workersOf(REPLICAS.getFirst()).start();
+      jobs.forEach(job -> mark(job, job.equals(jobs.getFirst()) ? 1 : 2_000));
+
+      // then
+      AWAIT.until("both jobs to run", () -> LOG.size() == 2);
+      awaitTasks(key, "takeover-done", 1);
+    } finally {
+      workersOf(REPLICAS.getLast()).start();
+    }
+  }
+
+  @Test
+  void shouldKeepTheTurnOfACommittedJobThatIsDeliveredAgain() {
+    // given a result in the outbox, and a marked job that prevails
+    List<Outbox> outboxes = REPLICAS.stream().map(each -> each.getBean(Outbox.class)).toList();
+    AWAIT.until("an empty outbox", () -> outboxes.getFirst().pendingCount() == 0);
+    REPLICAS.forEach(each -> workersOf(each).stop());
+    String key = start("takeover", 0);
+    List<String> jobs = takeBothJobs();
+    outboxes.forEach(Outbox::stop);
+    try {
+      REPLICAS.forEach(each -> workersOf(each).start());
+      mark(jobs.getLast(), 1);
+      AWAIT.until("a result", () -> outboxes.getFirst().pendingCount() == 1);
+      redeliver(jobs.getFirst());
+
+      // when it is delivered again, and another instance has had the time to run
+      redeliver(jobs.getLast());
+      start("child", 0);
+      AWAIT.until("another result", () -> LOG.contains("child"));
+
+      // then
+      assertEquals(
+          List.of(true, true), jobsOf(key).stream().map(Turns::holds).toList(), LOG::toString);
+      assertEquals(2, LOG.size(), LOG::toString);
+    } finally {
+      outboxes.forEach(Outbox::start);
+    }
+    AWAIT.until("the other job", () -> LOG.size() == 3);
     awaitTasks(key, "takeover-done", 1);
   }
 
