@@ -77,8 +77,7 @@ public final class Inbox {
           return;
         }
         LOG.info("The stored result of the job " + job.jobKey() + " is from an earlier cluster");
-        tables.deleteEntry(LostJobs.entryIdOf(job), storedMs);
-        tables.deleteEntry(entryId, storedMs);
+        tables.deleteEntriesOfJob(entryId, storedMs);
       }
     }
   }

@@ -46,13 +46,19 @@ final class SignalWait {
     state.path(INSTANCES).forEach(key -> known.add(key.asText()));
     boolean mayWait = row.waits() < MAX_WAITS;
     long pauseMs = Requests.backoffMs(row.waits(), MAX_PAUSE_MS);
-    if (mayWait
-        && known.isEmpty()
-        && tables.hasUnsentBefore(row, state.path(FOLLOWS_SIGNAL).asBoolean())) {
+    boolean followsCommand = known.isEmpty() && tables.hasUnsentBefore(row);
+    // Not limited here, because the earlier signal's own wait is.
+    boolean followsSignal = state.path(FOLLOWS_SIGNAL).asBoolean() && tables.hasSignalBefore(row);
+    // This request fails while Skep is down, so that those pauses are not counted.
+    List<String> pending = pending(signal, lookup, known, false);
+    if (followsSignal || (mayWait && followsCommand)) {
       tables.awaitReceiver(row, pauseMs, row.waits() + 1, "Waits for earlier commands");
       return null;
     }
-    List<String> pending = pending(signal, lookup, known, false);
+    if (followsCommand)
+      LOG.warn(
+          "The signal '%s' is broadcast although earlier commands are still in the outbox, so their instances may miss it"
+              .formatted(new PendingSignalReceiversRequest(signal.body).signalName()));
     if (mayWait && !pending.isEmpty()) {
       if (tables.rewrite(row, signal.with(Command.WAIT, Map.of(INSTANCES, pending))))
         tables.awaitReceiver(

@@ -127,8 +127,11 @@ final class Tables {
     return number("select max(started_ms) from skep_inbox where entry_id = ?", entryId);
   }
 
-  void deleteEntry(String entryId, long startedMs) {
-    change("delete from skep_inbox where entry_id = ? and started_ms = ?", entryId, startedMs);
+  /// Deletes a job's entry, and the one that [LostJobs] has for it.
+  void deleteEntriesOfJob(String entryId, long startedMs) {
+    String sql = "select command_id from skep_inbox where entry_id = ?";
+    for (String id : jdbc.queryForList(sql, String.class, entryId))
+      change("delete from skep_inbox where command_id = ? and started_ms = ?", id, startedMs);
   }
 
   /// Returns false if the entry does not exist.
@@ -172,13 +175,20 @@ final class Tables {
     return number(sql, instanceId, text(businessId)) > 0;
   }
 
-  /// Returns whether an earlier command is on its way, other than one that waits for its receiver.
-  ///
-  /// @param orSignal whether an earlier signal counts, even if it waits
-  boolean hasUnsentBefore(Row row, boolean orSignal) {
+  /// Returns whether an earlier command is on its way, other than a signal or one that waits for
+  /// its receiver.
+  boolean hasUnsentBefore(Row row) {
+    return hasPendingBefore(row, "waits = 0 and kind <> 'SIGNAL'");
+  }
+
+  boolean hasSignalBefore(Row row) {
+    return hasPendingBefore(row, "kind = 'SIGNAL'");
+  }
+
+  private boolean hasPendingBefore(Row row, String condition) {
     String sql =
         "select count(*) from skep_outbox where status = 'PENDING' and seq_no < (select seq_no from skep_outbox where command_id = ?) and "
-            + (orSignal ? "(waits = 0 or kind = 'SIGNAL')" : "waits = 0 and kind <> 'SIGNAL'");
+            + condition;
     return number(sql, row.id()) > 0;
   }
 

@@ -4,7 +4,6 @@ import static io.skep.spring.FakeGateway.Response.OK;
 import static io.skep.spring.FakeGateway.Response.problem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.spring.FakeGateway.Request;
@@ -17,6 +16,7 @@ import org.junit.jupiter.api.Test;
 class ReceiverLookupTest extends OutboxFixture {
   private static final String CORRELATION = "/v2/messages/correlation";
   private static final String BROADCAST = "/v2/signals/broadcast";
+  private static final String LOOKUP = "/v2/signals/pending-receivers/search";
   private static final Response NOBODY = new Response(200, "{\"messages\":[]}");
   private static final Response WAITING =
       new Response(200, "{\"messages\":[{\"correlationKey\":\"k\",\"businessId\":\"b\"}]}");
@@ -81,12 +81,11 @@ class ReceiverLookupTest extends OutboxFixture {
   @Test
   void shouldBroadcastSignalsInOrderAfterEarlierCommandsAndDelegates() {
     // given
-    String lookup = "/v2/signals/pending-receivers/search";
     var busy = new Response(200, "{\"processInstanceKeys\":[\"" + KEY + "\"]}");
     gateway.handler =
         request -> {
-          if (request.path().equals(lookup)) return sentTo(lookup).size() < 3 ? busy : OK;
-          return gateway.received.size() < 3 ? problem(503, "no leader") : OK;
+          if (request.path().equals(LOOKUP)) return request.body().contains(KEY) ? OK : busy;
+          return sentTo("/v2/process-instances").size() < 3 ? problem(503, "no leader") : OK;
         };
     commit(Command.start("p", Map.of("n", 1)));
     commit(Command.signalAfterDelegates("a", Map.of("n", 2), false));
@@ -98,7 +97,38 @@ class ReceiverLookupTest extends OutboxFixture {
 
     // then
     assertEquals(List.of(1, 2, 3), executedNumbers());
-    assertTrue(sentTo(lookup).get(2).body().contains(KEY));
+    assertEquals(2, sentTo(LOOKUP).stream().filter(each -> each.body().contains(KEY)).count());
     assertFalse(sentTo(BROADCAST).getFirst().json().has("wait"));
+  }
+
+  @Test
+  void shouldNotUseUpTheWaitOfASignalWhileSkepIsDown() {
+    gateway.handler = _ -> problem(503, "no leader");
+    commit(Command.start("p", Map.of()));
+    String id = commit(Command.signalAfterDelegates("a", Map.of(), false));
+
+    outbox.start();
+    AWAIT.until("three attempts", () -> outbox.tables.row(id).attempts() >= 3);
+
+    assertEquals(0, outbox.tables.row(id).waits());
+  }
+
+  @Test
+  void shouldNotLetASignalOvertakeTheOneThatItFollows() {
+    // given a signal that has used up its wait behind one that is not due
+    String first = commit(Command.signalAfterDelegates("a", Map.of("n", 1), false));
+    String second = commit(Command.signalAfterDelegates("b", Map.of("n", 2), true));
+    String update = "update skep_outbox set waits = 64, due_ms = ? where command_id = ?";
+    jdbc.update(update, Long.MAX_VALUE, first);
+    jdbc.update(update, 1, second);
+
+    // when
+    outbox.start();
+    AWAIT.until("an attempt", () -> !outbox.tables.row(second).outcome().isEmpty());
+    jdbc.update(update, 1, first);
+    awaitIdle();
+
+    // then
+    assertEquals(List.of(1, 2), executedNumbers());
   }
 }

@@ -20,6 +20,7 @@ class RestoreTest extends OutboxFixture {
   private final Inbox inbox = new Inbox(outbox, transactions);
   private final List<Long> history = new CopyOnWriteArrayList<>();
   private volatile String gaps = "";
+  private volatile int startSecond;
   private int runs;
 
   @BeforeEach
@@ -32,7 +33,8 @@ class RestoreTest extends OutboxFixture {
                   new Response(
                       200, "{\"partitions\":[{\"partitionId\":1,\"gaps\":[" + gaps + "]}]}");
               case "/v2/process-instances/" + KEY ->
-                  new Response(200, "{\"startDate\":\"2026-01-01T09:00:00.000Z\"}");
+                  new Response(
+                      200, "{\"startDate\":\"2026-01-01T09:00:0" + startSecond + ".000Z\"}");
               default -> OK;
             };
     outbox.start();
@@ -95,6 +97,12 @@ class RestoreTest extends OutboxFixture {
     gaps = "{\"to\":\"2026-01-02T00:00:00.000Z\"}";
 
     assertEquals(2, deliver(RESTORED, 10));
+  }
+
+  @Test
+  void shouldRunAJobWithTheKeysAndVariablesOfTheClusterBeforeLast() throws Exception {
+    for (int amount : List.of(10, 20, 10))
+      assertEquals(++startSecond, deliver(INSTANCE + 1, amount));
   }
 
   @Test
