@@ -9,8 +9,8 @@ process.on('exit', () => running.forEach((child) => child.kill('SIGKILL')))
 for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => process.exit(1))
 
 /** Resolves with the first result of `probe` that is truthy. */
-export async function until(what, probe, seconds = 600) {
-  for (const deadline = Date.now() + seconds * 1000; Date.now() < deadline; await sleep(300)) {
+export async function until(what, probe, seconds = 600, pauseMs = 300) {
+  for (const deadline = Date.now() + seconds * 1000; Date.now() < deadline; await sleep(pauseMs)) {
     const result = await probe()
     if (result) return result
   }
@@ -21,6 +21,7 @@ export class Server {
   isReady = false
   #child
 
+  /** `command` is called for each start. It returns the program with its arguments, and optionally more variables. */
   constructor(name, log, readyUrl, command) {
     Object.assign(this, {name, log, readyUrl, command})
   }
@@ -41,7 +42,8 @@ export class Server {
 
   #spawn() {
     const log = openSync(this.log, 'a')
-    const child = this.#child = spawn(this.command[0], this.command.slice(1), {stdio: ['ignore', log, log]})
+    const {line: [program, ...options], env} = this.command()
+    const child = this.#child = spawn(program, options, {stdio: ['ignore', log, log], env: {...process.env, ...env}})
     running.add(child)
     child.on('exit', () => {
       running.delete(child)

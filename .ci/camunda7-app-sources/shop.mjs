@@ -8,6 +8,8 @@ import {until} from './servers.mjs'
 export const SMALL = 20
 export const LARGE = 500
 export const OVER_LIMIT = 20_000
+/** The lines of each order. A total tells which of them it includes. */
+const QUANTITIES = [1, 2, 4, 8]
 
 /** The ports of the copies of the application. A request that gets no result is repeated, at any of them. */
 export const ports = [8081]
@@ -26,7 +28,7 @@ const put = (path, status = 200) => until(`${status} for PUT ${path}`, async () 
 const reaches = ({id}, type) => until(`${type} of ${id}`, async () => (await request('GET', `${id}/events`)).text?.includes(`"${type}"`))
 
 export async function place(order) {
-  await put(`${order.id}?amount=${order.amount}`, order.amount === OVER_LIMIT ? 422 : 200)
+  await put(`${order.id}?amount=${order.amount}&quantities=${QUANTITIES}`, order.amount === OVER_LIMIT ? 422 : 200)
   if (order.amount !== OVER_LIMIT) await reaches(order, order.amount === LARGE ? 'SALES_NOTIFIED' : 'INVOICED')
 }
 
@@ -44,10 +46,11 @@ export async function finish(order) {
   await reaches(order, 'CLOSED')
 }
 
+const sql = (statement) => promisify(execFile)(process.env.PSQL,
+  ['-h', '127.0.0.1', '-U', 'shop', '-d', 'postgres', '-Atc', statement], {maxBuffer: 1 << 30})
+
 export async function rows(query) {
-  const {stdout} = await promisify(execFile)(process.env.PSQL,
-    ['-h', '127.0.0.1', '-U', 'shop', '-d', 'postgres', '-Atc', `select coalesce(json_agg(q), '[]') from (${query}) q`], {maxBuffer: 1 << 30})
-  return JSON.parse(stdout)
+  return JSON.parse((await sql(`select coalesce(json_agg(q), '[]') from (${query}) q`)).stdout)
 }
 
 async function search(resource, filter) {
@@ -58,6 +61,37 @@ async function search(resource, filter) {
     items.push(...found.items)
     after = found.page.endCursor
   }
+}
+
+/** Records which copy of the application writes each event. */
+export const recordWriters = () => sql("alter table order_event add writer text default current_setting('application_name')")
+
+async function countLoops(condition) {
+  return (await rows(`select 1 from order_event where type in ('PICKED', 'PACKED') group by order_id, type having ${condition}`)).length
+}
+
+/** Counts the parallel loops whose items were run by both copies. */
+export const sharedLoops = () => countLoops('count(distinct writer) > 1')
+export const unfinishedLoops = () => countLoops(`count(*) < ${QUANTITIES.length}`)
+
+/** The rows of a loop, and its variables at its end, if each line has run once and has seen the results of all before it. */
+function loop(events, type) {
+  const actual = events.filter((event) => event.type === type).map((event) => Number(event.detail.match(/\d+/)[0]))
+  const lines = QUANTITIES.toSorted((one, other) => actual.indexOf(one) - actual.indexOf(other))
+  let total = 0
+  const rows = lines.map((quantity) => `${type} quantity ${quantity}, total ${total += quantity}`)
+  return {rows, variables: `[${lines.join(', ')}] = ${total}`}
+}
+
+function expectedEvents({amount}, events) {
+  const [picked, packed] = [loop(events, 'PICKED'), loop(events, 'PACKED')]
+  return [
+    `RESERVED amount ${amount}`, ...picked.rows,
+    ...amount === LARGE ? ['SALES_NOTIFIED Approve order', 'APPROVED ada'] : [],
+    `INVOICED amount ${amount}`, 'PAID bea', ...packed.rows,
+    `SHIPPED reserved TIME, paid by bea, picked ${picked.variables}, packed ${packed.variables}`,
+    `CLOSED invoice ${events.find((event) => event.type === 'INVOICED')?.id}`,
+  ]
 }
 
 /** Each accepted order has its rows once and one completed instance, and there are no other rows or instances. */
@@ -75,14 +109,11 @@ export async function verify(orders) {
   assert.deepEqual(await search('incidents', {}), [], 'the incidents')
 
   const events = await rows('select id, order_id, type, detail from order_event order by id')
-  const invoices = new Map(events.filter((event) => event.type === 'INVOICED').map((event) => [event.order_id, event.id]))
-  const expected = accepted.flatMap(({id, amount}) => [
-    `RESERVED amount ${amount}`,
-    ...amount === LARGE ? ['SALES_NOTIFIED Approve order', 'APPROVED ada'] : [],
-    `INVOICED amount ${amount}`, 'PAID bea', 'SHIPPED reserved TIME, paid by bea', `CLOSED invoice ${invoices.get(id)}`,
-  ].map((event) => [id, event]))
-  const actual = events.map((event) => [event.order_id, `${event.type} ${event.detail.replace(/\d{4}-\S+Z/, 'TIME')}`])
-  const byOrder = (all) => all.toSorted(([one], [other]) => one.localeCompare(other)).map((each) => each.join(' '))
-  assert.deepEqual(byOrder(actual), byOrder(expected), 'the events')
+  assert.deepEqual([...new Set(events.map((event) => event.order_id))].sort(), ids(accepted), 'the orders with events')
+  for (const order of accepted) {
+    const own = events.filter((event) => event.order_id === order.id)
+    const actual = own.map((event) => `${event.type} ${event.detail.replace(/\d{4}-\S+Z/, 'TIME')}`)
+    assert.deepEqual({[order.id]: actual}, {[order.id]: expectedEvents(order, own)})
+  }
   return `${accepted.length} orders, ${orders.length - accepted.length} rolled back, ${events.length} event rows, ${instances.length} instances`
 }

@@ -1,5 +1,6 @@
 package com.example.shop;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.camunda.bpm.engine.MismatchingMessageCorrelationException;
@@ -7,6 +8,7 @@ import org.camunda.bpm.engine.RuntimeService;
 import org.camunda.bpm.engine.TaskService;
 import org.camunda.bpm.engine.runtime.ProcessInstance;
 import org.camunda.bpm.engine.task.Task;
+import org.camunda.bpm.engine.variable.Variables;
 import org.springframework.http.HttpStatus;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -40,12 +42,23 @@ public class OrderController {
     this.taskService = taskService;
   }
 
+  /** Places an order with one line for each quantity. */
   @PutMapping
-  public void place(@PathVariable String id, @RequestParam long amount) {
+  public void place(
+      @PathVariable String id,
+      @RequestParam long amount,
+      @RequestParam(defaultValue = "1") List<Integer> quantities) {
     if (orders.existsById(id)) return;
     PurchaseOrder order = orders.save(new PurchaseOrder(id, amount));
+    Map<String, Object> variables =
+        Variables.putValue("amount", amount)
+            .putValue("quantities", quantities)
+            .putValue("pickedLines", new ArrayList<Integer>())
+            .putValue("pickedPieces", 0)
+            .putValue("packedLines", new ArrayList<Integer>())
+            .putValue("packedPieces", 0);
     ProcessInstance instance =
-        runtimeService.startProcessInstanceByKey("shop-order", id, Map.of("amount", amount));
+        runtimeService.startProcessInstanceByKey("shop-order", id, variables);
     order.setProcessInstanceId(instance.getId());
     // This late check rolls back the order and the start together.
     if (amount > CREDIT_LIMIT)

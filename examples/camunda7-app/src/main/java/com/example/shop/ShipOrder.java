@@ -21,7 +21,14 @@ public class ShipOrder implements JavaDelegate {
         orders.findByProcessInstanceId(execution.getProcessInstanceId()).orElseThrow();
     Date reservedAt = (Date) execution.getVariable("reservedAt");
     String detail =
-        "reserved %s, paid by %s".formatted(reservedAt.toInstant(), execution.getVariable("payer"));
+        "reserved %s, paid by %s, picked %s = %s, packed %s = %s"
+            .formatted(
+                reservedAt.toInstant(),
+                execution.getVariable("payer"),
+                execution.getVariable("pickedLines"),
+                execution.getVariable("pickedPieces"),
+                execution.getVariable("packedLines"),
+                execution.getVariable("packedPieces"));
     events.save(new OrderEvent(order.getId(), "SHIPPED", detail));
   }
 }
