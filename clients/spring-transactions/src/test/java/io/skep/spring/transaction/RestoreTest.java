@@ -101,8 +101,10 @@ class RestoreTest extends OutboxFixture {
 
   @Test
   void shouldRunAJobWithTheKeysAndVariablesOfTheClusterBeforeLast() throws Exception {
-    for (int amount : List.of(10, 20, 10))
-      assertEquals(++startSecond, deliver(INSTANCE + 1, amount));
+    for (int cluster = 1; cluster <= 3; cluster++) {
+      startSecond = cluster;
+      assertEquals(cluster, deliver(INSTANCE + 1, cluster == 2 ? 20 : 10));
+    }
   }
 
   @Test
