@@ -203,6 +203,19 @@ test("should sign a request to Bedrock as AWS's SDK does", async () => {
   assert.equal(headers.authorization, signed.headers.authorization);
 });
 
+test('should end a tool at a boundary event that has no outgoing flow', async () => {
+  script(['ask', {}], 'Nobody replied.');
+  const tool = `<userTask id="ask"><extensionElements><zeebe:userTask/></extensionElements></userTask>
+    <boundaryEvent id="late" attachedToRef="ask">
+      <extensionElements><zeebe:ioMapping><zeebe:output source="={replied: false}" target="toolCallResult"/></zeebe:ioMapping></extensionElements>
+      <timerEventDefinition><timeDuration>PT0.1S</timeDuration></timerEventDefinition>
+    </boundaryEvent>`;
+
+  const { context } = (await completed(await start('sink', agent(providers().messages, tool)))).agent;
+
+  assert.deepEqual(context.conversation.messages[2].results[0].content, { replied: false });
+});
+
 test('should list and call the tools of MCP servers', async () => {
   const named = (start) => (request) => [request.json.tools.find(({ name }) => name.startsWith(start)).name, { text: start }];
   const decisions = ['MCP_Wiki___wiki', 'MCP_Old___wiki', 'MCP_Wiki___draw', 'MCP_Wiki___fail'].map(named);

@@ -459,6 +459,9 @@ public enum Feature {
 
   /// A sequence flow can be written outside the sub-process that has both of its ends.
   FLOWS_OUTSIDE_THEIR_SCOPE(17),
+
+  /// A boundary event needs no outgoing sequence flow.
+  BOUNDARY_EVENTS_WITHOUT_FLOWS(17),
   ;
 
   private final int sinceLogic;

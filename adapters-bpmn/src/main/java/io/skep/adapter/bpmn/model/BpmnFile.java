@@ -86,6 +86,9 @@ public final class BpmnFile {
           new Objection(Feature.CAMUNDA7_VARIABLES.sinceLogic(), camunda7.text(content)));
     if (outlines.stream().anyMatch(ProcessOutline::hasFlowsOutsideTheirScope))
       return new Readable(processes, objections, Feature.FLOWS_OUTSIDE_THEIR_SCOPE.sinceLogic());
+    if (outlines.stream().anyMatch(ProcessOutline::hasBoundaryEventsWithoutFlows))
+      return new Readable(
+          processes, objections, Feature.BOUNDARY_EVENTS_WITHOUT_FLOWS.sinceLogic());
     if (limitsTimeouts)
       return new Readable(processes, objections, Feature.JOB_TIMEOUTS.sinceLogic());
     boolean hasLater = outlines.stream().anyMatch(Extensions::hasLater);

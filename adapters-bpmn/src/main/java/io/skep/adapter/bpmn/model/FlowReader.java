@@ -99,11 +99,6 @@ final class FlowReader {
 
   private void checkOutgoing(Placed node) {
     var flows = outgoing.getOrDefault(node, List.of());
-    if (node.node() instanceof BoundaryEvent event
-        && flows.isEmpty()
-        && !ProcessOutline.isCompensation(event)) {
-      problems.add(node.node(), "Must have at least one outgoing sequence flow or association");
-    }
     if (!isChoice(node.node()) || flows.size() < 2) return;
     var defaultFlow = node.node().getAttributeValue("default");
     for (var placed : outline.flowsFrom(node)) {

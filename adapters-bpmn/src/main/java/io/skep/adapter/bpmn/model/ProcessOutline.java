@@ -111,6 +111,13 @@ final class ProcessOutline {
     return hasFlowsOutsideTheirScope;
   }
 
+  /// Whether a boundary event that is not for compensation has no outgoing flow.
+  boolean hasBoundaryEventsWithoutFlows() {
+    return nodes().stream()
+        .filter(placed -> placed.node() instanceof BoundaryEvent event && !isCompensation(event))
+        .anyMatch(placed -> flowsFrom(placed).isEmpty());
+  }
+
   /// Those that lie directly in a scope, in document order.
   List<Placed> nodesIn(int scope) {
     return nodesByScope.getOrDefault(scope, List.of());

@@ -63,9 +63,6 @@ class RefusedModelsTest {
             + "</bpmn:sequenceFlow><bpmn:sequenceFlow id='h' sourceRef='u' targetRef='t'/> | h"
             + " | Must have a condition or be default flow",
         "<bpmn:startEvent id='a'/><bpmn:boundaryEvent id='c' attachedToRef='a'><bpmn:errorEventDefinition/></bpmn:boundaryEvent><bpmn:task id='t'/><bpmn:sequenceFlow id='f' sourceRef='c' targetRef='t'/> | c | Must be attached to an activity",
-        "<bpmn:startEvent id='a'/><bpmn:boundaryEvent id='c' attachedToRef='t'><bpmn:timerEventDefinition id='d'>"
-            + "<bpmn:timeDuration>PT1S</bpmn:timeDuration></bpmn:timerEventDefinition></bpmn:boundaryEvent>"
-            + "<bpmn:task id='t'/> | c | Must have at least one outgoing sequence flow or association",
         "<bpmn:startEvent/> | order > startEvent | Element id must be present and not empty.",
         "<bpmn:startEvent id='a'/><bpmn:subProcess id='s'><bpmn:startEvent id='b'/></bpmn:subProcess>"
             + "<bpmn:sequenceFlow id='f' sourceRef='a' targetRef='b'/> | f"
@@ -177,6 +174,19 @@ class RefusedModelsTest {
 
     assertEquals(Feature.FLOWS_OUTSIDE_THEIR_SCOPE.sinceLogic(), read.sinceLogic());
     assertEquals("g", read.processes().getFirst().flows().getLast().id());
+  }
+
+  @Test
+  void shouldAllowABoundaryEventWithoutAFlow() {
+    byte[] file =
+        Files.after(
+            """
+            <bpmn:task id="next"/>
+            <bpmn:boundaryEvent id="b" attachedToRef="next"><bpmn:errorEventDefinition/></bpmn:boundaryEvent>""");
+
+    var read = assertInstanceOf(ProcessReader.Readable.class, BpmnFile.read(file));
+
+    assertEquals(Feature.BOUNDARY_EVENTS_WITHOUT_FLOWS.sinceLogic(), read.sinceLogic());
   }
 
   @Test
