@@ -21,6 +21,8 @@ import java.util.List;
 /// What the sub-process and the task both do in one job: add the prompt, and ask the model. All
 /// inputs are checked before the first call. For one thread.
 final class Agent {
+  static final String SYSTEM_PROMPT = "data.systemPrompt.prompt";
+
   private static final int WINDOW_SIZE = 20;
   private static final int MAX_MODEL_CALLS = 10;
 
@@ -54,7 +56,7 @@ final class Agent {
     provider = new Provider(core, time, work, !toolbox.isEmpty());
     data = work.input().context("data");
     format = ResponseFormat.of(data.context("response"));
-    attachments = new Attachments(new InputDocuments(core, work.tenantId(), work.room()));
+    attachments = new Attachments(new InputDocuments(core, work));
     windowSize = count(data.context("memory"), "contextWindowSize", WINDOW_SIZE);
     maxModelCalls = count(data.context("limits"), "maxModelCalls", MAX_MODEL_CALLS);
   }
@@ -135,6 +137,8 @@ final class Agent {
     var output = new ModelOutput(conversation);
     int corrections = 0;
     while (true) {
+      boolean isPrompted =
+          conversation.messages().getLast() instanceof User user && !user.isEvent();
       Assistant response = output.checked(ask(conversation, tools), tools, secretWords::areIn);
       conversation.messages().add(response);
       String problem = format.problemOf(response, output);
@@ -149,6 +153,12 @@ final class Agent {
                 + " JSON, and no text before or after it.";
         conversation.messages().add(new User(correction.formatted(problem), List.of(), true));
         continue;
+      }
+      // After tools or an event, a model may rightly have nothing to add.
+      if (isPrompted && response.toolCalls().isEmpty() && response.text().isBlank()) {
+        throw new ConnectorException(
+            StopReasons.UNFINISHED,
+            "Expected a text or a tool call from the model, but its response to the prompt is empty");
       }
       List<ObjectNode> calls = variablesOf(response.toolCalls(), tools);
       if (response.toolCalls().isEmpty() || !calls.isEmpty())

@@ -45,6 +45,11 @@ final class AgentSubProcess implements Outbound {
   }
 
   @Override
+  public List<String> optionalTexts() {
+    return List.of(Agent.SYSTEM_PROMPT);
+  }
+
+  @Override
   public JsonNode run(Work work) {
     Input state = Agent.unresolved(work);
     checkElement(work, state);

@@ -39,6 +39,11 @@ final class AgentTask implements Outbound {
   }
 
   @Override
+  public List<String> optionalTexts() {
+    return List.of(Agent.SYSTEM_PROMPT);
+  }
+
+  @Override
   public JsonNode run(Work work) {
     if (work.job().kind() == JobKind.AD_HOC_SUB_PROCESS) {
       throw new InputException(

@@ -69,7 +69,7 @@ final class Memory {
     if (context.has("document")) {
       if (!Documents.isReference(context.value("document")))
         throw context.wrong("document", "a reference to a stored document");
-      var documents = new InputDocuments(core, work.tenantId(), work.room());
+      var documents = new InputDocuments(core, work);
       JsonNode content = Trees.parse(documents.load(context.value("document")).content());
       if (!(content instanceof ObjectNode fields))
         throw context.wrong("document", "a document with a conversation");

@@ -6,6 +6,8 @@ import java.util.Locale;
 
 /// Decides from the provider's stop reason whether a response may be used.
 final class StopReasons {
+  static final String UNFINISHED = "MODEL_RESPONSE_UNFINISHED";
+
   private StopReasons() {}
 
   /// Accepts only the reasons that mean a complete response.
@@ -27,11 +29,14 @@ final class StopReasons {
           throw new InputException(
               "MODEL_CONTEXT_WINDOW_EXCEEDED",
               message + ": lower 'data.memory.contextWindowSize', or shorten the tools' results");
-      case "content_filter", "content_filtered", "guardrail_intervened", "refusal" ->
+      case "guardrail_intervened" ->
+          throw new InputException(
+              "MODEL_RESPONSE_GUARDRAIL_INTERVENED", message + ": a guardrail blocked the content");
+      case "content_filter", "content_filtered", "refusal" ->
           throw new InputException(
               "MODEL_RESPONSE_CONTENT_FILTERED",
               message + ": the model or its provider refused the content");
-      default -> throw new ConnectorException("MODEL_RESPONSE_UNFINISHED", message);
+      default -> throw new ConnectorException(UNFINISHED, message);
     }
   }
 }

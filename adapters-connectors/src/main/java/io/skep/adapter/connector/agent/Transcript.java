@@ -1,8 +1,11 @@
 package io.skep.adapter.connector.agent;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import io.skep.adapter.connector.agent.Message.Assistant;
 import io.skep.adapter.connector.agent.Message.ToolCall;
 import io.skep.adapter.connector.agent.Message.ToolResult;
@@ -18,6 +21,7 @@ final class Transcript {
 
   static ArrayNode of(Conversation conversation) {
     ArrayNode all = Trees.MAPPER.createArrayNode();
+    var output = new ModelOutput(conversation);
     for (Message message : conversation.messages()) {
       ObjectNode json = all.addObject();
       switch (message) {
@@ -35,12 +39,20 @@ final class Transcript {
           ArrayNode items = json.put("role", "tool_call_result").putArray("results");
           for (ToolResult result : results) {
             ObjectNode item = items.addObject().put("id", result.id()).put("name", result.name());
-            item.put("content", result.text());
+            item.set("content", contentOf(result, output));
           }
         }
       }
     }
     return all;
+  }
+
+  /// A context or a list stays text if a connector could take a part of it for an instruction.
+  private static JsonNode contentOf(ToolResult result, ModelOutput output) {
+    JsonNode json = Trees.parse(result.text().getBytes(UTF_8));
+    return json != null && json.isContainerNode() && output.problemOf(json, _ -> false).isEmpty()
+        ? json
+        : TextNode.valueOf(result.text());
   }
 
   private static void putContent(ObjectNode message, String text, List<JsonNode> documents) {

@@ -3,6 +3,7 @@ package io.skep.adapter.connector.http;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
 import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.HttpEntity;
@@ -25,14 +26,13 @@ public record Call(
     boolean followsRedirects,
     @Nullable SSLContext tls) {
 
-  /// The headers that appear to carry a credential, as one text.
+  /// The headers that appear to carry a credential, as one text; empty if there are none.
   public static String credentialsIn(List<Header> headers) {
     return headers.stream()
         .filter(header -> header.getName().matches("(?i).*(auth|api-?key|token|subscription).*"))
         // A signature differs for each request.
         .map(header -> header.getValue().replaceFirst(", *Signature=.*", ""))
-        .toList()
-        .toString();
+        .collect(Collectors.joining("\n"));
   }
 
   /// The same with other headers.

@@ -1,6 +1,10 @@
 package io.skep.adapter.connector.job;
 
+import io.skep.adapter.connector.http.RetryAfter;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import org.apache.hc.core5.http.HttpResponse;
 import org.jspecify.annotations.Nullable;
 
 /// What the server has answered to a job's call so far. It decides whether and when the job may be
@@ -31,6 +35,15 @@ public final class CallProgress {
   public void answered(Verdict verdict, @Nullable String code) {
     this.verdict = verdict;
     this.code = code;
+  }
+
+  /// Notes what the status and headers of a response mean, and the pause that they ask for.
+  ///
+  /// @param code as for [#answered(Verdict, String)]
+  /// @param now by which the dates of `Retry-After` are read
+  public void answered(HttpResponse response, String code, Instant now) {
+    answered(Verdict.of(response, isRepeatable), code);
+    retryAfter(Objects.requireNonNullElse(RetryAfter.of(response, now), Duration.ZERO));
   }
 
   /// The meaning of the latest request's answer; `null` while none is noted.

@@ -27,7 +27,9 @@ record DeclaredInputs(
   private static final int MAX_DEPTH = 64;
 
   /// The places in the value that one mapping has set.
-  record Member(SecretPlaces secrets, FunctionPlaces functions) {}
+  ///
+  /// @param isComputed whether its source is an expression other than `null`
+  record Member(SecretPlaces secrets, FunctionPlaces functions, boolean isComputed) {}
 
   /// Returns the declared inputs by element ID, for the elements that have any.
   ///
@@ -62,7 +64,8 @@ record DeclaredInputs(
             source.startsWith("=")
                 ? FunctionPlaces.of(
                     FeelTokens.of(source.substring(1)), name -> visible(path, name).functions())
-                : FunctionPlaces.NONE);
+                : FunctionPlaces.NONE,
+            source.startsWith("=") && !List.of("", "null").contains(source.substring(1).strip()));
     var kept = new HashMap<>(members);
     kept.keySet()
         .removeIf(old -> old.size() > path.size() && old.subList(0, path.size()).equals(path));
@@ -81,7 +84,20 @@ record DeclaredInputs(
       if (sibling != null) return sibling;
     }
     return new Member(
-        places.members().getOrDefault(name, SecretPlaces.NONE), functions.member(name));
+        places.members().getOrDefault(name, SecretPlaces.NONE), functions.member(name), false);
+  }
+
+  /// Checks an optional text. A template's empty field is null too, so only an expression counts.
+  ///
+  /// @param target a path with at least one dot
+  /// @throws InputException if the expression of that target has given null
+  void checkText(Input input, String target) {
+    List<String> path = List.of(target.split("\\.", -1));
+    Member member = members.get(path);
+    if (member == null || !member.isComputed()) return;
+    Input holder = input;
+    for (String name : path.subList(0, path.size() - 1)) holder = holder.context(name);
+    var _ = holder.notNull(path.getLast());
   }
 
   /// Those of a job's variables that are declared.

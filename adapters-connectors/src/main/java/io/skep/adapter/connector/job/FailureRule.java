@@ -55,6 +55,9 @@ public final class FailureRule {
   /// The backoff with which the job continues to wait for its latest request; 0 if it does not.
   private long restMs;
 
+  /// How many requests [#call] has been given.
+  private int requests;
+
   private boolean isReleased;
   private volatile boolean isLost;
 
@@ -96,7 +99,9 @@ public final class FailureRule {
 
   /// Sends a request, and sends it again after temporary refusals for as long as the job may wait.
   ///
-  /// @param send sends it once, and reports the answer with [CallProgress#answered]
+  /// @param send sends it once, and reports the answer with [CallProgress#answered]. If it makes
+  ///   further requests while it reads the answer, these decide the outcome and it is not sent
+  ///   again
   /// @return what the last attempt returned
   /// @throws ConnectorException what the last attempt threw, or with the code of another job's
   ///   refusal if the credential is paused for too long
@@ -109,18 +114,21 @@ public final class FailureRule {
     long endMs =
         keepsJob ? ticker.nowMs() + PATIENCE_MS : startMs + RetryAfter.LONG_PAUSE.toMillis();
     Wait before = waited;
+    int number = ++requests;
     while (true) {
       restMs = 0;
       progress.begin(request.isRepeatable());
       awaitEndOfPause(credential, endMs);
       try {
         T result = send.get();
+        if (requests != number) return result;
         if (!waitOut(credential, endMs)) {
           // A job that advances, such as through the pages of a list, does not run out of patience.
           if (keepsJob && progress.verdict() == Verdict.SUCCESS) waited = before;
           return result;
         }
       } catch (ConnectorException e) {
+        if (requests != number) throw e;
         if (progress.verdict() == null) judge(e);
         if (!waitOut(credential, endMs)) throw e;
       }
@@ -150,7 +158,8 @@ public final class FailureRule {
       progress.retryAfter(Duration.ofMillis(pauseMs));
       throw new ConnectorException(
           pause.code(),
-          "Expected to call the provider, but it has just refused a request with this credential");
+          "Expected to call the provider, but calls are paused after its refusal with the code %s"
+              .formatted(pause.code()));
     }
   }
 

@@ -12,6 +12,7 @@ import io.skep.adapter.connector.http.GuardedHttp;
 import io.skep.adapter.connector.http.HttpSettings;
 import io.skep.port.in.document.DocumentException;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.time.Duration;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.apache.hc.core5.http.Header;
 
 /// Reads the documents in the input of one job into memory: stored, inline and external ones.
@@ -45,14 +47,12 @@ public final class InputDocuments {
           Map.entry("yml", "application/yaml"));
 
   private final ConnectorCore core;
-  private final String tenantId;
-  private final Room room;
+  private final Work work;
   private long loadedBytes;
 
-  public InputDocuments(ConnectorCore core, String tenantId, Room room) {
+  public InputDocuments(ConnectorCore core, Work work) {
     this.core = core;
-    this.tenantId = tenantId;
-    this.room = room;
+    this.work = work;
   }
 
   /// Whether a value claims to be a document, of a known kind or not.
@@ -117,7 +117,7 @@ public final class InputDocuments {
   }
 
   private LoadedDocument stored(JsonNode reference) {
-    try (var download = core.documents().open(reference, tenantId)) {
+    try (var download = core.documents().open(reference, work.tenantId())) {
       var document = download.document();
       reserve(document.content().size());
       var content = new ByteArrayOutputStream((int) document.content().size());
@@ -153,27 +153,33 @@ public final class InputDocuments {
 
   private LoadedDocument fetch(URI uri, String name) {
     // The size is unknown until the content has been read.
-    room.claim(limit());
-    return core.http()
-        .send(
-            new Call("GET", uri, List.of(), null, TIMEOUT, TIMEOUT, true, null),
-            response -> {
-              if (response.getCode() != 200) {
-                // Not the status as the code: an error expression would take it for the API's.
-                throw new ConnectorException(
-                    NOT_FETCHED,
-                    "Expected status 200 for the external document at '%s', but got %d"
-                        .formatted(uri.getHost(), response.getCode()));
-              }
-              byte[] content = GuardedHttp.content(response).readNBytes(limit() + 1);
-              reserve(content.length);
-              String path = String.valueOf(uri.getPath());
-              Header type = response.getFirstHeader("Content-Type");
-              return loaded(
-                  name.isEmpty() ? path.substring(path.lastIndexOf('/') + 1) : name,
-                  type == null ? "" : type.getValue(),
-                  content);
-            });
+    work.room().claim(limit());
+    var call = new Call("GET", uri, List.of(), null, TIMEOUT, TIMEOUT, true, null);
+    var request =
+        new FailureRule.Request(
+            "document " + uri.getRawAuthority() + uri.getRawPath(), true, false);
+    return work.rule()
+        .call(request, () -> core.http().send(call, response -> read(response, uri, name)));
+  }
+
+  private LoadedDocument read(ClassicHttpResponse response, URI uri, String name)
+      throws IOException {
+    // Not the status as the code: an error expression would take it for the API's.
+    work.progress().answered(response, NOT_FETCHED, core.feel().time().instant());
+    if (response.getCode() != 200) {
+      throw new ConnectorException(
+          NOT_FETCHED,
+          "Expected status 200 for the external document at '%s', but got %d"
+              .formatted(uri.getHost(), response.getCode()));
+    }
+    byte[] content = GuardedHttp.content(response).readNBytes(limit() + 1);
+    reserve(content.length);
+    String path = String.valueOf(uri.getPath());
+    Header type = response.getFirstHeader("Content-Type");
+    return loaded(
+        name.isEmpty() ? path.substring(path.lastIndexOf('/') + 1) : name,
+        type == null ? "" : type.getValue(),
+        content);
   }
 
   private static LoadedDocument loaded(String fileName, String contentType, byte[] content) {
@@ -197,6 +203,6 @@ public final class InputDocuments {
           "Expected the documents of a job to have at most %d bytes together, but they have more: raise %s"
               .formatted(limit(), HttpSettings.MAX_BODY_KEY));
     }
-    room.claim(loadedBytes);
+    work.room().claim(loadedBytes);
   }
 }

@@ -49,7 +49,7 @@ final class IntrinsicFunctions {
     this.core = core;
     this.work = work;
     this.isStored = isStored;
-    documents = new InputDocuments(core, work.tenantId(), work.room());
+    documents = new InputDocuments(core, work);
   }
 
   /// Changes the job's input in place.

@@ -175,6 +175,7 @@ final class JobRun {
           JsonObject variables = declared.among(job.variables());
           room.claim(variables.text().length);
           Input input = declared.fill(variables, secrets());
+          connector.optionalTexts().forEach(target -> declared.checkText(input, target));
           var work =
               new Work(
                   job.key(),

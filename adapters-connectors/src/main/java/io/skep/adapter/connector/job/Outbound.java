@@ -11,6 +11,12 @@ public interface Outbound {
   /// The names of the variables that it reads.
   List<String> inputs();
 
+  /// The dotted targets of the texts that a model may leave out, but whose expression must not give
+  /// null.
+  default List<String> optionalTexts() {
+    return List.of();
+  }
+
   /// Whether its input ends up in the log, so that a job with a secret has to be refused.
   default boolean storesInput() {
     return false;

@@ -10,14 +10,12 @@ import io.skep.adapter.connector.core.InputException;
 import io.skep.adapter.connector.core.Trees;
 import io.skep.adapter.connector.http.Call;
 import io.skep.adapter.connector.http.GuardedHttp;
-import io.skep.adapter.connector.http.RetryAfter;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.apache.hc.core5.http.ContentType;
 import org.apache.hc.core5.http.Header;
@@ -141,9 +139,7 @@ public final class ServiceCall {
     String status = String.valueOf(head.getCode());
     Verdict byStatus = Verdict.of(head, !isChange);
     // The status stands if the body cannot be read.
-    progress.answered(byStatus, status);
-    progress.retryAfter(
-        Objects.requireNonNullElse(RetryAfter.of(head, time.instant()), Duration.ZERO));
+    progress.answered(head, status, time.instant());
     try {
       Response response = read(head);
       progress.answered(judge.verdictOf(response, byStatus), status);

@@ -143,7 +143,7 @@ final class GuardedTransport implements McpClientTransport {
   void endSession() {
     if (!sessionHeaders.containsKey(SESSION) || Thread.currentThread().isInterrupted()) return;
     try {
-      var _ = server.send("DELETE", sessionHeaders, response -> response.getCode());
+      server.delete(sessionHeaders);
     } catch (ConnectorException _) {
       // The job has its outcome, and the session expires on the server.
     }

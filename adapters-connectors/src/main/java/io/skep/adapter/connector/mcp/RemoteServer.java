@@ -6,10 +6,12 @@ import io.skep.adapter.connector.core.ConnectorException;
 import io.skep.adapter.connector.core.InputException;
 import io.skep.adapter.connector.http.Call;
 import io.skep.adapter.connector.http.GuardedHttp;
+import io.skep.adapter.connector.job.FailureRule;
 import io.skep.adapter.connector.job.Input;
 import io.skep.adapter.connector.job.KnownInputs;
 import io.skep.adapter.connector.job.ServiceCall;
 import io.skep.adapter.connector.job.Work;
+import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URLEncoder;
@@ -20,6 +22,8 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
+import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.apache.hc.core5.http.ContentType;
 import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.io.entity.StringEntity;
@@ -29,6 +33,7 @@ import org.apache.hc.core5.http.message.BasicHeader;
 final class RemoteServer {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(20);
+  private static final Duration DELETE_TIMEOUT = Duration.ofSeconds(2);
   private static final String OAUTH = "oauth-client-credentials-flow";
   private static final String OWN_HEADERS =
       "(?i)host|content-.*|transfer-encoding|accept|mcp-session-id|mcp-protocol-version";
@@ -146,17 +151,44 @@ final class RemoteServer {
     return call;
   }
 
-  /// Sends a request without a body, with the credentials and further headers.
-  <T> T send(String method, Map<String, String> further, GuardedHttp.Reader<T> reader) {
+  /// Opens the event stream of the older transport by the job's [FailureRule], and reads it.
+  ///
+  /// @throws ConnectorException if the server does not respond with 200, or from the reader
+  <T> T readEvents(Function<EventStream, T> reader) {
+    var accepted = Map.of("Accept", "text/event-stream", "Accept-Encoding", "identity");
+    Call call = withoutBody("GET", accepted, timeout);
+    String credential =
+        uri.getRawAuthority() + uri.getRawPath() + Call.credentialsIn(call.headers());
+    return work.rule()
+        .call(
+            new FailureRule.Request(credential, true, false),
+            () -> http.send(call, response -> reader.apply(eventsIn(response))));
+  }
+
+  private EventStream eventsIn(ClassicHttpResponse response) throws IOException {
+    String status = String.valueOf(response.getCode());
+    work.progress().answered(response, status, time.instant());
+    if (response.getCode() != 200) {
+      throw new ConnectorException(
+          status,
+          "Expected an event stream from the MCP server, but it responded with status " + status);
+    }
+    return new EventStream(GuardedHttp.content(response), http.settings().maxBodyBytes());
+  }
+
+  /// Asks once to end a session. The answer has no effect on the job's outcome.
+  ///
+  /// @throws ConnectorException if there is no response
+  void delete(Map<String, String> sessionHeaders) {
+    var _ =
+        http.send(
+            withoutBody("DELETE", sessionHeaders, DELETE_TIMEOUT), ClassicHttpResponse::getCode);
+  }
+
+  private Call withoutBody(String method, Map<String, String> further, Duration silence) {
     var all = new ArrayList<Header>();
     headers.forEach((name, value) -> all.add(new BasicHeader(name, value)));
     further.forEach((name, value) -> all.add(new BasicHeader(name, value)));
-    Duration silence = method.equals("GET") ? timeout : Duration.ofSeconds(2);
-    return http.send(
-        new Call(method, uri, all, null, CONNECT_TIMEOUT, silence, false, null), reader);
-  }
-
-  int maxBytes() {
-    return http.settings().maxBodyBytes();
+    return new Call(method, uri, all, null, CONNECT_TIMEOUT, silence, false, null);
   }
 }

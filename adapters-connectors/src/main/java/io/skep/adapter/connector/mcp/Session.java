@@ -50,17 +50,8 @@ final class Session {
   /// @throws ConnectorException if the server cannot be reached or understood, or from the use
   static JsonNode run(RemoteServer server, Work work, Function<Session, JsonNode> use) {
     if (!server.isSse()) return run(new GuardedTransport(server, work, server.uri(), null), use);
-    return server.send(
-        "GET",
-        Map.of("Accept", "text/event-stream", "Accept-Encoding", "identity"),
-        response -> {
-          if (response.getCode() != 200) {
-            throw new ConnectorException(
-                String.valueOf(response.getCode()),
-                "Expected an event stream from the MCP server, but it responded with status "
-                    + response.getCode());
-          }
-          var events = new EventStream(GuardedHttp.content(response), server.maxBytes());
+    return server.readEvents(
+        events -> {
           URI target = endpointIn(events, server.uri());
           return run(new GuardedTransport(server, work, target, events), use);
         });

@@ -47,6 +47,10 @@ record Authentication(String type, Input fields) {
     return new Authentication(type, fields);
   }
 
+  boolean isNone() {
+    return type.equals("noAuth");
+  }
+
   /// Whether it takes a token from an endpoint first.
   boolean isOAuth() {
     return type.equals(CLIENT_CREDENTIALS) || type.equals(REFRESH);

@@ -46,7 +46,7 @@ final class RequestBodies {
   RequestBodies(Work work, ConnectorCore core) {
     this.work = work;
     documents = core.documents();
-    unstored = new InputDocuments(core, work.tenantId(), work.room());
+    unstored = new InputDocuments(core, work);
     maxBytes = core.http().settings().maxBodyBytes();
   }
 

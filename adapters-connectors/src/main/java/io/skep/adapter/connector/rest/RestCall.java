@@ -90,11 +90,16 @@ final class RestCall {
         !(headers.value("Idempotency-Key") + headers.value("X-Idempotency-Key")).isEmpty();
     request =
         new FailureRule.Request(
-            uri.getRawAuthority()
-                + authentication.fields().fields()
-                + Call.credentialsIn(headers.toList()),
-            isQuery || hasKey || !NOT_IDEMPOTENT.contains(method),
-            false);
+            credentialFor(uri), isQuery || hasKey || !NOT_IDEMPOTENT.contains(method), false);
+  }
+
+  /// Without a credential, only requests to one path share a pause: the path of a webhook is its
+  /// credential, and unrelated services can have one host.
+  private String credentialFor(URI uri) {
+    String inHeaders = Call.credentialsIn(headers.toList());
+    return authentication.isNone() && inHeaders.isEmpty()
+        ? uri.getRawAuthority() + uri.getRawPath()
+        : uri.getRawAuthority() + " " + authentication.fields().fields() + inHeaders;
   }
 
   /// Sends it by the [FailureRule], and once more with a new token if a kept one is refused.

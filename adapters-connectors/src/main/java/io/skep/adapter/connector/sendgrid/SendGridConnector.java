@@ -97,7 +97,7 @@ public final class SendGridConnector implements Outbound {
           .put("type", content.has("type") ? content.text("type").strip() : "text/plain")
           .put("value", content.required("value"));
     }
-    var documents = new InputDocuments(core, work.tenantId(), work.room());
+    var documents = new InputDocuments(core, work);
     for (LoadedDocument document : documents.loadAll(input, "attachments")) {
       // SendGrid rejects a semicolon in a type or a file name.
       mail.withArrayProperty("attachments")

@@ -52,7 +52,7 @@ public final class SlackConnector implements Outbound {
         work.input().choice("method", "", POST, CREATE, INVITE, REACT, "pins.add", "pins.remove");
     Input data = work.input().context("data");
     return switch (method) {
-      case POST -> post(api, data, new InputDocuments(core, work.tenantId(), work.room()));
+      case POST -> post(api, data, new InputDocuments(core, work));
       case CREATE -> api.change(method, newChannel(data));
       case INVITE -> api.change(method, invitation(api, data));
       case REACT -> {

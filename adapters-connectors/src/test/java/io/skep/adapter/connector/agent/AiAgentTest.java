@@ -236,6 +236,49 @@ class AiAgentTest {
   }
 
   @Test
+  void shouldAcceptEmptyResponseAfterToolsAndShowOnlyPlainResultsAsValues() {
+    // given
+    server.answer(
+        MockServer.response(
+            200,
+            json("{'choices':[{'finish_reason':'stop','message':{'content':''}}]}").toString()));
+    String function = "{'camunda.function.type':'base64'}";
+    String results = "[{'id':'a','content':{'n':1}},{'id':'b','content':%s}]".formatted(function);
+
+    // when
+    JsonNode agent =
+        agent(step(PROMPT + ",'response':{'includeAgentContext':true}", STORED, results, "{}"));
+
+    // then
+    JsonNode shown = agent.at("/context/conversation/messages/2/results");
+    assertEquals("", agent.path("responseText").textValue());
+    assertEquals(json("{'n':1}"), shown.at("/0/content"));
+    assertEquals(json(function).toString(), shown.at("/1/content").textValue());
+  }
+
+  private JobCommand taskWithNullSystemPrompt(String source) {
+    ObjectNode input =
+        json(
+            "{'provider':%s,'data':{%s,'systemPrompt':{'prompt':null}}}".formatted(OPENAI, PROMPT));
+    String mappings = WorkerRig.mappings(input) + WorkerRig.mapping(Agent.SYSTEM_PROMPT, source);
+    return rig.run(
+        rig.job(ConnectorSettings.AI_AGENT_TASK, Tenants.DEFAULT, mappings, input, json("{}")));
+  }
+
+  @Test
+  void shouldRaiseIncidentIfExpressionOfSystemPromptGivesNull() {
+    assertIncident(
+        "'data.systemPrompt.prompt', but it is null",
+        taskWithNullSystemPrompt("=\"Refund at most \" + 5"));
+    assertEquals(List.of(), server.requests());
+
+    for (String unused : List.of("", "=null")) {
+      respond("Hi");
+      assertInstanceOf(CompleteJob.class, taskWithNullSystemPrompt(unused));
+    }
+  }
+
+  @Test
   void shouldReportUnusableCallsToTheModelAndGiveEachCallItsOwnId() {
     // given
     respond(

@@ -105,7 +105,9 @@ class ProvidersTest {
             "MODEL_CONTEXT_WINDOW_EXCEEDED",
             List.of("model_context_window_exceeded"),
             filtered,
-            List.of("content_filter", "refusal", "guardrail_intervened"),
+            List.of("content_filter", "refusal"),
+            "MODEL_RESPONSE_GUARDRAIL_INTERVENED",
+            List.of("guardrail_intervened"),
             "MODEL_RESPONSE_UNFINISHED",
             List.of("pause_turn", "not_invented_yet"));
     bodies.forEach(
@@ -119,6 +121,15 @@ class ProvidersTest {
         RESPONSES,
         "{'status':'completed','output':[{'type':'message','content':[{'type':'refusal'}]}]}");
     assertCode("MODEL_RESPONSE_UNFINISHED", CHAT, "{'choices':[{'message':{'content':null}}]}");
+  }
+
+  @Test
+  void shouldFailIfResponseToPromptIsEmpty() {
+    String code = "MODEL_RESPONSE_UNFINISHED";
+    assertCode(code, CHAT, "{'choices':[{'finish_reason':'stop','message':{'content':' '}}]}");
+    assertCode(code, RESPONSES, "{'status':'completed','output':[]}");
+    assertCode(code, CLAUDE, "{'stop_reason':'end_turn','content':[]}");
+    assertCode(code, BEDROCK, "{'stopReason':'end_turn','output':{'message':{'content':[]}}}");
   }
 
   @Test
@@ -187,7 +198,10 @@ class ProvidersTest {
             List.of("openai", "custom", "/responses", "Authorization"),
             List.of("anthropic", "foundry", "/anthropic/v1/messages", "x-api-key"),
             List.of("anthropic", "aws-bedrock-mantle", "/v1/messages", "x-api-key"))) {
-      respond("{'status':'completed','output':[],'stop_reason':'end_turn','content':[]}");
+      respond(
+          """
+          {'status':'completed','output':[{'type':'message','content':[{'type':'output_text','text':'Hi'}]}],
+           'stop_reason':'end_turn','content':[{'type':'text','text':'Hi'}]}""");
       String backend =
           "'%s','b':{'endpoint':'URL','region':'a','someCredential':{'apiKey':'k'}}"
               .formatted(row.get(1));

@@ -153,6 +153,20 @@ class FailureRuleTest {
     assertInstanceOf(CompleteJob.class, rig.rest(post("a"), "{}"));
   }
 
+  @Test
+  void shouldShareAPauseWithoutACredentialOnlyWithinOnePath() {
+    // given
+    ObjectNode anonymous = json("{'method': 'POST'}").put("url", server.url("/hooks/a"));
+    server.answer(rateLimit(60));
+    rig.rest(anonymous, "{}");
+
+    // when, then
+    assertWaits(60_000, rig.rest(anonymous, "{}"));
+    assertEquals(1, server.requests().size());
+    assertInstanceOf(
+        CompleteJob.class, rig.rest(anonymous.put("url", server.url("/hooks/b")), "{}"));
+  }
+
   private JobCommand runWith(String errorExpression) {
     return rig.run(
         rig.job(REST, post("a"), Trees.object().put("errorExpression", errorExpression)));

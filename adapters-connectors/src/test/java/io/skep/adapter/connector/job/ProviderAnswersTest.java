@@ -1,9 +1,13 @@
 package io.skep.adapter.connector.job;
 
 import static io.skep.adapter.connector.ConnectorSettings.AI_AGENT_SUB_PROCESS;
+import static io.skep.adapter.connector.ConnectorSettings.AI_AGENT_SUB_PROCESS_2;
 import static io.skep.adapter.connector.ConnectorSettings.AI_AGENT_TASK;
+import static io.skep.adapter.connector.ConnectorSettings.AI_AGENT_TASK_2;
 import static io.skep.adapter.connector.ConnectorSettings.EMAIL;
 import static io.skep.adapter.connector.ConnectorSettings.GRAPHQL;
+import static io.skep.adapter.connector.ConnectorSettings.MCP_CLIENT;
+import static io.skep.adapter.connector.ConnectorSettings.MCP_CLIENT_0;
 import static io.skep.adapter.connector.ConnectorSettings.REST;
 import static io.skep.adapter.connector.ConnectorSettings.SENDGRID;
 import static io.skep.adapter.connector.ConnectorSettings.SEND_MESSAGE;
@@ -79,18 +83,37 @@ class ProviderAnswersTest {
   private static final String CLAUDE =
       "{'type': 'message', 'role': 'assistant', 'stop_reason': 'end_turn', 'content': [{'type': 'text', 'text': 'Hi'}]}";
 
+  private static final String RESPONSES =
+      "{'status': 'completed', 'output': [{'type': 'message', 'content': [{'type': 'output_text', 'text': 'Hi'}]}]}";
+  private static final String CONVERSE =
+      "{'stopReason': 'end_turn', 'output': {'message': {'content': [{'text': 'Hi'}]}}}";
+
+  private static final String KEY = "'endpoint': 'URL', 'authentication': {'apiKey': 'hush'}";
+  private static final String AWS =
+      "'endpoint': 'URL', 'region': 'eu-west-1', 'authentication': {'accessKey': 'id', 'secretKey': 'hush'}";
+  private static final String BACKEND = "'backend': {'type': 'custom', 'custom': {" + KEY + "}}";
+
   /// A provider of the agent, with the body of a success and the status of a temporary refusal.
-  private record Model(String provider, String success, int busy) {}
+  ///
+  /// @param settings its inputs other than the model
+  private record Model(String provider, String api, String settings, String success, int busy) {}
 
   private static final List<Model> MODELS =
       List.of(
-          new Model("openai", CHAT, 429),
-          new Model("openaiCompatible", CHAT, 503),
-          new Model("azureOpenAi", CHAT, 429),
-          new Model("anthropic", CLAUDE, 529));
+          new Model("openai", "completions", KEY, CHAT, 429),
+          new Model("openai", "responses", BACKEND, RESPONSES, 429),
+          new Model("openaiCompatible", "completions", KEY, CHAT, 503),
+          new Model("azureOpenAi", "completions", KEY, CHAT, 429),
+          new Model("anthropic", "messages", KEY, CLAUDE, 529),
+          new Model("bedrock", "converse", AWS, CONVERSE, 429));
 
-  private static final List<String> AGENT_TASKS = List.of(AI_AGENT_TASK);
-  private static final List<String> AGENT_SUB_PROCESSES = List.of(AI_AGENT_SUB_PROCESS);
+  private static final List<String> AGENT_TASKS = List.of(AI_AGENT_TASK, AI_AGENT_TASK_2);
+  private static final List<String> AGENT_SUB_PROCESSES =
+      List.of(AI_AGENT_SUB_PROCESS, AI_AGENT_SUB_PROCESS_2);
+  private static final List<String> MCP_CLIENTS = List.of(MCP_CLIENT, MCP_CLIENT_0);
+
+  /// The row whose answers are those to the `GET` of a document for a `POST`.
+  private static final String DOCUMENT = "external document";
 
   private static final List<String> SMTP =
       List.of("250 queued", "451 later", "554 never", "hello", ScriptedSmtp.CUT);
@@ -103,6 +126,7 @@ class ProviderAnswersTest {
           new Reply.Refused(Reply.Reason.INTERRUPTED, "cut", -1));
 
   private final AtomicInteger requests = new AtomicInteger();
+  private final ScriptedMcp mcp = new ScriptedMcp();
   private volatile List<Says> script = List.of();
 
   @AutoClose private final MockServer server = new MockServer();
@@ -137,6 +161,9 @@ class ProviderAnswersTest {
     rows.add(new Row("POST", REST, false, request.formatted("'POST'"), "/url", rest));
     rows.add(new Row("PUT", REST, true, request.formatted("'PUT'"), "/url", rest));
     rows.add(new Row("POST with a key", REST, true, keyed, "/url", rest));
+    String upload =
+        request.formatted("'POST', 'body': {'camunda.document.type': 'external', 'url': 'URL'}");
+    rows.add(new Row(DOCUMENT, REST, true, upload, "/body/url", rest));
     rows.add(
         new Row("query", GRAPHQL, true, operation.formatted("query"), "/graphql/query", graphQl));
     rows.add(
@@ -200,26 +227,50 @@ class ProviderAnswersTest {
       var responses = http(body(200, model.success()), model.busy(), body(200, "{}"));
       for (String type :
           Stream.concat(AGENT_TASKS.stream(), AGENT_SUB_PROCESSES.stream()).toList()) {
-        String name = type + " " + model.provider();
+        String name = String.join(" ", type, model.provider(), model.api());
         rows.add(
             new Row(
                 name,
                 type,
                 true,
-                agentInput(model.provider()),
+                agentInput(model.provider(), model.settings()),
                 "/data/userPrompt/prompt",
                 responses));
       }
     }
+    for (String type : MCP_CLIENTS) {
+      rows.add(mcpRow(type, "http", "initialize"));
+      rows.add(mcpRow(type, "http", "tools/call"));
+      rows.add(mcpRow(type, "sse", "GET"));
+      rows.add(mcpRow(type, "sse", "tools/call"));
+    }
     return rows;
   }
 
-  private static String agentInput(String provider) {
+  /// A row whose name ends with the step of the session that gets the answers.
+  private static Row mcpRow(String type, String transport, String step) {
+    String input =
+        """
+        {'data': {'transport': {'type': '%s', '%s': {'url': 'URL/mcp'}},
+          'connectorMode': {'type': 'standalone', 'operation': {'type': 'tools/call', 'toolName': 'pay'}}}}""";
+    return new Row(
+        String.join(" ", type, transport, step),
+        type,
+        !step.equals("tools/call"),
+        input.formatted(transport, transport),
+        "/data/connectorMode/operation/toolName",
+        http(ScriptedMcp.SUCCESS, 503, response(500, "")));
+  }
+
+  private static String agentInput(String provider, String settings) {
     return """
-        {'provider': {'type': '%s', '%s': {'endpoint': 'URL', 'authentication': {'apiKey': 'hush'},
-           'model': {'model': 'm', 'deploymentName': 'm'}}},
+        {'provider': {'type': '%s', '%s': {%s, 'model': {'%s': 'm'}}},
          'data': {'userPrompt': {'prompt': 'Hi'}}}"""
-        .formatted(provider, provider);
+        .formatted(
+            provider,
+            provider,
+            settings,
+            provider.equals("azureOpenAi") ? "deploymentName" : "model");
   }
 
   /// The next answer; the last of the script repeats.
@@ -228,13 +279,20 @@ class ProviderAnswersTest {
     return List.of(Says.values()).indexOf(says);
   }
 
+  private MockServer.Response respond(Row row, MockServer.Request request) {
+    if (MCP_CLIENTS.contains(row.type()))
+      return mcp.respond(request, row.name().replaceAll(".* ", ""), () -> row.http().get(next()));
+    boolean isUpload = row.name().equals(DOCUMENT) && request.line().startsWith("POST");
+    return isUpload ? response(200, "") : row.http().get(next());
+  }
+
   private ObjectNode input(Row row) {
     return json(row.input().replace("URL", server.url("")).replace("SMTP_PORT", "" + smtp.port()));
   }
 
   private ActivatedJob job(Row row, ObjectNode input, String headers, Says... answers) {
     script = List.of(answers);
-    server.otherwise(_ -> row.http().get(next()));
+    server.otherwise(request -> respond(row, request));
     rig.replies =
         sent ->
             sent instanceof PublishMessage || sent instanceof CorrelateAtOnce
@@ -286,7 +344,7 @@ class ProviderAnswersTest {
   void shouldHaveARowForEveryProviderOfTheAgent() {
     // The incident for an unknown provider lists the known ones.
     String text =
-        failure(rig.run(rig.job(AI_AGENT_TASK, json(agentInput("none")), json("{}"))))
+        failure(rig.run(rig.job(AI_AGENT_TASK, json(agentInput("none", KEY)), json("{}"))))
             .errorMessage();
 
     assertEquals(

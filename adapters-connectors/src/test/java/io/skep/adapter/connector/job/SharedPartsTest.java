@@ -28,29 +28,31 @@ class SharedPartsTest {
 
   private List<String> load(String value) {
     String fields = "{'files': %s}".formatted(value).replace("KIND", "'camunda.document.type'");
-    return new InputDocuments(rig.core(), "north", room)
+    return new InputDocuments(rig.core(), work())
         .loadAll(new Input("", json(fields)), "files").stream()
             .map(d -> d.fileName() + " " + d.contentType() + " " + new String(d.content(), UTF_8))
             .toList();
   }
 
-  private ServiceCall call() {
+  private Work work() {
     var job = rig.job(ConnectorSettings.REST, json("{}"), json("{}"));
     var input = new Input("", json("{}"));
-    var work =
-        new Work(
-            1,
-            "north",
-            input,
-            new Redaction(),
-            room,
-            JsonObject.empty(),
-            progress,
-            rig.rule(job, progress),
-            job,
-            null);
+    return new Work(
+        1,
+        "north",
+        input,
+        new Redaction(),
+        room,
+        JsonObject.empty(),
+        progress,
+        rig.rule(job, progress),
+        job,
+        null);
+  }
+
+  private ServiceCall call() {
     return new ServiceCall(
-        rig.core().http(), InstantSource.system(), work, URI.create(server.url("/a")));
+        rig.core().http(), InstantSource.system(), work(), URI.create(server.url("/a")));
   }
 
   @Test
