@@ -107,18 +107,7 @@ final class Backend {
     return backend.context(names.getFirst());
   }
 
-  /// A stored credential, such as `openAiCustomCredential`, is a context with further inputs.
-  private static Input checked(Input given) {
-    ObjectNode all = Trees.object();
-    var credentials = new ArrayList<String>();
-    for (var member : given.fields().properties()) {
-      if (member.getKey().endsWith("Credential")) credentials.add(member.getKey());
-      else all.set(member.getKey(), member.getValue());
-    }
-    for (String name : credentials)
-      for (var member : given.context(name).fields().properties())
-        if (KnownInputs.isSet(member.getValue())) all.set(member.getKey(), member.getValue());
-    var fields = new Input(given.path(), all);
+  private static Input checked(Input fields) {
     KnownInputs.check(
         fields,
         "endpoint",

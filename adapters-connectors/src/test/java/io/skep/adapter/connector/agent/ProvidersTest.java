@@ -191,7 +191,6 @@ class ProvidersTest {
 
   @Test
   void shouldAddressEachBackend() {
-    String provider = "{'type':'TYPE','TYPE':{'model':{'model':'m'},'backend':{'type':%s}}}";
     for (List<String> row :
         List.of(
             List.of("openai", "foundry", "/openai/v1/responses", "api-key"),
@@ -203,9 +202,10 @@ class ProvidersTest {
           {'status':'completed','output':[{'type':'message','content':[{'type':'output_text','text':'Hi'}]}],
            'stop_reason':'end_turn','content':[{'type':'text','text':'Hi'}]}""");
       String backend =
-          "'%s','b':{'endpoint':'URL','region':'a','someCredential':{'apiKey':'k'}}"
-              .formatted(row.get(1));
-      agent(task(provider.formatted(backend).replace("TYPE", row.getFirst()), PROMPT));
+          "'%s','b':{'endpoint':'URL','region':'a','apiKey':'k'}".formatted(row.get(1));
+      String provider =
+          "{'type':'TYPE','TYPE':{'model':{'model':'m'},'backend':{'type':" + backend + "}}}";
+      agent(task(provider.replace("TYPE", row.getFirst()), PROMPT));
       assertEquals("POST " + row.get(2), server.requests().getLast().line());
       assertTrue(server.requests().getLast().header(row.get(3)).endsWith("k"), row::toString);
     }
