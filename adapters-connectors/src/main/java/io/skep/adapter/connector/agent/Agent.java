@@ -149,9 +149,9 @@ final class Agent {
               "Expected the model to respond with JSON data, but its response contains " + problem);
         }
         String correction =
-            "Your response cannot be used, because it contains %s. Respond again with only the"
-                + " JSON, and no text before or after it.";
-        conversation.messages().add(new User(correction.formatted(problem), List.of(), true));
+            "Your response cannot be used, because it contains %s. Respond again with only the JSON, and no text before or after it."
+                .formatted(problem);
+        conversation.messages().add(new User(correction, List.of(), true));
         continue;
       }
       // After tools or an event, a model may rightly have nothing to add.

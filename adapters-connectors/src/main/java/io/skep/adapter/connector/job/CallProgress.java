@@ -65,7 +65,8 @@ public final class CallProgress {
   /// @param status below 400
   /// @param isReadOnly whether the request's method changes nothing, such as `GET`
   public void succeeded(int status, boolean isReadOnly) {
-    statuses += (statuses.isEmpty() ? "" : ", then ") + status;
+    String before = statuses;
+    statuses = before + (before.isEmpty() ? "" : ", then ") + status;
     this.isReadOnly = isReadOnly;
   }
 

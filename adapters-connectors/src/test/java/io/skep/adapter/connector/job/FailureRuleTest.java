@@ -236,10 +236,10 @@ class FailureRuleTest {
   @Test
   void shouldContinueAScanOfSlacksUsersAtItsPage() {
     // given: the delays add up to more than a job's patience
-    String page = "{\"ok\": true, \"response_metadata\": {\"next_cursor\": \"%d\"}}";
     var expected = new ArrayList<>(List.of("limit=200"));
     for (int i = 1; i <= 15; i++) {
-      server.answer(response(200, page.formatted(i)), rateLimit(60));
+      String page = "{\"ok\": true, \"response_metadata\": {\"next_cursor\": \"%d\"}}".formatted(i);
+      server.answer(response(200, page), rateLimit(60));
       expected.addAll(List.of("limit=200&cursor=" + i, "limit=200&cursor=" + i));
     }
     server.answer(

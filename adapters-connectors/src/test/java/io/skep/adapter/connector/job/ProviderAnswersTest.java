@@ -53,7 +53,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Runs one table of answers against every connector. A new connector, or a new provider of the
 /// agent, needs a row in [#rows].
 class ProviderAnswersTest {
-  private enum Says {
+  enum Says {
     SUCCESS,
     TEMPORARY,
     PERMANENT,
@@ -65,7 +65,7 @@ class ProviderAnswersTest {
   ///
   /// @param text the JSON pointer of a required text in the input
   /// @param http its provider's responses, in the order of [Says]; empty for other protocols
-  private record Row(
+  record Row(
       String name,
       String type,
       boolean isRepeatable,
