@@ -48,7 +48,7 @@ public final class Dispatcher implements Service {
 
   @Override
   public void admit(RequestHead head, Admission admission) {
-    browsers.check(head);
+    if (!DesktopModeler.hasSent(head)) browsers.check(head);
     Match match = table.get().find(head.isRead() ? "GET" : head.method(), head.target());
     Map<String, String> query = head.target().parameters();
     String key = head.header(IdempotencyKey.HEADER);
