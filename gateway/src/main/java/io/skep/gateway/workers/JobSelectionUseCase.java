@@ -41,12 +41,16 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// Searches for available jobs, and asks their partitions to activate exactly those. A partition
 /// leaves out a job that another worker has taken meanwhile.
 final class JobSelectionUseCase implements JobSelection {
   /// As many as a partition looks at in one turn.
   private static final int MAX_KEYS = 100;
+
+  /// More than one search finds, because the first one does not leave out paused jobs.
+  private static final int MAX_MISSED = 5 * MAX_KEYS;
 
   private static final long FIRST_PAUSE_MS = 50;
   private static final long LONGEST_PAUSE_MS = 1_000;
@@ -66,6 +70,7 @@ final class JobSelectionUseCase implements JobSelection {
                   JobFields.PROCESS_INSTANCE_KEY,
                   ProcessInstanceFields.STATE.equalTo(ProcessInstanceState.SUSPENDED))));
 
+  private final JobActivation activation;
   private final CommandTargets targets;
   private final JobTypeReads jobTypes;
   private final CommandGateway commands;
@@ -78,6 +83,7 @@ final class JobSelectionUseCase implements JobSelection {
 
   @Inject
   JobSelectionUseCase(
+      JobActivation activation,
       CommandTargets targets,
       JobTypeReads jobTypes,
       CommandGateway commands,
@@ -87,6 +93,7 @@ final class JobSelectionUseCase implements JobSelection {
       Pollers pollers,
       GatewaySettings settings,
       Clock clock) {
+    this.activation = activation;
     this.targets = targets;
     this.jobTypes = jobTypes;
     this.commands = commands;
@@ -107,7 +114,7 @@ final class JobSelectionUseCase implements JobSelection {
       JobActivation.Receiver receiver) {
     var poll = new Poll(scope, command, criteria, receiver);
     Thread.startVirtualThread(() -> poll.run(settings.longPolling().enabled() ? waitMs : 0));
-    return poll.ended::countDown;
+    return poll::cancel;
   }
 
   private final class Poll {
@@ -119,6 +126,8 @@ final class JobSelectionUseCase implements JobSelection {
     /// Opens when the worker has gone, or takes no more jobs.
     private final CountDownLatch ended = new CountDownLatch(1);
 
+    private final long beganNanos = clock.nanoTime();
+    private volatile JobActivation.@Nullable Request ofEngine;
     private int delivered;
 
     Poll(
@@ -148,14 +157,29 @@ final class JobSelectionUseCase implements JobSelection {
         visit.end();
       }
       if (failure == null || delivered > 0) receiver.onDone();
+      else if (criteria.isOptional()) leaveToEngine(leftOf(waitMs));
       else receiver.onFailure(failure);
     }
 
+    void cancel() {
+      ended.countDown();
+      JobActivation.Request request = ofEngine;
+      if (request != null) request.cancel();
+    }
+
+    private void leaveToEngine(long leftMs) {
+      ofEngine = activation.activate(command, leftMs > 0 ? leftMs : -1, receiver);
+      if (ended.getCount() == 0) cancel();
+    }
+
+    private long leftOf(long waitMs) {
+      return waitMs - (clock.nanoTime() - beganNanos) / 1_000_000;
+    }
+
     private void poll(long waitMs) throws InterruptedException {
-      long beganNanos = clock.nanoTime();
       for (long pauseMs = FIRST_PAUSE_MS; ; pauseMs = Math.min(2 * pauseMs, LONGEST_PAUSE_MS)) {
         pass();
-        long leftMs = waitMs - (clock.nanoTime() - beganNanos) / 1_000_000;
+        long leftMs = leftOf(waitMs);
         if (delivered > 0 || leftMs <= 0 || ended.await(Math.min(pauseMs, leftMs), MILLISECONDS))
           return;
       }
@@ -165,7 +189,7 @@ final class JobSelectionUseCase implements JobSelection {
     private void pass() {
       var missed = new ArrayList<Long>();
       Condition unpaused = Condition.ALWAYS;
-      while (delivered < command.maxJobs() && missed.size() < MAX_KEYS && ended.getCount() > 0) {
+      while (delivered < command.maxJobs() && missed.size() < MAX_MISSED && ended.getCount() > 0) {
         int limit = Math.min(command.maxJobs() - delivered, MAX_KEYS);
         List<Hit> found = find(unpaused, missed, limit);
         if (found.isEmpty()) return;

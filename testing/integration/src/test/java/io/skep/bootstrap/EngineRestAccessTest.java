@@ -148,6 +148,27 @@ class EngineRestAccessTest {
   }
 
   @Test
+  void shouldKeepFilteredFetchesAndInstanceListsInTheCallersTenantsAndMasks() {
+    for (String tenant : List.of(DEFAULT, "blue", "green")) start("work", tenant, "selected");
+    String byId = ",'processVariables':{'id':'selected'}";
+    String bySalary = ",'processVariables':{'salary':5000}";
+    String instances =
+        "{'variables':[{'name':'id','operator':'eq','value':'selected'},{'name':'%s','operator':'eq','value':%s}]}";
+
+    assertForbidden(fetch(BEA, "selected", byId + ",'tenantIdIn':['green']"));
+    assertEquals(List.of(), tenants(fetch(CLERK, "selected", byId)));
+    assertEquals(List.of(), tenants(fetch(BEA, "selected", bySalary)));
+    assertEquals(List.of("blue"), tenants(fetch(BEA, "selected", byId)));
+    assertEquals(List.of("green", "null"), tenants(fetch(ROOT, "selected", bySalary)));
+    assertEquals(
+        List.of("blue"),
+        tenants(send(BEA, "POST /process-instance", instances.formatted("id", "'selected'"))));
+    String masked = instances.formatted("salary", "5000");
+    assertEquals(0, ok(BEA, "POST /process-instance/count", masked).get("count").asInt());
+    assertEquals(3, ok(ROOT, "POST /process-instance/count", masked).get("count").asInt());
+  }
+
+  @Test
   void shouldHideTheExternalTasksOfOtherTenantsAndProcesses() {
     for (var each : Map.of("green", BEA, "blue", CLERK).entrySet()) {
       start("work", each.getKey(), "hidden");

@@ -30,6 +30,9 @@ class EngineRestClientsTest {
   private static final String DELEGATE = "<serviceTask id='a' c:class='%s'/>";
   private static final String USER_TASK = "<userTask id='%s'/>";
 
+  private static final String MODELER =
+      "Mozilla/5.0 camunda-modeler/5.30.0 Chrome/130.0 Electron/33.0.0 Safari/537.36";
+
   private static BrokerWithPasswords broker;
 
   @BeforeAll
@@ -150,6 +153,82 @@ class EngineRestClientsTest {
     Answer limited = fetch("sorted", "", newest);
     assertEquals(400, limited.status());
     assertTrue(limited.body().contains("has a limit"), limited::body);
+  }
+
+  @Test
+  void shouldLockTheOldestTasksOfAllPartitionsFirstAndKeepWorkingWithALimit() {
+    // given
+    deployExternal("oldest");
+    var started = new ArrayList<String>();
+    for (int i = 0; i < 7; i++) {
+      started.add(start("oldest", "s" + i, "{}"));
+      long startedMs = System.currentTimeMillis();
+      Await.within(Duration.ofMinutes(1))
+          .until("a later time", () -> System.currentTimeMillis() > startedMs + 1);
+    }
+    String oldest = "'maxTasks':5,'sorting':[{'sortBy':'createTime','sortOrder':'asc'}]";
+
+    // when
+    List<String> locked = instances(fetch("oldest", "", oldest).json());
+
+    // then
+    assertEquals(started.subList(0, 5), locked);
+    v2("PUT /v2/job-types/oldest/limit?tenantId=%3Cdefault%3E", "{'maxActive':99}").json();
+    List<String> rest =
+        instances(fetch("oldest", "", oldest + ",'asyncResponseTimeout':60000").json());
+    assertTrue(!rest.isEmpty() && started.subList(5, 7).containsAll(rest), rest::toString);
+  }
+
+  @Test
+  void shouldSelectTasksByVersionTagAndPassThoseOfAPausedProcess() {
+    // given
+    String task = "<serviceTask id='a' c:type='external' c:topic='tagged'>%s</serviceTask>";
+    String many =
+        "<multiInstanceLoopCharacteristics><loopCardinality>100</loopCardinality></multiInstanceLoopCharacteristics>";
+    deploy("halted", task.formatted(many), USER_TASK.formatted("b"));
+    deploy("tagged", task.formatted(""), USER_TASK.formatted("b"));
+    start("halted", "", "{}");
+    String jobs = "{'filter':{'type':'tagged'},'page':{'limit':100}}";
+    Await.within(Duration.ofMinutes(1))
+        .until(
+            "all jobs", () -> v2("POST /v2/jobs/search", jobs).json().get("items").size() == 100);
+    Answer paused = v2("PUT /v2/paused-processes/halted?tenantId=%3Cdefault%3E", "");
+    assertEquals(2, paused.status() / 100, paused::body);
+    String id = start("tagged", "", "{}");
+    String tag = ",'processDefinitionVersionTag':'%s'";
+
+    // when
+    JsonNode ofOtherTag = fetch("tagged", tag.formatted("v-other"), "'maxTasks':100").json();
+    JsonNode ofAnyTag = fetch("tagged", tag.formatted("v-%"), "'maxTasks':100").json();
+
+    // then
+    assertEquals(List.of(), instances(ofOtherTag));
+    assertEquals(List.of(id), instances(ofAnyTag));
+  }
+
+  @Test
+  void shouldAdmitTheModelersWindowButNoWebPage() {
+    // given
+    JsonNode deployment = deploy("window", USER_TASK.formatted("a"), USER_TASK.formatted("b"));
+    String id = deployment.get("deployedProcessDefinitions").fieldNames().next();
+    String start = "POST /engine-rest/process-definition/%s/start".formatted(id);
+    String browser = "Mozilla/5.0 Chrome/130.0 Safari/537.36";
+
+    // when, then
+    assertEquals(200, crossSite(start, "user-agent", MODELER));
+    assertEquals(200, crossSite(start, "user-agent", MODELER, "origin", "file://"));
+    assertEquals(403, crossSite(start, "user-agent", MODELER, "origin", "null"));
+    assertEquals(403, crossSite(start, "user-agent", MODELER, "origin", "https://a.example"));
+    assertEquals(403, crossSite(start, "user-agent", browser, "origin", "file://"));
+    assertEquals(403, crossSite("POST /engine-rest/signal", "user-agent", MODELER));
+    assertEquals(403, crossSite("POST /v2/process-instances", "user-agent", MODELER));
+    assertEquals(401, broker.send(null, start, "{}", "user-agent", MODELER).status());
+  }
+
+  private static int crossSite(String call, String... headers) {
+    var all = new ArrayList<>(List.of("sec-fetch-site", "cross-site"));
+    all.addAll(List.of(headers));
+    return broker.send(ROOT, call, "{}", all.toArray(String[]::new)).status();
   }
 
   @Test
@@ -276,7 +355,7 @@ class EngineRestClientsTest {
         """
         <definitions xmlns='http://www.omg.org/spec/BPMN/20100524/MODEL' xmlns:c='http://camunda.org/schema/1.0/bpmn' id='d' targetNamespace='test'>
           <message id='message-%s' name='%s'/>%s
-          <process id='%s' isExecutable='true' c:historyTimeToLive='1'>
+          <process id='%s' isExecutable='true' c:historyTimeToLive='1' c:versionTag='v-1'>
             <startEvent id='s'/>%s%s<userTask id='last'/>
             <sequenceFlow id='f1' sourceRef='s' targetRef='a'/><sequenceFlow id='f2' sourceRef='a' targetRef='b'/>
             <sequenceFlow id='f3' sourceRef='b' targetRef='last'/>
@@ -299,7 +378,11 @@ class EngineRestClientsTest {
         "POST /engine-rest/deployment/create",
         form,
         "content-type",
-        "multipart/form-data; boundary=part");
+        "multipart/form-data; boundary=part",
+        "user-agent",
+        MODELER,
+        "sec-fetch-site",
+        "cross-site");
   }
 
   private static String start(String process, String businessKey, String variables) {

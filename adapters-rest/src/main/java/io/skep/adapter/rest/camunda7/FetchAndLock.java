@@ -99,7 +99,8 @@ record FetchAndLock(
     }
   }
 
-  /// Empty for the order of the engine: by priority, and then the oldest first.
+  /// Empty for the order of the engine: within each partition by priority, and then the oldest
+  /// first.
   private static List<Order> orders(JsonBody body) {
     boolean usesPriority = body.bool("usePriority", false);
     var directions = new ArrayList<String>();
@@ -111,10 +112,11 @@ record FetchAndLock(
         throw order.unreadable("sortOrder", "asc or desc");
     }
     var orders = new ArrayList<Order>();
-    if (directions.isEmpty() || directions.getFirst().equals("asc")) return orders;
+    if (directions.isEmpty()) return orders;
+    boolean isDescending = directions.getFirst().equals("desc");
     if (usesPriority) orders.add(new Order(JobFields.PRIORITY, true));
-    orders.add(new Order(JobFields.CREATION_TIME, true));
-    orders.add(new Order(JobFields.JOB_KEY, true));
+    orders.add(new Order(JobFields.CREATION_TIME, isDescending));
+    orders.add(new Order(JobFields.JOB_KEY, isDescending));
     return orders;
   }
 

@@ -7,7 +7,10 @@ import io.skep.converter.TypeVariables;
 import io.skep.domain.engine.kernel.permission.OnlyProcesses;
 import io.skep.domain.engine.process.job.JobCommand.ActivateJobs;
 import io.skep.domain.search.Order;
+import io.skep.domain.view.Entity;
 import io.skep.domain.view.JobFields;
+import io.skep.domain.view.ProcessInstanceFields;
+import io.skep.domain.view.field.Condition;
 import io.skep.http.Problem;
 import io.skep.port.in.TenantScope;
 import io.skep.port.in.query.JobSelection;
@@ -60,6 +63,10 @@ record Topic(
       filters.key("processDefinitionId", JobFields.PROCESS_DEFINITION_KEY);
     filters.anyKey("processDefinitionIdIn", JobFields.PROCESS_DEFINITION_KEY);
     filters.anyVariable("processVariables", JobFields.PROCESS_INSTANCE_KEY);
+    Condition tagged = versionTag(topic);
+    if (tagged != null) filters.add(tagged);
+    // The engine's own order is the same within a partition, and also works with a job limit.
+    boolean isOldestFirst = orders.contains(USUAL_ORDER.getLast());
     var read =
         new Topic(
             activation,
@@ -69,9 +76,24 @@ record Topic(
             filters.size() == 0 && orders.isEmpty()
                 ? null
                 : new JobSelection.Criteria(
-                    filters.condition(), orders.isEmpty() ? USUAL_ORDER : orders));
+                    filters.condition(),
+                    orders.isEmpty() ? USUAL_ORDER : orders,
+                    isOldestFirst && filters.size() == 0));
     Dtos.refuseUnread(topic);
     return read;
+  }
+
+  /// Null without that filter. Camunda 7 reads the tag as a pattern.
+  private static @Nullable Condition versionTag(JsonBody topic) {
+    if (topic.text("processDefinitionVersionTag", "").isEmpty()) return null;
+    var ofInstance = new Filters(topic);
+    ofInstance.like(
+        "processDefinitionVersionTag", ProcessInstanceFields.PROCESS_DEFINITION_VERSION_TAG);
+    return new Condition.Related(
+        Entity.PROCESS_INSTANCE,
+        ProcessInstanceFields.PROCESS_INSTANCE_KEY,
+        JobFields.PROCESS_INSTANCE_KEY,
+        ofInstance.condition());
   }
 
   /// False if the filters and the caller's permissions leave no process.

@@ -24,5 +24,8 @@ public interface JobSelection {
       JobActivation.Receiver receiver);
 
   /// A filter and an order, by the fields of jobs.
-  record Criteria(Condition filter, List<Order> orders) {}
+  ///
+  /// @param isOptional whether the engine chooses the jobs itself if they cannot be selected, in
+  ///   place of a rejection or refusal
+  record Criteria(Condition filter, List<Order> orders, boolean isOptional) {}
 }
