@@ -130,6 +130,42 @@ class RepairsTest {
     assertEquals(reviews, findings(run.conversions.getFirst(), REVIEW).size());
   }
 
+  @ParameterizedTest
+  @CsvSource({"{}, 7", "{\"limit\": 9}, 9"})
+  void shouldRunAnInputScriptThatSetsAConstant(String result, String expected) {
+    // given
+    Run run = new Run(withInputScript("execution.setVariable('limit', 7);")).start("{}");
+
+    // when
+    var seen = run.work("check", result).variables();
+
+    // then
+    assertEquals(7, Run.json(seen.text()).path("limit").asInt());
+    assertEquals(expected, run.variable("limit"));
+    assertEquals(List.of(), findings(run.conversions.getFirst(), HANDWORK));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {"\"a $b\"", "other", "010", "1); more(2"})
+  void shouldLeaveOtherInputScriptsToTheUser(String value) {
+    Run run = new Run(withInputScript("execution.setVariable('limit', %s)".formatted(value)));
+
+    assertEquals(1, findings(run.conversions.getFirst(), HANDWORK).size());
+  }
+
+  private static Resource withInputScript(String script) {
+    return around(
+        """
+        <serviceTask id='x' c:type='external' c:topic='check'><extensionElements><c:inputOutput>
+          <c:inputParameter name='unused'>
+            <c:script scriptFormat='groovy'>%s</c:script>
+          </c:inputParameter>
+        </c:inputOutput></extensionElements></serviceTask>"""
+            .formatted(script));
+  }
+
   @Test
   void shouldWaitOnceForADurationThatIsWrittenAsACycle() {
     // given

@@ -57,9 +57,36 @@ final class Mappings {
       String name = unread.orElse(pending.firstEntry().getKey());
       Element parameter = Objects.requireNonNull(pending.remove(name));
       if (unread.isEmpty()) postponed.put(name, parameter.set("name", "_next_" + name));
+      if (!isForStarter) mapConstant(node, parameter);
       convert(node, "input", parameter);
     }
     postponed.forEach((name, parameter) -> copyTemporary(node, parameter, name));
+  }
+
+  /// A script that only sets a variable to a constant needs no script engine. The task gets the
+  /// variable as a local one and passes it on, and the parameter stays without a value.
+  private void mapConstant(Element node, Element parameter) {
+    Element script = parameter.child("script");
+    Assignment assignment = script == null ? null : Assignment.ofConstant(script);
+    if (script == null
+        || assignment == null
+        || !node.name().matches("(service|send|user)Task")
+        || node.child("multiInstanceLoopCharacteristics") != null
+        || parameterNames(node, "input").contains(assignment.variable())) return;
+    String name = assignment.variable();
+    add(
+        node,
+        "input",
+        script,
+        expressions.feel(script, script.text(), assignment::value).text(),
+        name);
+    add(node, "output", script, name, name);
+    report.review(
+        script,
+        "The script only set '%s', and is replaced by mappings. The task has the variable at once, and the process when the task ends."
+            .formatted(name),
+        "Check that nothing outside the task reads it earlier.");
+    script.remove();
   }
 
   private void copyTemporary(Element node, Element parameter, String name) {
