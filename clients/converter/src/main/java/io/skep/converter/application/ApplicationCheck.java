@@ -41,7 +41,8 @@ public final class ApplicationCheck {
     var beans = new HashSet<>(options.beans());
     beans.addAll(sources.beans());
     var converter = new Converter(options.withStarter(beans), check);
-    new ModelCheck(files, sources, new Items(Topic.MODELS, found)).check(directory, converter);
+    new ModelCheck(files, sources, build, new Items(Topic.MODELS, found))
+        .check(directory, converter);
     return new Verdict(
         directory,
         build.springBootVersions(),

@@ -88,6 +88,22 @@ final class BuildCheck {
         .toList();
   }
 
+  /// Whether the application serves the engine's REST API.
+  boolean servesRest() {
+    return hasStarter("rest");
+  }
+
+  /// Whether the application serves Tasklist and Cockpit.
+  boolean servesWebApplications() {
+    return hasStarter("webapp");
+  }
+
+  private boolean hasStarter(String kind) {
+    return all().stream()
+        .filter(each -> each.use() == Use.MAIN && ENGINE_GROUP.matcher(each.group()).matches())
+        .anyMatch(each -> each.artifact().contains("-starter-" + kind));
+  }
+
   private record Place(Path file, int line) {}
 
   /// Where the main code first depends on a group or imports a package.

@@ -33,9 +33,11 @@ final class ModelCheck {
 
   private final List<Path> files;
   private final Sources sources;
+  private final BuildCheck build;
   private final Items items;
 
-  ModelCheck(List<Path> files, Sources sources, Items items) {
+  ModelCheck(List<Path> files, Sources sources, BuildCheck build, Items items) {
+    this.build = build;
     this.files = files;
     this.sources = sources;
     this.items = items;
@@ -126,6 +128,7 @@ final class ModelCheck {
   }
 
   private void checkElement(Path file, Element element) {
+    if (element.is("userTask")) checkTasklist(file);
     if (!element.is("documentation") && !element.is("text"))
       checkScript(file, element, element.text());
     for (Element.Attribute attribute : element.attributes()) {
@@ -134,12 +137,34 @@ final class ModelCheck {
       if (value.contains("${") || value.contains("#{")) checkScript(file, element, value);
       switch (attribute.name()) {
         case "formKey" -> checkForm(file, element, value);
+        case "topic" -> checkWorkers(file);
         case "class" -> checkClass(file, element, value);
         case "delegateExpression" -> checkDelegate(file, element, value);
         case "resource" -> checkResource(file, element, value);
         default -> {}
       }
     }
+  }
+
+  private void checkTasklist(Path file) {
+    if (!build.servesWebApplications() && !build.servesRest()) return;
+    if (sources.mainCodeHas("TaskService") || sources.mainCodeHas("FormService")) return;
+    items.add(
+        Kind.CHANGE,
+        file,
+        0,
+        "No code of the application completes these user tasks, and it no longer serves Tasklist or the engine's REST API.",
+        "Give the users access to Skep's console, or point their task application at /engine-rest on Skep's gateway.");
+  }
+
+  private void checkWorkers(Path file) {
+    if (!build.servesRest()) return;
+    items.add(
+        Kind.CHANGE,
+        file,
+        0,
+        "The application no longer serves the REST API from which workers fetch these external tasks.",
+        "Enable /engine-rest on Skep's gateway, and set the workers' base URL to it.");
   }
 
   private void checkScript(Path file, Element element, String script) {

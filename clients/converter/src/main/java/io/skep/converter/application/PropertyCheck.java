@@ -2,6 +2,7 @@ package io.skep.converter.application;
 
 import io.skep.converter.application.PropertyTable.Rule;
 import io.skep.converter.application.Verdict.Kind;
+import io.skep.converter.source.SourceScan;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Path;
@@ -18,9 +19,16 @@ import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.NodeTuple;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
 
-/// Checks the engine's properties in Spring Boot's configuration files, of all profiles.
+/// Checks the engine's properties in Spring Boot's configuration files, of all profiles, and its
+/// XML configuration.
 final class PropertyCheck {
-  private static final Pattern FILE = Pattern.compile("application.*\\.(properties|ya?ml)");
+  private static final Pattern FILE =
+      Pattern.compile(".*\\.properties|(application|bootstrap).*\\.ya?ml");
+  private static final Pattern ENGINE_BEAN =
+      Pattern.compile(
+          "org\\.(camunda|operaton|cibseven)\\.bpm\\.engine\\.[\\w.]{1,200}(Configuration|FactoryBean)\\b");
+  private static final Pattern TENANT =
+      Pattern.compile("<process-archive\\b[^>]{0,1000}\\btenantId\\s*=");
   private static final Pattern ENGINE = Pattern.compile("(?i)(?:camunda|operaton)\\.bpm\\.(.+)");
   private static final Pattern ELSEWHERE =
       Pattern.compile("spring\\.(config\\.import|cloud\\.config\\.uri)(\\[\\d+])?");
@@ -40,10 +48,11 @@ final class PropertyCheck {
   void check(List<Path> files) {
     for (Path file : files) {
       Matcher name = FILE.matcher(String.valueOf(file.getFileName()));
+      if (file.toString().endsWith(".xml") && !SourceScan.isTest(file)) checkXml(file);
       if (!name.matches()) continue;
       String text = items.read(file);
       try {
-        if (name.group(1).equals("properties")) readProperties(file, text);
+        if (file.toString().endsWith(".properties")) readProperties(file, text);
         else readYaml(file, text);
       } catch (IOException | RuntimeException | StackOverflowError _) {
         // The YAML library has no common exception for malformed input.
@@ -54,6 +63,26 @@ final class PropertyCheck {
             "Fix the file, or check its camunda.bpm and operaton.bpm properties in the starter's log.");
       }
     }
+  }
+
+  private void checkXml(Path file) {
+    if (!String.valueOf(file.getFileName())
+        .matches("(?i).*(processes|cfg|context|beans|config)\\w*\\.xml")) return;
+    String text = items.read(file);
+    if (ENGINE_BEAN.matcher(text).find())
+      items.add(
+          Kind.CHANGE,
+          file,
+          0,
+          "The file configures an embedded engine, which the starter does not start.",
+          "Remove the engine's beans, and configure the starter with properties.");
+    if (TENANT.matcher(text).find())
+      items.add(
+          Kind.CHANGE,
+          file,
+          0,
+          "A process archive has a tenant, and the starter serves only that of its client.",
+          "Enable multi-tenancy, set skep.client.tenant-id, and run one application for each tenant.");
   }
 
   /// Loads one entry at a time, to know its line.

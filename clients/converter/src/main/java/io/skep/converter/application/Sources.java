@@ -29,6 +29,8 @@ final class Sources {
   private static final Pattern BEAN_METHOD =
       Pattern.compile("(?s)@Bean\\b" + NAMED + ".{0,1000}?\\s([a-z]\\w*)\\s*\\(");
 
+  private static final Pattern REST_PATH = Pattern.compile("/engine-rest[^\"\\s]{0,200}\"");
+
   private final Map<Path, String> texts = new LinkedHashMap<>();
   private final SourceScan scan = new SourceScan();
   private final Items items;
@@ -55,6 +57,13 @@ final class Sources {
           Items about = isTest ? items.about(Topic.TESTS) : items;
           for (Finding each : isTest ? scan.scanTest(text) : scan.scan(text))
             about.add(Kind.CHANGE, file, each.line(), each.message(), each.advice());
+          if (REST_PATH.matcher(text).find())
+            about.add(
+                Kind.CHANGE,
+                file,
+                0,
+                "The code names /engine-rest, which the application no longer serves.",
+                "Enable /engine-rest on Skep's gateway and use that address, or remove the code.");
           String language = OTHER_LANGUAGES.get(endingOf(file));
           if (language != null && languages.add(language))
             about.unchecked(
@@ -120,6 +129,12 @@ final class Sources {
     String packageLine = dot < 0 ? "" : "package " + outer.substring(0, dot);
     return texts.values().stream()
         .anyMatch(text -> text.contains(packageLine) && text.contains("class " + simpleName));
+  }
+
+  /// Whether a file that is not a test contains this text.
+  boolean mainCodeHas(String text) {
+    return texts.entrySet().stream()
+        .anyMatch(each -> each.getValue().contains(text) && !SourceScan.isTest(each.getKey()));
   }
 
   /// Whether a source file has this word, in any case.

@@ -51,12 +51,14 @@ public final class SourceScan {
           "createProcessInstanceByKey", "ProcessInstantiationBuilder",
           "createProcessInstanceById", "ProcessInstantiationBuilder",
           "createSignalEvent", "SignalEventReceivedBuilder",
+          "createDeployment", "DeploymentBuilder",
           "getExecution", "DelegateExecution",
           "getProcessEngineServices", "ProcessEngine");
 
   /// The methods of queries and builders that return something other than the receiver.
   private static final Pattern LAST_CALL =
-      Pattern.compile("list.*|unlimitedList|singleResult|count|execute.*|correlate.*|send");
+      Pattern.compile(
+          "list.*|unlimitedList|singleResult|count|execute.*|correlate.*|send|deploy.*|getResourceNames");
 
   private final CallTable calls = new CallTable();
 
@@ -131,6 +133,10 @@ public final class SourceScan {
     private final Map<String, Boolean> imports = new HashMap<>();
 
     private final Map<String, String> firstTypes = new HashMap<>();
+
+    /// The types of the lambda parameters that get a query's results, by their token.
+    private final Map<Integer, String> itemParameters = new HashMap<>();
+
     private boolean importsEnginePackage;
 
     File(String source, boolean isTest) {
@@ -142,6 +148,7 @@ public final class SourceScan {
 
     List<Finding> check() {
       readCalls();
+      if (imports.containsValue(true)) findings.addAll(FailingUses.in(tokens));
       for (int i = 0; i < tokens.size(); i++) {
         if (is(i - 1, "@") && text(i).endsWith("EventListener")) checkEventListener(i);
         if (!isTest && is(i, "ClockUtil") && is(i + 1, ".")) checkClock(i + 2);
@@ -220,7 +227,8 @@ public final class SourceScan {
         if (declared != null) types.put(text(i), isEngineType(declared) ? declared : OTHER);
         if (isName(i + 1) && (is(i + 2, "(") || is(i + 2, "=")) && isTypeName(i))
           lambdaParameter = isImported(text(i)) ? LAMBDAS.get(text(i)) : null;
-        if (declared == null && isBeforeArrow(i)) types.put(text(i), OTHER);
+        if (declared == null && isBeforeArrow(i))
+          types.put(text(i), itemParameters.getOrDefault(i, OTHER));
         if (lambdaParameter != null && isLambdaParameter(i)) {
           types.put(text(i), lambdaParameter);
           lambdaParameter = null;
@@ -327,10 +335,22 @@ public final class SourceScan {
           reportCall(type, at + 1, alternative);
           return null;
         }
-        type = resultOf(type, method);
+        String item = type.replaceFirst("Query$", "");
+        boolean givesItems = !item.equals(type) && calls.has(item);
+        if (givesItems && method.matches("list.*|unlimitedList")) followList(item, end + 1);
+        type = givesItems && method.equals("singleResult") ? item : resultOf(type, method);
         at = end + 1;
       }
       return null;
+    }
+
+    /// Checks what `.get(0)` or the first lambda does with the items of a list.
+    private void followList(String item, int from) {
+      int at = is(from + 1, "stream") ? from + 4 : from;
+      if (!is(at, ".") || !is(at + 2, "(")) return;
+      int parameter = is(at + 3, "(") ? at + 4 : at + 3;
+      if (isBeforeArrow(parameter)) itemParameters.put(parameter, item);
+      else if (is(at + 1, "get") && is(at + 4, ")")) follow(item, at + 5);
     }
 
     /// A method reference does not show its number of arguments.

@@ -230,6 +230,17 @@ class ApplicationCheckTest {
           src/main/java/A.java | import org.camunda.bpm.engine.CaseService; class A { CaseService c; { ids.forEach(c::closeCaseInstance); } } | CaseService.closeCaseInstance
           src/main/java/A.java | import org.camunda.bpm.engine.delegate.JavaDelegate; class A { JavaDelegate d() { return e -> e.unheardOf(); } } | DelegateExecution.unheardOf
           src/test/java/ATest.java | import org.camunda.bpm.engine.*; class ATest { ProcessEngineRule r; CaseService c; { c.a(); } } | proves nothing
+          src/main/java/A.java | import org.camunda.bpm.engine.TaskService; class A { TaskService s; { s.createTaskQuery().singleResult().delegate("a"); } } | Task.delegate
+          src/main/java/A.java | import org.camunda.bpm.engine.TaskService; class A { TaskService s; { s.createTaskQuery().list().get(0).delegate("a"); } } | Task.delegate
+          src/main/java/A.java | import org.camunda.bpm.engine.TaskService; class A { TaskService s; { s.createTaskQuery().list().stream().forEach(t -> t.delegate("a")); } } | Task.delegate
+          src/main/java/A.java | import org.camunda.bpm.engine.variable.Variables; class A { Object a = Variables.stringValue(pin(), true), b = Variables.booleanValue(true); } | transient
+          src/main/java/A.java | import org.camunda.bpm.engine.variable.Variables; class A { Object a = Variables.objectValue(card).setTransient(true); } | transient
+          src/main/java/A.java | import org.camunda.bpm.engine.TaskService; class A { @Transactional(timeout = 1) void a() { taskService.complete(next().getId()); next(); } Task next() { return taskService.createTaskQuery().singleResult(); } } | same transaction
+          src/main/java/A.java | import org.camunda.bpm.engine.RuntimeService; @Transactional class A { void a() { runtimeService.startProcessInstanceByKey("p"); runtimeService.getVariable(id, "v"); } } | same transaction
+          src/test/java/ATest.java | class ATest { String url = base + "/engine-rest/task"; } | names /engine-rest
+          src/main/resources/engine.properties | camunda.bpm.authorization.enabled=true | does not work as before
+          src/main/resources/META-INF/processes.xml | <process-application><process-archive tenantId="a"/></process-application> | has a tenant
+          src/main/resources/applicationContext.xml | <bean class="org.camunda.bpm.engine.spring.SpringProcessEngineConfiguration"/> | embedded engine
           src/test/java/ATest.java | @ExtendWith(ProcessEngineExtension.class) class ATest {} | proves nothing
           src/main/resources/b.bpmn | <definitions | well-formed XML
           """)
@@ -237,6 +248,45 @@ class ApplicationCheckTest {
     save(file, content);
 
     assertOneChange(message);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          webapp | <userTask id="x"/> | completes these user tasks
+          rest | <serviceTask id="x" c:type="external" c:topic="t"/> | workers fetch
+          """)
+  void shouldNameTheClientsThatLoseTheirServer(String starter, String element, String message)
+      throws IOException {
+    // given
+    save(
+        "pom.xml",
+        pom(PARENT.formatted("3.5.1"), ENGINE.replace("-starter", "-starter-" + starter)));
+    assertEquals(RUNS_UNCHANGED, verdict().outcome());
+
+    // when
+    save(ORDER, MODEL.formatted(element));
+
+    // then
+    assertOneChange(message);
+  }
+
+  @Test
+  void shouldAllowReadsBeforeAChangeAndOutsideTransactions() throws IOException {
+    save(
+        "src/main/java/A.java",
+        """
+        import org.camunda.bpm.engine.TaskService;
+        class A {
+          @Transactional void a() { taskService.complete(next().getId()); execution.getVariable("v"); }
+          void b() { taskService.complete(id); next(); }
+          Task next() { return taskService.createTaskQuery().singleResult(); }
+        }""");
+
+    assertEquals(List.of(), verdict().items(Kind.CHANGE));
   }
 
   @Test
