@@ -43,7 +43,7 @@ class ApplicationCheckTest {
       """
       version: @project.version@
       shared: &shared
-        admin-user.password: secret
+        database.password: secret
       camunda.bpm:
         <<: *shared
         jobExecution:
