@@ -36,12 +36,9 @@ final class ApplicationLifecycle implements SmartLifecycle, DisposableBean, Serv
 
   @Override
   public synchronized void start() {
-    String property = engine.api().vendor().propertyPrefix() + "job-execution.enabled";
-    if (context.getEnvironment().getProperty(property, Boolean.class, true)) {
-      JobWorkers started = newWorkers.get();
-      workers = started;
-      started.start();
-    }
+    JobWorkers started = newWorkers.get();
+    workers = started;
+    started.start();
     isRunning = true;
     if (!wasStarted) publish("PostDeployEvent");
     wasStarted = true;
@@ -73,7 +70,7 @@ final class ApplicationLifecycle implements SmartLifecycle, DisposableBean, Serv
 
   @Override
   public boolean includes(Job job) {
-    return isRunning && workers != null && jobs.includes(job);
+    return isRunning && jobs.includes(job);
   }
 
   @Override

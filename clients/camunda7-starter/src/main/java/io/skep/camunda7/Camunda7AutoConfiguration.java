@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.skep.camunda7.api.EngineApi;
+import io.skep.camunda7.api.EngineService;
+import io.skep.camunda7.api.JobControl;
 import io.skep.camunda7.api.Vendor;
 import io.skep.camunda7.code.Application;
 import io.skep.camunda7.code.CodeRunner;
@@ -13,9 +15,12 @@ import io.skep.camunda7.deployment.Deployer;
 import io.skep.camunda7.deployment.DeploymentRecord;
 import io.skep.camunda7.deployment.ModelFiles;
 import io.skep.camunda7.deployment.RuntimeDeployer;
+import io.skep.camunda7.jobs.JobExecutor;
 import io.skep.camunda7.jobs.JobHandler;
 import io.skep.camunda7.jobs.JobWorkers;
 import io.skep.camunda7.jobs.RetrySettings;
+import io.skep.camunda7.management.ManagementCalls;
+import io.skep.camunda7.repository.Definitions;
 import io.skep.camunda7.services.Cluster;
 import io.skep.camunda7.services.ServicesConfiguration;
 import io.skep.camunda7.variables.VariableConverter;
@@ -41,8 +46,8 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
-import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 
 /// Runs a Camunda 7, Operaton or CIB seven application on Skep, unless `skep.camunda7.enabled` is
@@ -111,7 +116,7 @@ public class Camunda7AutoConfiguration {
     Map<String, byte[]> files =
         ModelFiles.find(context, engine.isProcessApplication(), patterns, client.tenantId());
 
-    var deployer = new Deployer(client, properties.startupTimeout());
+    var deployer = new Deployer(client, properties.startupTimeout(), controlOf(context));
     Map<String, byte[]> converted = deployer.convert(files, conversionOptions(properties, context));
     files.forEach(context.getBean(Cluster.class)::addModel);
     // In Camunda 7, this property does not affect a process application.
@@ -137,7 +142,37 @@ public class Camunda7AutoConfiguration {
       ApplicationModels models,
       Camunda7Properties properties,
       ApplicationContext context) {
-    return new RuntimeDeployer(client, models, conversionOptions(properties, context), context);
+    return new RuntimeDeployer(client, models, conversionOptions(properties, context), controlOf(context), context);
+  }
+
+  private static JobControl controlOf(ApplicationContext context) {
+    return context.getBeanProvider(JobControl.class).getIfAvailable(() -> JobControl.NONE);
+  }
+
+  @Bean
+  JobExecutor skepJobExecutor(
+      EngineApi api,
+      SkepClient client,
+      ApplicationModels models,
+      Cluster cluster,
+      ApplicationContext context) {
+    Environment environment = context.getEnvironment();
+    var executor =
+        new JobExecutor(
+            client,
+            models,
+            RetrySettings.of(environment, api.vendor().propertyPrefix()),
+            JobExecutor.isEnabled(environment, api.vendor()),
+            controlOf(context).isOnlyReplica());
+    cluster.skipJobs(executor::holds);
+    return executor;
+  }
+
+  @Bean
+  EngineService skepManagementCalls(
+      Definitions definitions, JobExecutor executor, ApplicationContext context) {
+    return new EngineService(
+        "engine.ManagementService", new ManagementCalls(definitions, executor, controlOf(context)));
   }
 
   private static Map<String, Object> conversionOptions(
@@ -164,12 +199,12 @@ public class Camunda7AutoConfiguration {
       InstanceIds instanceIds,
       VariableConverter converter,
       ApplicationModels models,
+      JobExecutor executor,
       Camunda7Properties properties,
       ApplicationContext context) {
     EngineApi api = engine.api();
     var runner = new CodeRunner(new Application(api, context, converter, models, instanceIds));
-    var retries = RetrySettings.of(context.getEnvironment(), api.vendor().propertyPrefix());
-    var handler = new JobHandler(client, inbox, models, runner, retries);
+    var handler = new JobHandler(client, inbox, models, runner, executor);
     Environment environment = context.getEnvironment();
     var settings =
         new JobWorkers.Settings(
@@ -183,7 +218,8 @@ public class Camunda7AutoConfiguration {
             models.serves(job.processDefinitionId())
                 && runner
                     .jobTypes(models.version(job.processDefinitionKey(), job.processDefinitionId()))
-                    .contains(job.type()),
+                    .contains(job.type())
+                && !executor.holds(job),
         () -> new JobWorkers(client, models, runner, handler, settings, api.loader()));
   }
 }

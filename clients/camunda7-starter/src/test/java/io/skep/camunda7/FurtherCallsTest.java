@@ -44,6 +44,9 @@ class FurtherCallsTest {
           repository.DecisionDefinition,repository.DecisionVersion
           externaltask.ExternalTask,externaltask.ExternalJob
           externaltask.LockedExternalTask,externaltask.ExternalJob
+          ManagementService,management.ManagementCalls
+          runtime.JobQuery,management.JobSearch
+          runtime.Job,management.PendingJob
           form.TaskFormData,form.Form
           form.StartFormData,form.Form
           """)

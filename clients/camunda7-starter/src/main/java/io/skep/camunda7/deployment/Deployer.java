@@ -7,6 +7,7 @@ import io.skep.api.model.ConversionResult;
 import io.skep.api.model.ConversionResults;
 import io.skep.api.model.Deployment;
 import io.skep.api.model.DeploymentWarning;
+import io.skep.camunda7.api.JobControl;
 import io.skep.spring.client.SkepClient;
 import io.skep.spring.client.SkepException;
 import java.time.Duration;
@@ -29,9 +30,11 @@ public final class Deployer {
 
   private final SkepClient client;
   private final Duration timeout;
+  private final JobControl control;
 
   /// @param timeout how long to retry a request while the cluster is unavailable
-  public Deployer(SkepClient client, Duration timeout) {
+  public Deployer(SkepClient client, Duration timeout, JobControl control) {
+    this.control = control;
     this.client = client;
     this.timeout = timeout;
   }
@@ -69,6 +72,8 @@ public final class Deployer {
     if (!errors.isEmpty())
       throw new IllegalStateException(
           "Expected models that Skep can run, but found errors:\n" + String.join("\n", errors));
+    results.replaceAll(
+        (name, content) -> name.endsWith(".bpmn") ? control.prepare(name, content) : content);
     return results;
   }
 

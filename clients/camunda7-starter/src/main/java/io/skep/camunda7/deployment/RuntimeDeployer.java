@@ -3,6 +3,7 @@ package io.skep.camunda7.deployment;
 import io.skep.api.model.Deployed;
 import io.skep.api.model.Deployment;
 import io.skep.api.model.Resource;
+import io.skep.camunda7.api.JobControl;
 import io.skep.spring.client.SkepClient;
 import java.time.Duration;
 import java.util.List;
@@ -14,6 +15,7 @@ import org.springframework.context.ApplicationContext;
 /// Converts and deploys files for `RepositoryService.createDeployment`. Thread-safe.
 public final class RuntimeDeployer {
   private final SkepClient client;
+  private final Deployer deployer;
   private final ApplicationModels models;
   private final Map<String, Object> options;
   private final String prefix;
@@ -25,8 +27,10 @@ public final class RuntimeDeployer {
       SkepClient client,
       ApplicationModels models,
       Map<String, Object> options,
+      JobControl control,
       ApplicationContext context) {
     this.client = client;
+    deployer = new Deployer(client, Duration.ZERO, control);
     this.models = models;
     this.options = options;
     List<String> packages =
@@ -53,7 +57,6 @@ public final class RuntimeDeployer {
     files.keySet().removeIf(name -> !name.matches(".*\\.(dmn|dmn11\\.xml|form)"));
     files.putAll(record.files());
     files.keySet().removeIf(name -> !ModelFiles.isModel(name));
-    var deployer = new Deployer(client, Duration.ZERO);
     Map<String, byte[]> converted = deployer.convert(files, options, record.files().keySet());
     var response = new Deployment(deployer.deploy(record.addTo(converted, prefix, reusesVersions)));
     // The record is the only file that is not a model.

@@ -6,6 +6,7 @@ import io.skep.api.model.ElementInstance;
 import io.skep.api.model.UserTask;
 import io.skep.api.model.Variable;
 import io.skep.camunda7.api.EngineApi;
+import io.skep.camunda7.api.UnsupportedCallException;
 import io.skep.camunda7.deployment.SourceElement;
 import io.skep.camunda7.query.Values;
 import io.skep.camunda7.repository.Definitions;
@@ -64,11 +65,18 @@ final class PastVariable extends PastItem {
   }
 
   public @Nullable Object getValue() {
-    return cluster.variables.value(json, getName());
+    return cluster.variables.value(known(), getName());
   }
 
   public Object getTypedValue() {
-    return Objects.requireNonNull(cluster.variables.typedValue(json, getName()));
+    return Objects.requireNonNull(cluster.variables.typedValue(known(), getName()));
+  }
+
+  private ObjectNode known() {
+    if (!getName().equals(LoopCounts.ALL) || !item.value().equals("null")) return json;
+    throw new UnsupportedCallException(
+        "Reading nrOfInstances of a sequential loop that has not run all items of an expression",
+        "Put the collection into a variable.");
   }
 
   public String getTypeName() {

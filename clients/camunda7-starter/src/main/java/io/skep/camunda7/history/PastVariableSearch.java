@@ -3,21 +3,28 @@ package io.skep.camunda7.history;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.api.model.UserTask;
 import io.skep.api.model.Variable;
-import io.skep.camunda7.api.UnsupportedCallException;
 import io.skep.camunda7.query.Values;
 import io.skep.camunda7.repository.Definitions;
 import io.skep.camunda7.variables.VariableConverter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A `HistoricVariableInstanceQuery`.
 final class PastVariableSearch extends PastSearch<PastVariable> {
   private String @Nullable [] taskIds;
+
+  /// The counts of loops that the criteria for names allow, and the instances to derive them for.
+  private final Set<String> counts = new HashSet<>(LoopCounts.NAMES);
+
+  private final Map<String, Object> instances = new HashMap<>();
 
   PastVariableSearch(Definitions definitions) {
     super(definitions, "HistoricVariableInstance", "variables");
@@ -31,7 +38,10 @@ final class PastVariableSearch extends PastSearch<PastVariable> {
   @Override
   protected boolean complete(Map<String, Object> filter) {
     if (!super.complete(filter)) return false;
+    instances.putAll(filter);
+    instances.keySet().retainAll(Set.of("processInstanceKey", "tenantId"));
     if (taskIds == null) return true;
+    counts.clear();
     var scopes = new ArrayList<String>();
     for (String id : taskIds) {
       JsonNode task = cluster.get("user-tasks", required(id));
@@ -62,7 +72,8 @@ final class PastVariableSearch extends PastSearch<PastVariable> {
         types.put(List.of(type.scopeKey(), type.name()), type);
       }
     }
-    return found.stream()
+    List<Variable> derived = counts.isEmpty() ? List.of() : LoopCounts.of(definitions, instances);
+    return Stream.concat(found.stream(), derived.stream().filter(each -> counts.contains(each.name())))
         .map(
             each ->
                 new PastVariable(
@@ -98,30 +109,29 @@ final class PastVariableSearch extends PastSearch<PastVariable> {
   }
 
   public Object variableId(String id) {
+    counts.removeIf(name -> !required(id).endsWith(name));
+    keepEqual("id", PastVariable::getId, id);
     return where("variableKey", "$eq", keyIn(id));
   }
 
-  private String checked(String name) {
-    if (!required(name).matches("nrOf(Active|Completed)?Instances")) return name;
-    throw new UnsupportedCallException(
-        "A query for the variable " + name, "Count the activity instances of the loop.");
-  }
-
   public Object variableName(String name) {
-    return where("name", "$eq", checked(name));
+    counts.retainAll(Set.of(required(name)));
+    return where("name", "$eq", name);
   }
 
   public Object variableNameIn(String[] names) {
-    return where("name", "$in", Arrays.stream(required(names)).map(this::checked).toList());
+    counts.retainAll(Arrays.asList(required(names)));
+    return where("name", "$in", names);
   }
 
   public Object variableNameLike(String pattern) {
+    keepLike("nameLike", PastVariable::getName, pattern);
     return whereLike("name", pattern);
   }
 
   public Object variableValueEquals(String name, @Nullable Object value) {
     variableName(name);
-    if (name.equals("loopCounter")) return keepEqual("value", PastVariable::getValue, value);
+    if (name.equals("loopCounter") || LoopCounts.NAMES.contains(name)) return keepEqual("value", PastVariable::getValue, value);
     return where("value", "$eq", cluster.jsonText(value));
   }
 

@@ -33,9 +33,12 @@ final class EarlierJobs {
   private final SkepClient client;
   private final ApplicationModels models;
   private final CodeRunner runner;
+  private final boolean holdsContinuations;
   private final Map<String, Set<String>> typesByDefinition = new ConcurrentHashMap<>();
 
-  EarlierJobs(SkepClient client, ApplicationModels models, CodeRunner runner) {
+  /// @param holdsContinuations whether the job executor is disabled
+  EarlierJobs(SkepClient client, ApplicationModels models, CodeRunner runner, boolean holdsContinuations) {
+    this.holdsContinuations = holdsContinuations;
     this.client = client;
     this.models = models;
     this.runner = runner;
@@ -61,6 +64,7 @@ final class EarlierJobs {
           return step != null
               && counts.test(step)
               && UNFAILED.contains(job.state())
+              && !mayBeHeld(job, step)
               && job.processDefinitionKey().equals(own.processDefinitionKey())
               && step.compareTurn(Long.parseLong(job.jobKey()), claim.work.step(), claim.jobKey)
                   < 0;
@@ -115,8 +119,14 @@ final class EarlierJobs {
     ProcessModel model = models.version(job.processDefinitionKey(), job.processDefinitionId());
     Step step = model.steps().of(job);
     return step != null
+        && !mayBeHeld(job, step)
         && typesOf(job.processDefinitionKey(), model).contains(job.type())
         && step.origins().stream().anyMatch(origin -> origin.kind() == Origin.Kind.START);
+  }
+
+  /// A job that waits for `executeJob` must not delay others.
+  private boolean mayBeHeld(Job job, Step step) {
+    return holdsContinuations && (job.failureCount() > 0 || !step.continuations().isEmpty());
   }
 
   private Set<String> typesOf(String definitionKey, ProcessModel model) {

@@ -32,7 +32,7 @@ public final class JobHandler {
   private final Inbox inbox;
   private final ApplicationModels models;
   private final CodeRunner runner;
-  private final Origins origins;
+  final JobExecutor executor;
   private final Retries retries;
   private final Set<String> reportedProcesses = ConcurrentHashMap.newKeySet();
 
@@ -41,13 +41,13 @@ public final class JobHandler {
       Inbox inbox,
       ApplicationModels models,
       CodeRunner runner,
-      RetrySettings settings) {
+      JobExecutor executor) {
     this.client = client;
     this.inbox = inbox;
     this.models = models;
     this.runner = runner;
-    origins = new Origins(client, models);
-    retries = new Retries(client, settings);
+    this.executor = executor;
+    retries = new Retries(client, executor.settings);
   }
 
   /// Returns what a job has to run, or null if the job should be given back.
@@ -74,6 +74,7 @@ public final class JobHandler {
   /// @param stopExtending ends the renewal of the job's lock
   void run(Work work, Runnable stopExtending) {
     ActivatedJob job = work.job();
+    executor.starts(job);
     try {
       inbox.handle(JobIdentity.of(job.json()), () -> runner.run(job, work.model(), work.code()));
     } catch (Exception | Error e) {
@@ -107,8 +108,10 @@ public final class JobHandler {
 
   private void fail(Work work, Throwable failure) {
     ActivatedJob job = work.job();
-    Origins.Found found = origins.of(job, work.step());
-    Retries.Next next = retries.after(failure, work, found.origin());
+    Origins.Found found = executor.origins.of(job, work.step());
+    Permit permit = executor.permitOf(found);
+    if (permit != null) CodeFailures.record(Long.parseLong(job.jobKey()), failure);
+    Retries.Next next = retries.after(failure, work, found.origin(), permit);
     LOG.warn(
         "Job {} of '{}' in the process instance {} failed, with {} retries left",
         job.jobKey(),

@@ -6,8 +6,11 @@ import io.skep.api.model.ActivatedJob;
 import io.skep.api.model.ActivatedJobs;
 import io.skep.camunda7.code.CodeRunner;
 import io.skep.camunda7.deployment.ApplicationModels;
+import io.skep.camunda7.model.Origin;
 import io.skep.camunda7.model.ProcessModel;
+import io.skep.camunda7.model.Step;
 import io.skep.spring.client.SkepClient;
+import io.skep.spring.client.SkepException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -61,6 +64,10 @@ public final class JobWorkers {
 
   private volatile boolean isStopped;
 
+  /// False while the job executor is disabled and nothing has called `executeJob`, so that this
+  /// replica does not take jobs only to give them back.
+  private volatile boolean servesContinuations;
+
   public JobWorkers(
       SkepClient client,
       ApplicationModels models,
@@ -76,7 +83,8 @@ public final class JobWorkers {
     executor = Executors.newFixedThreadPool(settings.threads(), threads("skep-job-", loader));
     timer = Executors.newScheduledThreadPool(4, threads("skep-job-timer-", loader));
     pollerThreads = threads("skep-job-poller-", loader);
-    var turns = new Turns(client, models, runner, settings.lockDuration());
+    var turns = new Turns(client, models, runner, settings.lockDuration(), !handler.executor.isEnabled);
+    servesContinuations = handler.executor.isEnabled;
     lanes = new Lanes(turns, this::execute, timer, this::finish);
   }
 
@@ -92,6 +100,7 @@ public final class JobWorkers {
 
   @SuppressWarnings("FutureReturnValueIgnored") // The tasks handle their failures.
   public void start() {
+    handler.executor.workers = this;
     models.onDeployment(this::serve);
     serve(models.current());
     timer.scheduleWithFixedDelay(this::discover, 0, DISCOVERY_INTERVAL.toMillis(), MILLISECONDS);
@@ -146,7 +155,29 @@ public final class JobWorkers {
   }
 
   private void serve(List<ProcessModel> versions) {
-    for (ProcessModel model : versions) runner.jobTypes(model).forEach(this::startPoller);
+    for (ProcessModel model : versions) {
+      Set<String> types = runner.jobTypes(model);
+      for (Step step : model.steps().all())
+        if (types.contains(step.jobType())
+            && (servesContinuations || !step.origins().stream().allMatch(Origin::isJob)))
+          startPoller(step.jobType());
+    }
+  }
+
+  synchronized void serveContinuations() {
+    if (servesContinuations) return;
+    servesContinuations = true;
+    serve(models.current());
+    discover();
+  }
+
+  boolean has(String jobKey) {
+    return held.containsKey(jobKey);
+  }
+
+  /// Ends the lock of a job that this replica has held back.
+  void fetch(String jobKey) {
+    if (!has(jobKey)) handler.lock(jobKey, Duration.ZERO);
   }
 
   private synchronized void startPoller(String type) {
@@ -228,13 +259,19 @@ public final class JobWorkers {
 
   private void begin(ActivatedJob job) {
     Work work = null;
+    boolean isHeldBack = false;
     try {
-      if (!isStopped) work = handler.workOf(job);
+      Work found = isStopped ? null : handler.workOf(job);
+      isHeldBack = found != null && handler.executor.holds(found);
+      if (!isHeldBack) work = found;
+    } catch (SkepException e) {
+      LOG.warn("Cannot find out whether job {} may run: {}", job.jobKey(), e.getMessage());
     } finally {
       if (work == null) forget(job);
     }
     if (work == null) {
-      handler.release(job);
+      // Without other replicas, a job that is held back keeps its lock.
+      if (!isHeldBack || !handler.executor.isOnlyReplica) handler.release(job);
     } else if (work.needsTurn()) {
       waiting.add(job.jobKey());
       lanes.add(work);

@@ -9,7 +9,6 @@ import io.skep.spring.client.SkepClient;
 import io.skep.spring.client.SkepException;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.CannotCreateTransactionException;
@@ -30,21 +29,19 @@ final class Retries {
     this.settings = settings;
   }
 
-  Next after(Throwable failure, Work work, Origin origin) {
+  /// @param permit of the `executeJob` that the code has run for, or null
+  Next after(Throwable failure, Work work, Origin origin, @Nullable Permit permit) {
     ActivatedJob job = work.job();
     if (hasCause(failure, UnsupportedCallException.class::isInstance)) return new Next(0, 0);
     int left = Math.max(0, job.retries() - 1);
     if (origin.isSynchronous()) return new Next(isOutage(failure) ? left : 0, 0);
     boolean isOwn = origin.elementId().equals(job.elementId()) && !origin.isPerItem();
-    if (isOwn && work.step().hasOwnRetries()) return new Next(left, 0);
-    RetryCycle cycle =
-        origin.retryCycle().isEmpty()
-            ? settings.usual
-            : Objects.requireNonNullElse(
-                RetryCycle.parse(origin.retryCycle()), settings.withoutCycle);
+    if (permit == null && isOwn && work.step().hasOwnRetries()) return new Next(left, 0);
+    RetryCycle cycle = settings.cycleOf(origin);
     // Later failures count down, from the cycle's attempts or from those that an operator has set.
     Job stored = stored(job);
-    if (stored == null) left = Math.min(left, cycle.attempts() - 1);
+    if (permit != null) left = permit.fail();
+    else if (stored == null) left = Math.min(left, cycle.attempts() - 1);
     else if (stored.failureCount() == 0) left = cycle.attempts() - 1;
     return new Next(left, left == 0 ? 0 : cycle.pauseMs(left));
   }

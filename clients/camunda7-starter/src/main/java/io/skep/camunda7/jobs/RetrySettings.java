@@ -1,7 +1,9 @@
 package io.skep.camunda7.jobs;
 
+import io.skep.camunda7.model.Origin;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
@@ -39,6 +41,17 @@ public final class RetrySettings {
           "Expected %s.failedJobRetryTimeCycle to be a cycle such as R5/PT10M or a list such as PT1M,PT5M, but it is '%s'"
               .formatted(generic, text));
     return new RetrySettings(withoutCycle, usual);
+  }
+
+  RetryCycle cycleOf(Origin origin) {
+    return origin.retryCycle().isEmpty()
+        ? usual
+        : Objects.requireNonNullElse(RetryCycle.parse(origin.retryCycle()), withoutCycle);
+  }
+
+  @SuppressWarnings("ReferenceEquality") // A cycle without pauses equals the default.
+  boolean hasCycle(Origin origin) {
+    return cycleOf(origin) != withoutCycle;
   }
 
   private static String cycleOf(Binder binder, String generic) {

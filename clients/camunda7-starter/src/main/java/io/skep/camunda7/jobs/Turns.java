@@ -63,10 +63,10 @@ final class Turns {
   private final EarlierJobs earlier;
   private final AtomicBoolean lacksHistory = new AtomicBoolean();
 
-  Turns(SkepClient client, ApplicationModels models, CodeRunner runner, Duration lockDuration) {
+  Turns(SkepClient client, ApplicationModels models, CodeRunner runner, Duration lockDuration, boolean holdsContinuations) {
     this.client = client;
     this.lockDuration = lockDuration;
-    earlier = new EarlierJobs(client, models, runner);
+    earlier = new EarlierJobs(client, models, runner, holdsContinuations);
   }
 
   static boolean isMark(long priority) {

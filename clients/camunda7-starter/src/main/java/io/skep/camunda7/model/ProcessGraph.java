@@ -32,6 +32,8 @@ final class ProcessGraph {
   private final Map<String, Point> named = new HashMap<>();
   private final Map<String, Job> jobs = new LinkedHashMap<>();
   private final Map<String, Point> exits = new HashMap<>();
+  private final Map<String, Point> entries = new HashMap<>();
+  private final Map<String, Origin> timers = new HashMap<>();
   private boolean hasParallelPaths;
 
   ProcessGraph(Element process, Map<String, ModelElement> elements) {
@@ -51,7 +53,9 @@ final class ProcessGraph {
     jobs.forEach((key, job) -> steps.put(key, stepOf(job)));
     var leaving = new HashMap<String, List<Origin>>();
     exits.forEach((id, point) -> leaving.put(id, originsOf(point, id)));
-    return new Steps(steps, leaving, hasParallelPaths);
+    var entering = new HashMap<String, List<Origin>>();
+    entries.forEach((id, point) -> entering.put(id, originsOf(point, id)));
+    return new Steps(steps, leaving, entering, timers, hasParallelPaths);
   }
 
   private Step stepOf(Job job) {
@@ -115,6 +119,7 @@ final class ProcessGraph {
     List<Element> loops = children(node, "multiInstanceLoopCharacteristics");
     Point item = listeners(at, node, "BEFORE_ALL").to(add(null, false));
     at = asynchronous(item, Kind.ASYNC_BEFORE, node, LOOP);
+    entries.put(id(node), at);
     at = addWork(node, listeners(at, node, "START"));
     // An error or an escalation continues the transaction of the element that throws it.
     for (var each = node; each != null; each = parentOf(each)) at.to(point("thrown", id(each)));
@@ -207,7 +212,9 @@ final class ProcessGraph {
   private Point continuation(Kind kind, Element node, String prefix) {
     boolean isExclusive = !property(node, prefix + "exclusive").equals("false");
     String cycle = property(node, prefix + "retryCycle");
-    return add(new Origin(kind, id(node), cycle, isExclusive, prefix.equals(LOOP)), false);
+    var origin = new Origin(kind, id(node), cycle, isExclusive, prefix.equals(LOOP));
+    if (kind == Kind.TIMER) timers.put(id(node), origin);
+    return add(origin, false);
   }
 
   private Point begin(Kind kind, Element node) {

@@ -11,9 +11,13 @@ import org.jspecify.annotations.Nullable;
 public final class Steps {
   private final Map<String, Step> byKey;
   private final Map<String, List<Origin>> exits;
+  private final Map<String, List<Origin>> entries;
+  private final Map<String, Origin> timers;
   private final boolean hasParallelPaths;
 
-  Steps(Map<String, Step> byKey, Map<String, List<Origin>> exits, boolean hasParallelPaths) {
+  Steps(Map<String, Step> byKey, Map<String, List<Origin>> exits, Map<String, List<Origin>> entries, Map<String, Origin> timers, boolean hasParallelPaths) {
+    this.entries = entries;
+    this.timers = timers;
     this.byKey = byKey;
     this.exits = exits;
     this.hasParallelPaths = hasParallelPaths;
@@ -31,6 +35,18 @@ public final class Steps {
   /// Returns the same for a job from a search.
   public @Nullable Step of(Job job) {
     return byKey.get(key(job.elementId(), job.kind(), job.listenerEventType(), job.type()));
+  }
+
+  /// Returns a step without a job, for the expressions that Skep evaluates when it enters an element.
+  public Step entering(String elementId) {
+    List<Origin> origins =
+        entries.getOrDefault(elementId, List.of(Origin.of(Origin.Kind.CALL, elementId)));
+    return new Step(elementId, "", "", 0, false, origins, List.of(), false);
+  }
+
+  /// Returns the origin of the transaction that a timer event begins.
+  public Origin timer(String elementId) {
+    return timers.getOrDefault(elementId, Origin.of(Origin.Kind.TIMER, elementId));
   }
 
   public Collection<Step> all() {

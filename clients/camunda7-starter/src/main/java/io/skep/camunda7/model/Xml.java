@@ -1,12 +1,17 @@
 package io.skep.camunda7.model;
 
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import javax.xml.parsers.DocumentBuilder;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
+import javax.xml.transform.TransformerException;
+import javax.xml.transform.TransformerFactory;
+import javax.xml.transform.dom.DOMSource;
+import javax.xml.transform.stream.StreamResult;
 import org.w3c.dom.Element;
 import org.w3c.dom.Node;
 import org.xml.sax.SAXException;
@@ -31,6 +36,19 @@ public final class Xml {
       throw new IllegalStateException(
           "Expected XML in %s, but it cannot be read: %s".formatted(name, e.getMessage()), e);
     }
+  }
+
+  /// Returns a document in UTF-8.
+  public static byte[] write(Element root) {
+    var bytes = new ByteArrayOutputStream();
+    try {
+      TransformerFactory.newDefaultInstance()
+          .newTransformer()
+          .transform(new DOMSource(root), new StreamResult(bytes));
+    } catch (TransformerException e) {
+      throw new IllegalStateException("Cannot write XML: " + e.getMessage(), e);
+    }
+    return bytes.toByteArray();
   }
 
   /// Returns the elements at a path of local names below `parent`. `*` matches any name.

@@ -120,6 +120,13 @@ public final class Definitions {
         "Use the definition's ID, or POST /v2/deployed-files/search. The application's user also needs the permission to read resources.");
   }
 
+  /// Returns the ID of a definition's deployment.
+  ///
+  /// @param call for the exception if no starter has deployed it
+  public String deploymentIdOf(String call, String key) {
+    return Long.toString(deploymentOf(call, key).key());
+  }
+
   /// Returns the deployment with this ID, or null if there is none.
   Originals.@Nullable Recorded deployment(String id) {
     for (Originals.Recorded each : call(originals::deployments))

@@ -3,6 +3,7 @@ package io.skep.camunda7.services;
 import io.skep.api.model.ElementInstance;
 import io.skep.api.model.ProcessInstance;
 import io.skep.camunda7.api.UnsupportedCallException;
+import io.skep.camunda7.model.Gate;
 import java.lang.reflect.Array;
 import java.util.ArrayList;
 import java.util.List;
@@ -94,7 +95,7 @@ public final class Activity {
 
   public String getActivityId() {
     if (element == null) return getProcessDefinitionId();
-    return element.elementId()
+    return Gate.activityOf(element.elementId())
         + (element.type().equals("MULTI_INSTANCE_BODY") ? "#multiInstanceBody" : "");
   }
 

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.api.model.ElementInstance;
+import io.skep.api.model.Job;
 import io.skep.api.model.ProcessDefinition;
 import io.skep.api.model.ProcessInstance;
 import io.skep.camunda7.api.EngineApi;
@@ -26,6 +27,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +55,7 @@ public final class Cluster {
   private final InstanceIds ids;
   private volatile SendInterceptor interceptor = (command, send) -> send.get();
 
+  volatile Predicate<Job> isHeld = job -> false;
   volatile StartVariables startVariables = (given, processId, definitionKey) -> given;
 
   Cluster(
@@ -242,6 +245,17 @@ public final class Cluster {
   /// Passes all further commands through an interceptor, for tests.
   public void intercept(SendInterceptor interceptor) {
     this.interceptor = interceptor;
+  }
+
+  /// Lets the interceptor refuse a read.
+  void announce(Read read) {
+    interceptor.beforeRead(
+        read.call(), read.namesInstances() ? new CallTrees(this, read)::named : null);
+  }
+
+  /// Names the jobs that wait for `executeJob`, so that no read waits for them.
+  public void skipJobs(Predicate<Job> held) {
+    isHeld = job -> call(() -> held.test(job));
   }
 
   public String tenantOr(@Nullable String chosen) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.api.model.ElementInstance;
 import io.skep.api.model.ProcessInstance;
 import io.skep.camunda7.api.UnsupportedCallException;
+import io.skep.camunda7.model.Gate;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -77,13 +78,14 @@ public final class ExecutionSearch extends ItemQuery<ExecutionSearch.Execution> 
   }
 
   public ExecutionSearch activityId(String id) {
-    ofInstances("elementId", id).ofInstances("elementInstanceState", "ACTIVE");
+    instanceFilter.put("elementId", Gate.comparisonFor(cluster.required("an activity ID", id)));
+    ofInstances("elementInstanceState", "ACTIVE");
     return select(
         instance ->
             Activity.leaves(
                     Activity.activeIn(cluster, instance.processInstanceKey(), instance.tenantId()))
                 .stream()
-                .filter(each -> each.elementId().equals(id))
+                .filter(each -> Gate.activityOf(each.elementId()).equals(id))
                 .map(ElementInstance::elementInstanceKey)
                 .toList());
   }

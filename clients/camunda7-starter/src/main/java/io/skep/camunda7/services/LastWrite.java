@@ -128,6 +128,7 @@ final class LastWrite {
   void await(Read read, boolean isStrict) {
     long deadlineNanos = System.nanoTime() + timeoutNanos;
     cluster.outbox.catchUp();
+    cluster.announce(read);
     Set<Write> own = writes.get();
     if (own == null) return;
     // A pooled thread's earlier requests and jobs are not the caller's.

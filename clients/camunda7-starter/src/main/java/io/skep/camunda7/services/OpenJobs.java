@@ -46,8 +46,9 @@ final class OpenJobs {
         || new Code(job.type(), job.customHeaders()).isApplicationCode();
   }
 
-  /// Returns false if the job is held up by a suspension or an incident.
+  /// Returns false if the job is held up by a suspension or an incident, or until `executeJob`.
   boolean canRun(Job job) {
+    if (cluster.isHeld.test(job)) return false;
     ProcessInstance instance = cluster.instanceAround(job.processInstanceKey());
     if (instance == null || !instance.state().equals("ACTIVE")) return false;
     Map<String, ?> incidents =

@@ -2,6 +2,7 @@ package io.skep.camunda7.services;
 
 import io.skep.api.model.ElementInstance;
 import io.skep.api.model.ProcessInstance;
+import io.skep.camunda7.model.Gate;
 import io.skep.spring.transaction.Command;
 import java.util.ArrayList;
 import java.util.List;
@@ -205,6 +206,7 @@ public final class RuntimeCalls extends VariableCalls {
     Scope scope = scope(executionId);
     return Activity.leaves(Activity.activeIn(cluster, scope.instance(), scope.tenantId())).stream()
         .map(ElementInstance::elementId)
+        .map(Gate::activityOf)
         .collect(Collectors.toCollection(ArrayList::new));
   }
 

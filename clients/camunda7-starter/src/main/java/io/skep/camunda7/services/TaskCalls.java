@@ -41,6 +41,7 @@ public final class TaskCalls extends VariableCalls {
         && !Set.of("COMPLETED", "CANCELED").contains(view(task).state())
         && cluster.outbox.uncommitted().stream().noneMatch(each -> each.path().equals(completion)))
       return task;
+    cluster.announce(Read.ofProgress("A change of the task", id));
     throw cluster.missing("Expected an open task with the ID '%s', but there is none", id);
   }
 

@@ -1,11 +1,20 @@
 package io.skep.camunda7.test;
 
+import io.skep.api.model.ProcessInstance;
 import io.skep.camunda7.Camunda7AutoConfiguration;
 import io.skep.camunda7.api.EngineApi;
+import io.skep.camunda7.api.SendInterceptor;
 import io.skep.camunda7.api.ServedJobs;
 import io.skep.camunda7.deployment.ApplicationModels;
+import io.skep.camunda7.jobs.JobExecutor;
 import io.skep.camunda7.services.Cluster;
 import io.skep.spring.client.SkepClient;
+import io.skep.spring.transaction.Command;
+import io.skep.spring.transaction.Receipt;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanPostProcessor;
@@ -47,16 +56,52 @@ public class Camunda7TestAutoConfiguration {
       @Override
       public Object postProcessAfterInitialization(Object bean, String name) {
         if (bean instanceof Cluster cluster)
-          cluster.intercept(
-              (command, send) -> beans.getBean(WaitingCalls.class).send(command, send));
+          cluster.intercept(new LateCalls(beans));
         return bean;
       }
     };
   }
 
+  /// Looks the calls up late, because they need the cluster that they intercept.
+  private record LateCalls(BeanFactory beans) implements SendInterceptor {
+    @Override
+    public Receipt send(Command command, Supplier<Receipt> send) {
+      return beans.getBean(WaitingCalls.class).send(command, send);
+    }
+
+    @Override
+    public void beforeRead(String call, @Nullable Supplier<List<ProcessInstance>> named) {
+      beans.getBean(WaitingCalls.class).beforeRead(call, named);
+    }
+  }
+
   @Bean(initMethod = "start")
   EngineClock skepEngineClock(EngineApi api, SkepClient client) {
     return new EngineClock(api, client);
+  }
+
+  @Bean
+  static PluginCheck skepPluginCheck(ApplicationContext context) {
+    return new PluginCheck(
+        TestProperties.of(context.getEnvironment()).ignoredPlugins(),
+        Objects.requireNonNull(context.getClassLoader()));
+  }
+
+  @Bean
+  HeldTimers skepHeldTimers(EngineApi api, SkepClient client, Environment environment) {
+    return new HeldTimers(client, !JobExecutor.isEnabled(environment, api.vendor()));
+  }
+
+  @Bean
+  TestJobs skepTestJobs(
+      BeanFactory beans, HeldTimers timers, EngineApi api, Environment environment) {
+    return new TestJobs(beans, timers, !JobExecutor.isEnabled(environment, api.vendor()));
+  }
+
+  @Bean
+  Rollbacks skepRollbacks(
+      Cluster cluster, SkepClient client, ObjectProvider<JobExecutor> executor) {
+    return new Rollbacks(cluster, client, executor::getObject);
   }
 
   @Bean
@@ -66,15 +111,17 @@ public class Camunda7TestAutoConfiguration {
       ObjectProvider<ServedJobs> served,
       PrivateTables tables,
       EngineClock clock,
+      HeldTimers timers,
+      Rollbacks rollbacks,
       Environment environment) {
     var work = new OpenWork(client, served::getObject, tables, clock);
-    return new WaitingCalls(cluster, work, clock, TestProperties.of(environment).timeout());
+    return new WaitingCalls(cluster, work, clock, timers, rollbacks, TestProperties.of(environment).timeout());
   }
 
   @Bean
   TestEngine skepTestEngine(
-      TestBroker broker, PrivateTables tables, EngineClock clock, WaitingCalls calls) {
-    return new TestEngine(broker, tables, clock, calls);
+      TestBroker broker, PrivateTables tables, EngineClock clock, WaitingCalls calls, HeldTimers timers, Rollbacks rollbacks) {
+    return new TestEngine(broker, tables, clock, calls, timers, rollbacks);
   }
 
   @Bean

@@ -9,8 +9,12 @@ public final class TestEngine {
   private final PrivateTables tables;
   private final EngineClock clock;
   private final WaitingCalls calls;
+  private final HeldTimers timers;
+  private final Rollbacks rollbacks;
 
-  TestEngine(TestBroker broker, PrivateTables tables, EngineClock clock, WaitingCalls calls) {
+  TestEngine(TestBroker broker, PrivateTables tables, EngineClock clock, WaitingCalls calls, HeldTimers timers, Rollbacks rollbacks) {
+    this.timers = timers;
+    this.rollbacks = rollbacks;
     this.broker = broker;
     this.tables = tables;
     this.clock = clock;
@@ -23,6 +27,8 @@ public final class TestEngine {
     tables.clear();
     clock.reset();
     broker.reset();
+    timers.hold();
+    rollbacks.forget();
   }
 
   /// Returns when no timer is due and the application has no job that could run. Call it after a

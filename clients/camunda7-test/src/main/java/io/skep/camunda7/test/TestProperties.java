@@ -1,6 +1,7 @@
 package io.skep.camunda7.test;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -15,12 +16,14 @@ import org.springframework.core.env.Environment;
 /// @param multiTenancy whether the broker accepts other tenants than the default, which requires
 ///   credentials; if null, whether the application has a tenant
 /// @param broker further configuration of the broker, by key
+/// @param ignoredPlugins the bean names of engine plugins that the tests do not need
 record TestProperties(
     @DefaultValue("30s") Duration timeout,
     @Nullable String javaHome,
     @Nullable String classPath,
     @Nullable Boolean multiTenancy,
-    @DefaultValue Map<String, String> broker) {
+    @DefaultValue Map<String, String> broker,
+    @DefaultValue List<String> ignoredPlugins) {
 
   static final String PREFIX = "skep.camunda7.test";
 

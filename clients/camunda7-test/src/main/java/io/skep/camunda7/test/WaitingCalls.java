@@ -1,8 +1,10 @@
 package io.skep.camunda7.test;
 
 import io.skep.api.model.Job;
+import io.skep.api.model.ProcessInstance;
 import io.skep.api.model.Timer;
 import io.skep.camunda7.api.SendInterceptor;
+import io.skep.camunda7.code.CodeFailures;
 import io.skep.camunda7.services.Cluster;
 import io.skep.spring.transaction.Command;
 import io.skep.spring.transaction.Inbox;
@@ -13,8 +15,12 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
@@ -26,10 +32,13 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 final class WaitingCalls implements SendInterceptor {
   private static final long MAX_PAUSE_MS = 50;
   private static final int NAMED_ITEMS = 5;
+  private static final Pattern TASK = Pattern.compile("/v2/user-tasks/(\\d+).*");
 
   private final Cluster cluster;
   private final OpenWork work;
   private final EngineClock clock;
+  private final HeldTimers timers;
+  private final Rollbacks rollbacks;
   private final Duration timeout;
 
   /// False while no worker runs, so that a wait could not end.
@@ -37,7 +46,9 @@ final class WaitingCalls implements SendInterceptor {
 
   private volatile boolean hasEarlyCalls;
 
-  WaitingCalls(Cluster cluster, OpenWork work, EngineClock clock, Duration timeout) {
+  WaitingCalls(Cluster cluster, OpenWork work, EngineClock clock, HeldTimers timers, Rollbacks rollbacks, Duration timeout) {
+    this.timers = timers;
+    this.rollbacks = rollbacks;
     this.cluster = cluster;
     this.work = work;
     this.clock = clock;
@@ -47,6 +58,7 @@ final class WaitingCalls implements SendInterceptor {
   /// Begins to wait in calls, and catches up on those that beans have made during the startup.
   void activate() {
     isActive = true;
+    timers.hold();
     if (hasEarlyCalls) awaitIdle();
   }
 
@@ -56,9 +68,7 @@ final class WaitingCalls implements SendInterceptor {
 
   @Override
   public Receipt send(Command command, Supplier<Receipt> send) {
-    // A job or a sender of the outbox would wait for itself, also in a callback after its commit.
-    if (Inbox.isRunningJob() || Thread.currentThread().getName().matches("skep-(job|outbox)-.*"))
-      return send.get();
+    if (isWorker()) return send.get();
     clock.synchronize();
     if (!isActive) {
       hasEarlyCalls = true;
@@ -68,8 +78,33 @@ final class WaitingCalls implements SendInterceptor {
     Wait wait = isStored ? waitOfTransaction() : waitForNewWork();
     wait.includeInstanceOf(command);
     Receipt receipt = send.get();
-    if (!isStored) wait.await(false);
+    wait.instanceIds.add(Objects.requireNonNullElse(command.instanceId(), receipt.id()));
+    Matcher task = TASK.matcher(command.path());
+    if (isStored && task.matches()) wait.taskKeys.add(Long.parseLong(task.group(1)));
+    if (!isStored) wait.finish();
     return receipt;
+  }
+
+  /// A job or a sender of the outbox would wait for itself, also in a callback after its commit.
+  private static boolean isWorker() {
+    return Inbox.isRunningJob() || Thread.currentThread().getName().matches("skep-(job|outbox)-.*");
+  }
+
+  @Override
+  public void beforeRead(String call, @Nullable Supplier<List<ProcessInstance>> named) {
+    if (!isWorker()) rollbacks.check(call, named);
+  }
+
+  /// Runs a call that sends no command of its own, and waits for the work that it has caused.
+  void run(Runnable call) {
+    clock.synchronize();
+    Wait wait = waitForNewWork();
+    try {
+      call.run();
+    } finally {
+      timers.hold();
+    }
+    wait.finish();
   }
 
   /// Waits for all open work, and for the timers that are due.
@@ -80,6 +115,7 @@ final class WaitingCalls implements SendInterceptor {
 
   private Wait waitForNewWork() {
     var wait = new Wait();
+    wait.otherIncidents.addAll(rollbacks.incidentKeys());
     wait.otherCommands.addAll(work.commands());
     for (Job job : work.jobs()) wait.otherJobs.put(job.jobKey(), job);
     return wait;
@@ -96,6 +132,10 @@ final class WaitingCalls implements SendInterceptor {
   private final class Wait implements TransactionSynchronization {
     final Set<String> otherCommands = new HashSet<>();
     final Map<String, Job> otherJobs = new HashMap<>();
+    final Set<String> otherIncidents = new HashSet<>();
+    final Set<String> instanceIds = new HashSet<>();
+    final Set<Long> taskKeys = new HashSet<>();
+    private final long sinceNanos = System.nanoTime();
 
     boolean belongsTo(WaitingCalls calls) {
       return WaitingCalls.this.equals(calls);
@@ -123,7 +163,14 @@ final class WaitingCalls implements SendInterceptor {
 
     @Override
     public void afterCommit() {
+      finish();
+    }
+
+    /// Waits, and throws what the call's synchronous code has thrown.
+    void finish() {
       await(false);
+      for (long key : taskKeys) CodeFailures.rethrow(cluster.api, key, sinceNanos);
+      rollbacks.rethrow(otherIncidents, sinceNanos, instanceIds, () -> await(false));
     }
 
     /// Work can pass from a job to the outbox between two reads, so one empty result is not enough.
@@ -150,6 +197,7 @@ final class WaitingCalls implements SendInterceptor {
 
     /// Reads in the order in which work passes on: timers and commands create jobs.
     private List<String> open(boolean includesTimers) {
+      timers.hold();
       var open = new ArrayList<String>();
       if (includesTimers)
         for (Timer timer : work.timers()) open.add("the due timer '" + timer.elementId() + "'");

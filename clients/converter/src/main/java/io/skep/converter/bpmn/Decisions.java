@@ -4,11 +4,15 @@ import io.skep.converter.dmn.ResultShape;
 import io.skep.converter.juel.Feel;
 import io.skep.converter.report.Report;
 import io.skep.converter.xml.Element;
+import java.util.Locale;
 import java.util.Map;
 
 /// Business rule tasks that evaluate a decision.
 final class Decisions {
   private static final String RESULT = "decisionResult";
+
+  /// The types of outputs that JSON does not show.
+  private static final Map<String, String> JAVA_TYPES = Map.of("long", "Long", "double", "Double");
 
   private final Map<String, ResultShape> shapes;
   private final Expressions expressions;
@@ -54,6 +58,10 @@ final class Decisions {
                 .formatted(variable),
             "If a listener needs it, make that a start listener of the next element.");
       }
+    }
+    if (shape != null && mapper.equals("singleEntry")) {
+      String type = JAVA_TYPES.get(shape.type().toLowerCase(Locale.ROOT));
+      if (type != null) mappings.setType(task, variable, type);
     }
     if (variable.isEmpty() || mentionsResult(task)) {
       report.review(

@@ -126,6 +126,33 @@ final class Expressions {
     }
   }
 
+  /// Whether the starter has to compute a value that becomes a variable. JUEL's numbers are a `Long`,
+  /// a `Double` or a `BigDecimal`, depending on the operands' classes, which FEEL does not know.
+  ///
+  /// @param value must satisfy [#needsNoJava]
+  boolean needsJavaType(Element at, Juel value) {
+    if (!options.starter() || !isNumber(value)) return false;
+    // Java code cannot read the counts of a loop, or the response of a connector.
+    return extraNames.isEmpty()
+        && !readsLoopCount(at, value)
+        && !jobs.canBeSkipped(at);
+  }
+
+  private boolean readsLoopCount(Element at, Juel value) {
+    return !Collections.disjoint(
+        Translator.translate(value, namesAt(at)).variables(), COUNTERS.keySet());
+  }
+
+  private static boolean isNumber(Juel value) {
+    return switch (value) {
+      case Juel.Numeral _ -> true;
+      case Juel.Unary(String operator, _) -> operator.equals("-");
+      case Juel.Binary(String operator, _, _) -> operator.matches("[-+*/%]");
+      case Juel.Choice(_, Juel then, Juel otherwise) -> isNumber(then) || isNumber(otherwise);
+      default -> false;
+    };
+  }
+
   /// Leaves an input parameter to the application if it needs the application, or if an earlier one
   /// does: listeners run after all input mappings, and the order of the parameters must be kept.
   ///
@@ -150,11 +177,18 @@ final class Expressions {
 
   private boolean needsApplication(Element at, String source) {
     try {
-      return options.starter() && !needsNoJava(at, JuelParser.parse(source));
+      if (!options.starter()) return false;
+      Juel syntax = JuelParser.parse(source);
+      boolean isStored = at.name().matches("(in|out)putParameter") || isPassedToCall(at);
+      return !needsNoJava(at, syntax) || (isStored && needsJavaType(at, syntax));
     } catch (UntranslatableException _) {
       // The application could not parse it either.
       return false;
     }
+  }
+
+  private static boolean isPassedToCall(Element at) {
+    return at.is("in") && at.get("businessKey").isBlank();
   }
 
   private boolean isForApplication(String language, String resource) {

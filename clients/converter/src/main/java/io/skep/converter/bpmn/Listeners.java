@@ -169,7 +169,8 @@ final class Listeners {
         Assignment assignment = syntax == null ? null : Assignment.of(syntax);
         if (assignment != null
             && Feel.isPlainName(assignment.variable())
-            && expressions.needsNoJava(listener, assignment.value()))
+            && expressions.needsNoJava(listener, assignment.value())
+            && !(supports(node, "end") && expressions.needsJavaType(listener, assignment.value())))
           assignments.put(listener, assignment);
       }
     }

@@ -125,6 +125,13 @@ final class Mappings {
         .ifPresent(type -> add(node, direction, at, type, target + SUFFIX));
   }
 
+  /// Tells the starter the Java type of a task's result. A loop cannot have output mappings.
+  void setType(Element task, String variable, String type) {
+    boolean isLoop = task.child("multiInstanceLoopCharacteristics") != null;
+    if (isForStarter && !isLoop && Feel.isPlainName(variable))
+      add(task, "output", task, Feel.quote(type), variable + SUFFIX);
+  }
+
   /// Reports a source that reads what a mapping before it has set.
   void checkOrder(Element at, Set<String> read, List<String> earlierTargets) {
     for (String name : read) {

@@ -199,6 +199,7 @@ final class Tasks {
     // A call or property whose value is not assigned exists for its side effect.
     boolean isForEffect = syntax instanceof Juel.Method || syntax instanceof Juel.Member;
     if ((target.isEmpty() && isForEffect) || !expressions.needsNoJava(task, syntax)) return false;
+    if (!target.isEmpty() && expressions.needsJavaType(task, syntax)) return false;
     Juel value = syntax;
     expressions.forgetRead();
     String feel = expressions.feel(task, source, () -> value).text();
