@@ -142,7 +142,8 @@ public class Camunda7AutoConfiguration {
       ApplicationModels models,
       Camunda7Properties properties,
       ApplicationContext context) {
-    return new RuntimeDeployer(client, models, conversionOptions(properties, context), controlOf(context), context);
+    return new RuntimeDeployer(
+        client, models, conversionOptions(properties, context), controlOf(context), context);
   }
 
   private static JobControl controlOf(ApplicationContext context) {

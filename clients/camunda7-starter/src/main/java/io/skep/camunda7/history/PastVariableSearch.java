@@ -73,7 +73,8 @@ final class PastVariableSearch extends PastSearch<PastVariable> {
       }
     }
     List<Variable> derived = counts.isEmpty() ? List.of() : LoopCounts.of(definitions, instances);
-    return Stream.concat(found.stream(), derived.stream().filter(each -> counts.contains(each.name())))
+    return Stream.concat(
+            found.stream(), derived.stream().filter(each -> counts.contains(each.name())))
         .map(
             each ->
                 new PastVariable(
@@ -131,7 +132,8 @@ final class PastVariableSearch extends PastSearch<PastVariable> {
 
   public Object variableValueEquals(String name, @Nullable Object value) {
     variableName(name);
-    if (name.equals("loopCounter") || LoopCounts.NAMES.contains(name)) return keepEqual("value", PastVariable::getValue, value);
+    if (name.equals("loopCounter") || LoopCounts.NAMES.contains(name))
+      return keepEqual("value", PastVariable::getValue, value);
     return where("value", "$eq", cluster.jsonText(value));
   }
 

@@ -37,7 +37,8 @@ final class EarlierJobs {
   private final Map<String, Set<String>> typesByDefinition = new ConcurrentHashMap<>();
 
   /// @param holdsContinuations whether the job executor is disabled
-  EarlierJobs(SkepClient client, ApplicationModels models, CodeRunner runner, boolean holdsContinuations) {
+  EarlierJobs(
+      SkepClient client, ApplicationModels models, CodeRunner runner, boolean holdsContinuations) {
     this.holdsContinuations = holdsContinuations;
     this.client = client;
     this.models = models;

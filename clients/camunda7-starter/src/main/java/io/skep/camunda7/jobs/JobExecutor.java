@@ -145,7 +145,9 @@ public final class JobExecutor {
   }
 
   boolean holds(Work work) {
-    if (isEnabled || work.step().origins().stream().allMatch(each -> each.kind() == Origin.Kind.CALL)) return false;
+    if (isEnabled
+        || work.step().origins().stream().allMatch(each -> each.kind() == Origin.Kind.CALL))
+      return false;
     Job job = stored(work.job().jobKey());
     return job == null ? !work.step().continuations().isEmpty() : holds(job);
   }

@@ -83,7 +83,8 @@ public final class JobWorkers {
     executor = Executors.newFixedThreadPool(settings.threads(), threads("skep-job-", loader));
     timer = Executors.newScheduledThreadPool(4, threads("skep-job-timer-", loader));
     pollerThreads = threads("skep-job-poller-", loader);
-    var turns = new Turns(client, models, runner, settings.lockDuration(), !handler.executor.isEnabled);
+    var turns =
+        new Turns(client, models, runner, settings.lockDuration(), !handler.executor.isEnabled);
     servesContinuations = handler.executor.isEnabled;
     lanes = new Lanes(turns, this::execute, timer, this::finish);
   }

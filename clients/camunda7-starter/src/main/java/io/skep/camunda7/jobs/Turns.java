@@ -63,7 +63,12 @@ final class Turns {
   private final EarlierJobs earlier;
   private final AtomicBoolean lacksHistory = new AtomicBoolean();
 
-  Turns(SkepClient client, ApplicationModels models, CodeRunner runner, Duration lockDuration, boolean holdsContinuations) {
+  Turns(
+      SkepClient client,
+      ApplicationModels models,
+      CodeRunner runner,
+      Duration lockDuration,
+      boolean holdsContinuations) {
     this.client = client;
     this.lockDuration = lockDuration;
     earlier = new EarlierJobs(client, models, runner, holdsContinuations);

@@ -20,8 +20,8 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// One call of `executeJob`. The workers run the code, and the caller waits until all that Camunda 7
-/// did in the job's transaction has ended or failed.
+/// One call of `executeJob`. The workers run the code, and the caller waits until all that Camunda
+/// 7 did in the job's transaction has ended or failed.
 final class Execution {
   private static final long MAX_PAUSE_MS = 100;
 
@@ -137,7 +137,8 @@ final class Execution {
     var failures = new ArrayList<@Nullable PendingJob>();
     for (Job each : openJobs()) if (hasFailedAgain(each)) failures.add(jobs.ofJob(each.json()));
     for (Incident each : incidents())
-      if (!earlierIncidents.contains(each.incidentKey())) failures.add(jobs.ofIncident(each.json()));
+      if (!earlierIncidents.contains(each.incidentKey()))
+        failures.add(jobs.ofIncident(each.json()));
     for (PendingJob each : failures)
       if (each != null && permit.covers(each.transaction())) return each;
     return null;

@@ -87,7 +87,9 @@ public final class ManagementCalls {
       endBackoff(job);
       send(
           job,
-          Command.of("POST", path + "/failure").with("retries", 0).with("errorMessage", job.error()));
+          Command.of("POST", path + "/failure")
+              .with("retries", 0)
+              .with("errorMessage", job.error()));
     } else if (job.source() == Source.INCIDENT) {
       resolve(job, job.key());
     } else {

@@ -15,7 +15,12 @@ public final class Steps {
   private final Map<String, Origin> timers;
   private final boolean hasParallelPaths;
 
-  Steps(Map<String, Step> byKey, Map<String, List<Origin>> exits, Map<String, List<Origin>> entries, Map<String, Origin> timers, boolean hasParallelPaths) {
+  Steps(
+      Map<String, Step> byKey,
+      Map<String, List<Origin>> exits,
+      Map<String, List<Origin>> entries,
+      Map<String, Origin> timers,
+      boolean hasParallelPaths) {
     this.entries = entries;
     this.timers = timers;
     this.byKey = byKey;
@@ -37,7 +42,8 @@ public final class Steps {
     return byKey.get(key(job.elementId(), job.kind(), job.listenerEventType(), job.type()));
   }
 
-  /// Returns a step without a job, for the expressions that Skep evaluates when it enters an element.
+  /// Returns a step without a job, for the expressions that Skep evaluates when it enters an
+  /// element.
   public Step entering(String elementId) {
     List<Origin> origins =
         entries.getOrDefault(elementId, List.of(Origin.of(Origin.Kind.CALL, elementId)));

@@ -1,10 +1,10 @@
 package io.skep.camunda7.services;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.skep.camunda7.code.CodeFailures;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.api.model.Task;
 import io.skep.camunda7.api.UnsupportedCallException;
+import io.skep.camunda7.code.CodeFailures;
 import io.skep.camunda7.variables.VariableConverter;
 import io.skep.spring.transaction.Command;
 import java.util.ArrayList;

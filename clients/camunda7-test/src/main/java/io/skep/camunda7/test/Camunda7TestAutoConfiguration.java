@@ -55,8 +55,7 @@ public class Camunda7TestAutoConfiguration {
     return new BeanPostProcessor() {
       @Override
       public Object postProcessAfterInitialization(Object bean, String name) {
-        if (bean instanceof Cluster cluster)
-          cluster.intercept(new LateCalls(beans));
+        if (bean instanceof Cluster cluster) cluster.intercept(new LateCalls(beans));
         return bean;
       }
     };
@@ -115,12 +114,18 @@ public class Camunda7TestAutoConfiguration {
       Rollbacks rollbacks,
       Environment environment) {
     var work = new OpenWork(client, served::getObject, tables, clock);
-    return new WaitingCalls(cluster, work, clock, timers, rollbacks, TestProperties.of(environment).timeout());
+    return new WaitingCalls(
+        cluster, work, clock, timers, rollbacks, TestProperties.of(environment).timeout());
   }
 
   @Bean
   TestEngine skepTestEngine(
-      TestBroker broker, PrivateTables tables, EngineClock clock, WaitingCalls calls, HeldTimers timers, Rollbacks rollbacks) {
+      TestBroker broker,
+      PrivateTables tables,
+      EngineClock clock,
+      WaitingCalls calls,
+      HeldTimers timers,
+      Rollbacks rollbacks) {
     return new TestEngine(broker, tables, clock, calls, timers, rollbacks);
   }
 

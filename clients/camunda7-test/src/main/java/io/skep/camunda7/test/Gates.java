@@ -150,7 +150,9 @@ final class Gates {
 
   private static Element create(Element parent, String name) {
     String prefix = parent.getPrefix();
-    return parent.getOwnerDocument().createElementNS(BPMN, prefix == null ? name : prefix + ":" + name);
+    return parent
+        .getOwnerDocument()
+        .createElementNS(BPMN, prefix == null ? name : prefix + ":" + name);
   }
 
   private static Element add(Element parent, String name, Map<String, String> attributes) {

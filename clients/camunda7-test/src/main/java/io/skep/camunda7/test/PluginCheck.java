@@ -25,7 +25,8 @@ final class PluginCheck implements BeanPostProcessor {
 
   @Override
   public Object postProcessAfterInitialization(Object bean, String name) {
-    if (ignored.contains(name) || engines.stream().noneMatch(api -> api.isInstance(PLUGIN, bean))) return bean;
+    if (ignored.contains(name) || engines.stream().noneMatch(api -> api.isInstance(PLUGIN, bean)))
+      return bean;
     if (bean.getClass().getName().matches(REPLACED)) return bean;
     throw new UnsupportedCallException(
         "The engine plugin '%s'".formatted(name),

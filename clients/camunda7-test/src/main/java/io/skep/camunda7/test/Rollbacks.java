@@ -16,7 +16,6 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
@@ -29,6 +28,8 @@ import org.jspecify.annotations.Nullable;
 /// throw until the test method ends, because they would show the steps before the failure.
 /// Thread-safe.
 final class Rollbacks {
+  private static final long PAUSE_MS = 20;
+
   /// The reads that are right although a job has failed at a later element.
   private static final Pattern RIGHT_AFTER_JOB =
       Pattern.compile("(Job|Incident|ProcessInstance)Query.*");
@@ -68,7 +69,8 @@ final class Rollbacks {
       Set<String> earlier, long sinceNanos, Collection<String> instanceIds, Runnable awaitWork) {
     Incident first = null;
     for (Incident each : incidents()) {
-      Found found = earlier.contains(each.incidentKey()) ? null : executor.get().transactionOf(each);
+      Found found =
+          earlier.contains(each.incidentKey()) ? null : executor.get().transactionOf(each);
       if (found == null || !found.origin().isSynchronous()) continue;
       if (first == null) first = each;
       var roots = new HashSet<String>();
@@ -104,8 +106,17 @@ final class Rollbacks {
       client.post("/v2/process-instances/" + key + "/cancellation", Map.of());
       awaitWork.run();
       client.post("/v2/process-instances/" + key + "/deletion", Map.of());
-      return cluster.get("process-instances", key) == null;
+      // A batch operation deletes it.
+      long deadlineNanos = System.nanoTime() + client.requestTimeout().toNanos();
+      while (cluster.get("process-instances", key) != null) {
+        if (System.nanoTime() - deadlineNanos > 0) return false;
+        Thread.sleep(PAUSE_MS);
+      }
+      return true;
     } catch (SkepException e) {
+      return false;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
       return false;
     }
   }
@@ -134,9 +145,9 @@ final class Rollbacks {
   }
 
   private boolean hasSucceeded(Missed rollback) {
-    if (rollback.jobElementKey() == null) return false;
-    JsonNode found =
-        cluster.get("element-instances", Objects.requireNonNull(rollback.jobElementKey()));
+    String key = rollback.jobElementKey();
+    if (key == null) return false;
+    JsonNode found = cluster.get("element-instances", key);
     return found == null || !new ElementInstance(found).state().equals("ACTIVE");
   }
 

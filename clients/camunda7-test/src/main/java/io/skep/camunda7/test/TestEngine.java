@@ -12,7 +12,13 @@ public final class TestEngine {
   private final HeldTimers timers;
   private final Rollbacks rollbacks;
 
-  TestEngine(TestBroker broker, PrivateTables tables, EngineClock clock, WaitingCalls calls, HeldTimers timers, Rollbacks rollbacks) {
+  TestEngine(
+      TestBroker broker,
+      PrivateTables tables,
+      EngineClock clock,
+      WaitingCalls calls,
+      HeldTimers timers,
+      Rollbacks rollbacks) {
     this.timers = timers;
     this.rollbacks = rollbacks;
     this.broker = broker;

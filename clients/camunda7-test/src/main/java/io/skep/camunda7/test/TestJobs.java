@@ -14,8 +14,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.beans.factory.BeanFactory;
 
 /// Makes timers and asynchronous continuations wait for `executeJob` if the job executor is
-/// disabled, and lets that call wait as the others do. It looks beans up late, because the startup's
-/// deployment needs it first.
+/// disabled, and lets that call wait as the others do. It looks beans up late, because the
+/// startup's deployment needs it first.
 final class TestJobs implements JobControl {
   private final BeanFactory beans;
   private final HeldTimers timers;

@@ -46,7 +46,13 @@ final class WaitingCalls implements SendInterceptor {
 
   private volatile boolean hasEarlyCalls;
 
-  WaitingCalls(Cluster cluster, OpenWork work, EngineClock clock, HeldTimers timers, Rollbacks rollbacks, Duration timeout) {
+  WaitingCalls(
+      Cluster cluster,
+      OpenWork work,
+      EngineClock clock,
+      HeldTimers timers,
+      Rollbacks rollbacks,
+      Duration timeout) {
     this.timers = timers;
     this.rollbacks = rollbacks;
     this.cluster = cluster;

@@ -97,7 +97,10 @@ class ManualJobsIT {
     assertThat(instance).isWaitingAtExactly("review").isNotWaitingFor("paid");
     execute(job());
     assertThat(instance).isWaitingFor("paid").hasNotPassed("payment");
-    runtimeService().createMessageCorrelation("paid").processInstanceId(instance.getId()).correlate();
+    runtimeService()
+        .createMessageCorrelation("paid")
+        .processInstanceId(instance.getId())
+        .correlate();
     complete(externalTask("archive"));
 
     assertThat(instance)

@@ -126,16 +126,15 @@ final class Expressions {
     }
   }
 
-  /// Whether the starter has to compute a value that becomes a variable. JUEL's numbers are a `Long`,
-  /// a `Double` or a `BigDecimal`, depending on the operands' classes, which FEEL does not know.
+  /// Whether the starter has to compute a value that becomes a variable. JUEL's numbers are a
+  /// `Long`, a `Double` or a `BigDecimal`, depending on the operands' classes, which FEEL does not
+  /// know.
   ///
   /// @param value must satisfy [#needsNoJava]
   boolean needsJavaType(Element at, Juel value) {
     if (!options.starter() || !isNumber(value)) return false;
     // Java code cannot read the counts of a loop, or the response of a connector.
-    return extraNames.isEmpty()
-        && !readsLoopCount(at, value)
-        && !jobs.canBeSkipped(at);
+    return extraNames.isEmpty() && !readsLoopCount(at, value) && !jobs.canBeSkipped(at);
   }
 
   private boolean readsLoopCount(Element at, Juel value) {

@@ -19,7 +19,9 @@ public record ResultShape(boolean isList, List<String> outputs, String type) {
     var shapes = new LinkedHashMap<String, ResultShape>();
     for (Element decision : definitions.children("decision")) {
       for (Element variable : decision.children("variable"))
-        shapes.put(decision.id(), new ResultShape(false, List.of(variable.get("name")), variable.get("typeRef")));
+        shapes.put(
+            decision.id(),
+            new ResultShape(false, List.of(variable.get("name")), variable.get("typeRef")));
       for (Element table : decision.children("decisionTable")) {
         boolean isList =
             MANY.contains(table.get("hitPolicy")) && table.get("aggregation").isEmpty();
