@@ -1,6 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" xmlns:camunda="http://camunda.org/schema/1.0/bpmn" id="definitions" targetNamespace="example">
   <message id="paid" name="paid"/>
+  <message id="requested" name="requested"/>
   <process id="claim" isExecutable="true">
     <startEvent id="filed" camunda:asyncBefore="true"/>
     <serviceTask id="price" camunda:expression="${nights * 2}" camunda:resultVariable="total"/>
@@ -43,5 +44,22 @@
       <multiInstanceLoopCharacteristics camunda:asyncBefore="true"><loopCardinality>3</loopCardinality></multiInstanceLoopCharacteristics>
     </userTask>
     <sequenceFlow id="v1" sourceRef="v0" targetRef="cast"/>
+  </process>
+  <escalation id="large" escalationCode="large"/>
+  <process id="refund" isExecutable="true">
+    <startEvent id="r0"><messageEventDefinition messageRef="requested"/></startEvent>
+    <subProcess id="handle">
+      <startEvent id="r1"/>
+      <intermediateThrowEvent id="report"><escalationEventDefinition escalationRef="large"/></intermediateThrowEvent>
+      <serviceTask id="pay" camunda:expression="${parcels.note('paid')}"/>
+      <sequenceFlow id="r2" sourceRef="r1" targetRef="report"/>
+      <sequenceFlow id="r3" sourceRef="report" targetRef="pay"/>
+    </subProcess>
+    <boundaryEvent id="reported" attachedToRef="handle" cancelActivity="false"><escalationEventDefinition escalationRef="large"/></boundaryEvent>
+    <serviceTask id="file" camunda:expression="${parcels.note('filed')}"/>
+    <serviceTask id="audit" camunda:expression="${parcels.note('audited')}"/>
+    <sequenceFlow id="r4" sourceRef="r0" targetRef="handle"/>
+    <sequenceFlow id="r5" sourceRef="handle" targetRef="file"/>
+    <sequenceFlow id="r6" sourceRef="reported" targetRef="audit"/>
   </process>
 </definitions>

@@ -1,8 +1,11 @@
 package io.skep.camunda7.history;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.api.model.ElementInstance;
 import io.skep.api.model.UserTask;
 import io.skep.api.model.Variable;
+import io.skep.camunda7.deployment.OriginalFile;
+import io.skep.camunda7.deployment.SourceElement;
 import io.skep.camunda7.query.Values;
 import io.skep.camunda7.repository.Definitions;
 import io.skep.camunda7.variables.VariableConverter;
@@ -19,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 
 /// A `HistoricVariableInstanceQuery`.
 final class PastVariableSearch extends PastSearch<PastVariable> {
+  private static final List<String> CATCH_EVENTS =
+      List.of("START_EVENT", "BOUNDARY_EVENT", "INTERMEDIATE_CATCH_EVENT");
+
   private String @Nullable [] taskIds;
 
   /// The counts of loops that the criteria for names allow, and the instances to derive them for.
@@ -54,10 +60,11 @@ final class PastVariableSearch extends PastSearch<PastVariable> {
   @Override
   protected List<PastVariable> rows(List<JsonNode> items) {
     List<Variable> found =
-        items.stream()
-            .map(Variable::new)
-            .filter(each -> !VariableConverter.isTypeVariable(each.name()))
-            .toList();
+        withoutPayloads(
+            items.stream()
+                .map(Variable::new)
+                .filter(each -> !VariableConverter.isTypeVariable(each.name()))
+                .toList());
     var types = new HashMap<List<String>, Variable>();
     List<String> tenants = found.stream().map(Variable::tenantId).distinct().toList();
     for (List<String> keys :
@@ -83,6 +90,43 @@ final class PastVariableSearch extends PastSearch<PastVariable> {
                     types.get(
                         List.of(each.scopeKey(), VariableConverter.typeVariable(each.name())))))
         .filter(PastVariable::isApplicationVariable)
+        .toList();
+  }
+
+  /// Skep keeps a copy of the variables of a message, signal or error on the event that catches it.
+  private List<Variable> withoutPayloads(List<Variable> variables) {
+    List<Variable> local =
+        variables.stream()
+            .filter(each -> !each.scopeKey().equals(each.processInstanceKey()))
+            .toList();
+    List<String> tenants = local.stream().map(Variable::tenantId).distinct().toList();
+    var inputsByEvent = new HashMap<String, List<String>>();
+    for (List<String> keys : Values.batches(local.stream().map(Variable::scopeKey).toList())) {
+      Map<String, ?> filter =
+          Map.of(
+              "elementInstanceKey", Map.of("$in", keys),
+              "tenantId", Map.of("$in", tenants),
+              "type", Map.of("$in", CATCH_EVENTS));
+      for (JsonNode each : cluster.search("element-instances", filter)) {
+        var event = new ElementInstance(each);
+        inputsByEvent.put(event.elementInstanceKey(), inputsOf(event));
+      }
+    }
+    return variables.stream()
+        .filter(
+            each -> {
+              List<String> inputs = inputsByEvent.get(each.scopeKey());
+              return inputs == null || inputs.contains(each.name());
+            })
+        .toList();
+  }
+
+  private List<String> inputsOf(ElementInstance event) {
+    OriginalFile file = definitions.findProcessFile(event.processDefinitionKey());
+    SourceElement source = file == null ? null : file.element(event.elementId());
+    if (source == null) return List.of();
+    return source.find("extensionElements", "inputOutput", "inputParameter").stream()
+        .map(each -> each.text("name"))
         .toList();
   }
 

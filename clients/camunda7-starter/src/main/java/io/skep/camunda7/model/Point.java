@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class Point {
   private final List<Point> next = new ArrayList<>();
   private final List<Point> previous = new ArrayList<>();
+  private final List<Point> deferred = new ArrayList<>();
   private final @Nullable Origin origin;
   private final boolean isCode;
 
@@ -37,6 +38,11 @@ final class Point {
     next.add(target);
     target.previous.add(this);
     return target;
+  }
+
+  /// Adds an edge to a path of the same transaction that waits until this one has ended.
+  void defer(Point target) {
+    deferred.add(target);
   }
 
   /// Computes the results for all points of a graph.
@@ -66,8 +72,10 @@ final class Point {
       if (visit.isFirst()) at.continuations.add(start);
       // The paths of one transaction ran one after the other, even in a job that is not exclusive.
       Origin further = at.isFork ? start.exclusive() : visit.origin();
-      for (Point each : at.next)
-        if (each.origin == null) open.add(new Visit(each, further, visit.isFirst() && !at.isCode));
+      boolean isFirst = visit.isFirst() && !at.isCode;
+      for (List<Point> targets : List.of(at.next, at.deferred))
+        for (Point each : targets)
+          if (each.origin == null) open.add(new Visit(each, further, isFirst));
     }
   }
 

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.w3c.dom.Element;
@@ -165,9 +166,10 @@ final class ProcessGraph {
   }
 
   private Point addCatchEvent(Element event, Point at) {
-    hasParallelPaths |=
+    boolean isParallel =
         event.getAttribute("cancelActivity").matches("false|0")
             || event.getAttribute("isInterrupting").matches("false|0");
+    hasParallelPaths |= isParallel;
     if (has(event, "timer")) return continuation(Kind.TIMER, event, OWN);
     if (has(event, "link")) link(event).to(point("in", id(event)));
     Element scope = Objects.requireNonNull(parentOf(event));
@@ -175,11 +177,13 @@ final class ProcessGraph {
     boolean isStart = event.getLocalName().equals("startEvent");
     if (has(event, "error") || has(event, "escalation")) {
       Point in = point("in", id(event));
-      if (!isStart) point("thrown", event.getAttribute("attachedToRef")).to(in);
+      // After an escalation that does not interrupt, Camunda 7 first continues the throwing path.
+      Consumer<Point> connect = isParallel ? from -> from.defer(in) : from -> from.to(in);
+      if (!isStart) connect.accept(point("thrown", event.getAttribute("attachedToRef")));
       else if (outer != null)
         for (Element other : children(outer, "*"))
           if (!other.getAttribute("triggeredByEvent").equals("true"))
-            point("thrown", id(other)).to(in);
+            connect.accept(point("thrown", id(other)));
       return at;
     }
     boolean waits = has(event, "message") || has(event, "signal") || has(event, "conditional");

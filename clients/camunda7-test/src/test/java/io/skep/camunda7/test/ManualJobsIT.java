@@ -217,6 +217,16 @@ class ManualJobsIT {
   }
 
   @Test
+  void shouldFinishThePathThatEscalatesFirstAndListAPayloadOnce() {
+    String id =
+        runtimeService().startProcessInstanceByMessage("requested", Map.of("amount", 9)).getId();
+
+    assertEquals(List.of("paid", "filed", "audited"), parcels.notes);
+    assertEquals(
+        1, historyService().createHistoricVariableInstanceQuery().processInstanceId(id).count());
+  }
+
+  @Test
   void shouldRefuseAnEnginePluginUnlessItIsIgnored() {
     var check = new PluginCheck(List.of("harmless"), getClass().getClassLoader());
     var plugin = new AbstractProcessEnginePlugin();
