@@ -1,23 +1,36 @@
 package io.skep.camunda7.history;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.api.model.ElementInstance;
 import io.skep.api.model.UserTask;
 import io.skep.api.model.Variable;
-import io.skep.camunda7.api.UnsupportedCallException;
+import io.skep.camunda7.deployment.OriginalFile;
+import io.skep.camunda7.deployment.SourceElement;
 import io.skep.camunda7.query.Values;
 import io.skep.camunda7.repository.Definitions;
 import io.skep.camunda7.variables.VariableConverter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A `HistoricVariableInstanceQuery`.
 final class PastVariableSearch extends PastSearch<PastVariable> {
+  private static final List<String> CATCH_EVENTS =
+      List.of("START_EVENT", "BOUNDARY_EVENT", "INTERMEDIATE_CATCH_EVENT");
+
   private String @Nullable [] taskIds;
+
+  /// The counts of loops that the criteria for names allow, and the instances to derive them for.
+  private final Set<String> counts = new HashSet<>(LoopCounts.NAMES);
+
+  private final Map<String, Object> instances = new HashMap<>();
 
   PastVariableSearch(Definitions definitions) {
     super(definitions, "HistoricVariableInstance", "variables");
@@ -31,7 +44,10 @@ final class PastVariableSearch extends PastSearch<PastVariable> {
   @Override
   protected boolean complete(Map<String, Object> filter) {
     if (!super.complete(filter)) return false;
+    instances.putAll(filter);
+    instances.keySet().retainAll(Set.of("processInstanceKey", "tenantId"));
     if (taskIds == null) return true;
+    counts.clear();
     var scopes = new ArrayList<String>();
     for (String id : taskIds) {
       JsonNode task = cluster.get("user-tasks", required(id));
@@ -44,10 +60,11 @@ final class PastVariableSearch extends PastSearch<PastVariable> {
   @Override
   protected List<PastVariable> rows(List<JsonNode> items) {
     List<Variable> found =
-        items.stream()
-            .map(Variable::new)
-            .filter(each -> !VariableConverter.isTypeVariable(each.name()))
-            .toList();
+        withoutPayloads(
+            items.stream()
+                .map(Variable::new)
+                .filter(each -> !VariableConverter.isTypeVariable(each.name()))
+                .toList());
     var types = new HashMap<List<String>, Variable>();
     List<String> tenants = found.stream().map(Variable::tenantId).distinct().toList();
     for (List<String> keys :
@@ -62,7 +79,9 @@ final class PastVariableSearch extends PastSearch<PastVariable> {
         types.put(List.of(type.scopeKey(), type.name()), type);
       }
     }
-    return found.stream()
+    List<Variable> derived = counts.isEmpty() ? List.of() : LoopCounts.of(definitions, instances);
+    return Stream.concat(
+            found.stream(), derived.stream().filter(each -> counts.contains(each.name())))
         .map(
             each ->
                 new PastVariable(
@@ -71,6 +90,43 @@ final class PastVariableSearch extends PastSearch<PastVariable> {
                     types.get(
                         List.of(each.scopeKey(), VariableConverter.typeVariable(each.name())))))
         .filter(PastVariable::isApplicationVariable)
+        .toList();
+  }
+
+  /// Skep keeps a copy of the variables of a message, signal or error on the event that catches it.
+  private List<Variable> withoutPayloads(List<Variable> variables) {
+    List<Variable> local =
+        variables.stream()
+            .filter(each -> !each.scopeKey().equals(each.processInstanceKey()))
+            .toList();
+    List<String> tenants = local.stream().map(Variable::tenantId).distinct().toList();
+    var inputsByEvent = new HashMap<String, List<String>>();
+    for (List<String> keys : Values.batches(local.stream().map(Variable::scopeKey).toList())) {
+      Map<String, ?> filter =
+          Map.of(
+              "elementInstanceKey", Map.of("$in", keys),
+              "tenantId", Map.of("$in", tenants),
+              "type", Map.of("$in", CATCH_EVENTS));
+      for (JsonNode each : cluster.search("element-instances", filter)) {
+        var event = new ElementInstance(each);
+        inputsByEvent.put(event.elementInstanceKey(), inputsOf(event));
+      }
+    }
+    return variables.stream()
+        .filter(
+            each -> {
+              List<String> inputs = inputsByEvent.get(each.scopeKey());
+              return inputs == null || inputs.contains(each.name());
+            })
+        .toList();
+  }
+
+  private List<String> inputsOf(ElementInstance event) {
+    OriginalFile file = definitions.findProcessFile(event.processDefinitionKey());
+    SourceElement source = file == null ? null : file.element(event.elementId());
+    if (source == null) return List.of();
+    return source.find("extensionElements", "inputOutput", "inputParameter").stream()
+        .map(each -> each.text("name"))
         .toList();
   }
 
@@ -98,30 +154,30 @@ final class PastVariableSearch extends PastSearch<PastVariable> {
   }
 
   public Object variableId(String id) {
+    counts.removeIf(name -> !required(id).endsWith(name));
+    keepEqual("id", PastVariable::getId, id);
     return where("variableKey", "$eq", keyIn(id));
   }
 
-  private String checked(String name) {
-    if (!required(name).matches("nrOf(Active|Completed)?Instances")) return name;
-    throw new UnsupportedCallException(
-        "A query for the variable " + name, "Count the activity instances of the loop.");
-  }
-
   public Object variableName(String name) {
-    return where("name", "$eq", checked(name));
+    counts.retainAll(Set.of(required(name)));
+    return where("name", "$eq", name);
   }
 
   public Object variableNameIn(String[] names) {
-    return where("name", "$in", Arrays.stream(required(names)).map(this::checked).toList());
+    counts.retainAll(Arrays.asList(required(names)));
+    return where("name", "$in", names);
   }
 
   public Object variableNameLike(String pattern) {
+    keepLike("nameLike", PastVariable::getName, pattern);
     return whereLike("name", pattern);
   }
 
   public Object variableValueEquals(String name, @Nullable Object value) {
     variableName(name);
-    if (name.equals("loopCounter")) return keepEqual("value", PastVariable::getValue, value);
+    if (name.equals("loopCounter") || LoopCounts.NAMES.contains(name))
+      return keepEqual("value", PastVariable::getValue, value);
     return where("value", "$eq", cluster.jsonText(value));
   }
 

@@ -74,11 +74,12 @@ final class Turns {
       ApplicationModels models,
       CodeRunner runner,
       Deliveries deliveries,
-      Duration lockDuration) {
+      Duration lockDuration,
+      boolean holdsContinuations) {
     this.client = client;
     this.deliveries = deliveries;
     this.lockDuration = lockDuration;
-    earlier = new EarlierJobs(client, models, runner);
+    earlier = new EarlierJobs(client, models, runner, holdsContinuations);
   }
 
   static boolean isMark(long priority) {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.w3c.dom.Element;
@@ -32,6 +33,8 @@ final class ProcessGraph {
   private final Map<String, Point> named = new HashMap<>();
   private final Map<String, Job> jobs = new LinkedHashMap<>();
   private final Map<String, Point> exits = new HashMap<>();
+  private final Map<String, Point> entries = new HashMap<>();
+  private final Map<String, Origin> timers = new HashMap<>();
   private boolean hasParallelPaths;
 
   ProcessGraph(Element process, Map<String, ModelElement> elements) {
@@ -51,7 +54,9 @@ final class ProcessGraph {
     jobs.forEach((key, job) -> steps.put(key, stepOf(job)));
     var leaving = new HashMap<String, List<Origin>>();
     exits.forEach((id, point) -> leaving.put(id, originsOf(point, id)));
-    return new Steps(steps, leaving, hasParallelPaths);
+    var entering = new HashMap<String, List<Origin>>();
+    entries.forEach((id, point) -> entering.put(id, originsOf(point, id)));
+    return new Steps(steps, leaving, entering, timers, hasParallelPaths);
   }
 
   private Step stepOf(Job job) {
@@ -115,6 +120,7 @@ final class ProcessGraph {
     List<Element> loops = children(node, "multiInstanceLoopCharacteristics");
     Point item = listeners(at, node, "BEFORE_ALL").to(add(null, false));
     at = asynchronous(item, Kind.ASYNC_BEFORE, node, LOOP);
+    entries.put(id(node), at);
     at = addWork(node, listeners(at, node, "START"));
     // An error or an escalation continues the transaction of the element that throws it.
     for (var each = node; each != null; each = parentOf(each)) at.to(point("thrown", id(each)));
@@ -160,9 +166,10 @@ final class ProcessGraph {
   }
 
   private Point addCatchEvent(Element event, Point at) {
-    hasParallelPaths |=
+    boolean isParallel =
         event.getAttribute("cancelActivity").matches("false|0")
             || event.getAttribute("isInterrupting").matches("false|0");
+    hasParallelPaths |= isParallel;
     if (has(event, "timer")) return continuation(Kind.TIMER, event, OWN);
     if (has(event, "link")) link(event).to(point("in", id(event)));
     Element scope = Objects.requireNonNull(parentOf(event));
@@ -170,11 +177,13 @@ final class ProcessGraph {
     boolean isStart = event.getLocalName().equals("startEvent");
     if (has(event, "error") || has(event, "escalation")) {
       Point in = point("in", id(event));
-      if (!isStart) point("thrown", event.getAttribute("attachedToRef")).to(in);
+      // After an escalation that does not interrupt, Camunda 7 first continues the throwing path.
+      Consumer<Point> connect = isParallel ? from -> from.defer(in) : from -> from.to(in);
+      if (!isStart) connect.accept(point("thrown", event.getAttribute("attachedToRef")));
       else if (outer != null)
         for (Element other : children(outer, "*"))
           if (!other.getAttribute("triggeredByEvent").equals("true"))
-            point("thrown", id(other)).to(in);
+            connect.accept(point("thrown", id(other)));
       return at;
     }
     boolean waits = has(event, "message") || has(event, "signal") || has(event, "conditional");
@@ -207,7 +216,9 @@ final class ProcessGraph {
   private Point continuation(Kind kind, Element node, String prefix) {
     boolean isExclusive = !property(node, prefix + "exclusive").equals("false");
     String cycle = property(node, prefix + "retryCycle");
-    return add(new Origin(kind, id(node), cycle, isExclusive, prefix.equals(LOOP)), false);
+    var origin = new Origin(kind, id(node), cycle, isExclusive, prefix.equals(LOOP));
+    if (kind == Kind.TIMER) timers.put(id(node), origin);
+    return add(origin, false);
   }
 
   private Point begin(Kind kind, Element node) {

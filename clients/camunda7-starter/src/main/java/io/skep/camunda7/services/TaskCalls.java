@@ -1,10 +1,10 @@
 package io.skep.camunda7.services;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.skep.camunda7.code.CodeFailures;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.api.model.Task;
 import io.skep.camunda7.api.UnsupportedCallException;
+import io.skep.camunda7.code.CodeFailures;
 import io.skep.camunda7.variables.VariableConverter;
 import io.skep.spring.transaction.Command;
 import java.util.ArrayList;
@@ -41,6 +41,7 @@ public final class TaskCalls extends VariableCalls {
         && !Set.of("COMPLETED", "CANCELED").contains(view(task).state())
         && cluster.outbox.uncommitted().stream().noneMatch(each -> each.path().equals(completion)))
       return task;
+    cluster.announce(Read.ofProgress("A change of the task", id));
     throw cluster.missing("Expected an open task with the ID '%s', but there is none", id);
   }
 
