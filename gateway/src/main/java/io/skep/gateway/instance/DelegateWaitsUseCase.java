@@ -7,6 +7,7 @@ import io.skep.port.in.TenantScope;
 import io.skep.port.in.query.DelegateWaits;
 import io.skep.port.out.Clock;
 import jakarta.inject.Inject;
+import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -44,15 +45,15 @@ final class DelegateWaitsUseCase implements DelegateWaits {
   }
 
   @Override
-  public CompletionStage<Boolean> beforeRead(TenantScope scope, Condition instances, long waitMs) {
+  public CompletionStage<Void> beforeRead(TenantScope scope, Condition instances, long waitMs) {
     TenantScope all = PermissionBypass.toFindTarget(scope);
-    return CompletableFuture.supplyAsync(
+    return CompletableFuture.runAsync(
         () -> {
           var backoff = new Backoff(clock, waitMs);
-          List<Long> roots =
+          Collection<Long> busy =
               work.instances(all, instances).stream().map(OpenWork::rootOfInstance).toList();
-          await(all, work.withDelegates(all, roots), backoff);
-          return !roots.isEmpty();
+          do busy = work.withDelegatesSince(all, busy, clock.nowMs() - waitMs);
+          while (!busy.isEmpty() && backoff.pause());
         },
         Thread::startVirtualThread);
   }

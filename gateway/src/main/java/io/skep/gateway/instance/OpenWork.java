@@ -81,6 +81,13 @@ final class OpenWork {
     return rootsOf(delegates(scope, ROOT_PROCESS_INSTANCE_KEY.in(roots)));
   }
 
+  /// The same for the jobs that were created after a time, in epoch milliseconds.
+  Set<Long> withDelegatesSince(TenantScope scope, Collection<Long> roots, long sinceMs) {
+    if (roots.isEmpty()) return Set.of();
+    Condition recent = JobFields.CREATION_TIME.compare(Operator.GREATER, sinceMs);
+    return rootsOf(delegates(scope, Condition.all(ROOT_PROCESS_INSTANCE_KEY.in(roots), recent)));
+  }
+
   /// The root instances that have a delegate or a listener under way, and whose own model or that
   /// of the job meets a condition.
   Set<Long> withDelegatesIn(TenantScope scope, String tenantId, Predicate<ModelDescription> model) {

@@ -75,6 +75,33 @@ class EngineRestClientsTest {
   }
 
   @Test
+  void shouldRefuseAModelWhoseScriptCannotRun() {
+    String model =
+        """
+        <definitions xmlns='http://www.omg.org/spec/BPMN/20100524/MODEL' xmlns:c='http://camunda.org/schema/1.0/bpmn' id='d' targetNamespace='test'>
+          <process id='scripted' isExecutable='true'>
+            <startEvent id='s'/><sequenceFlow id='f' sourceRef='s' targetRef='a'/>
+            <serviceTask id='a' c:type='external' c:topic='scripted'><extensionElements><c:inputOutput>
+              <c:inputParameter name='unused'><c:script scriptFormat='javascript'>execution.setVariable("n", 1);</c:script></c:inputParameter>
+            </c:inputOutput></extensionElements></serviceTask>
+          </process>
+        </definitions>""";
+
+    Answer answer = upload("scripted.bpmn", model);
+
+    assertEquals(400, answer.status());
+    assertTrue(answer.body().matches(".*Replace it.*line 5, a: .*setVariable.*"), answer::body);
+  }
+
+  @Test
+  void shouldSayHowToUseATenant() {
+    Answer answer = send("POST /process-definition/key/drawn/tenant-id/blue/start", "");
+
+    assertEquals(400, answer.status());
+    assertTrue(answer.body().contains("multiTenancy.enabled"), answer::body);
+  }
+
+  @Test
   void shouldListCountAndDeleteInstances() {
     // given
     deploy("listed", USER_TASK.formatted("a"), USER_TASK.formatted("b"));

@@ -42,6 +42,9 @@ record Deployments(V2Calls v2, Queries queries) {
   /// The Modeler recognizes a faulty model by this text, and then shows the rest of the message.
   private static final String PARSE_ERROR = "ENGINE-09005 Could not parse BPMN process. Errors:";
 
+  /// The converter writes this in place of an expression or script that it cannot translate.
+  private static final String UNTRANSLATED = "assert(null, false, ";
+
   void addTo(Endpoints endpoints) {
     var listing = new Listing(queries, Entity.DEPLOYED_FILE, TENANT_ID);
     endpoints.addCommand(Operation.DEPLOY, "POST /deployment/create", this::create);
@@ -96,21 +99,28 @@ record Deployments(V2Calls v2, Queries queries) {
     }
     if (files.isEmpty()) throw Problem.invalid("Expected files to deploy, but the form has none");
     String named = fields.getOrDefault("tenant-id", "");
-    String tenantId = named.isEmpty() ? Tenants.DEFAULT : named;
+    String tenantId = named.isEmpty() ? Tenants.DEFAULT : Dtos.checked(request, named);
 
     var parts = new ArrayList<>(List.of(new Part("tenantId", null, tenantId.getBytes(UTF_8))));
     var errors = new ArrayList<String>();
     var findings = new ArrayList<String>();
     for (JsonNode file : convert(request, files)) {
-      for (JsonNode result : file.path("results"))
-        parts.add(
-            new Part(
-                "resources",
-                result.path("name").asText(),
-                Base64.getDecoder().decode(result.path("content").asText())));
+      // The Modeler shows no findings, and a worker would only see that no task comes.
+      boolean cannotRun = false;
+      for (JsonNode result : file.path("results")) {
+        byte[] content = Base64.getDecoder().decode(result.path("content").asText());
+        parts.add(new Part("resources", result.path("name").asText(), content));
+        cannotRun |=
+            file.path("changed").asBoolean() && new String(content, UTF_8).contains(UNTRANSLATED);
+      }
+      if (cannotRun)
+        errors.add(
+            "%s has an expression or script that Skep cannot run. Replace it, run the model with the Spring Boot starter, or edit and deploy the result of skep convert"
+                .formatted(file.path("source").asText()));
       for (JsonNode finding : file.path("findings")) {
         String severity = finding.path("severity").asText();
-        if (severity.equals("ERROR")) errors.add(describe(file, finding));
+        if (severity.equals("ERROR") || (cannotRun && severity.equals("HANDWORK")))
+          errors.add(describe(file, finding));
         else if (!severity.equals("NOTE")) findings.add(describe(file, finding));
       }
     }

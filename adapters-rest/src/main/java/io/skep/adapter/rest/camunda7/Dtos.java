@@ -3,6 +3,7 @@ package io.skep.adapter.rest.camunda7;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.skep.adapter.rest.http.JsonBody;
+import io.skep.adapter.rest.http.Request;
 import io.skep.domain.engine.Tenants;
 import io.skep.http.Problem;
 import java.util.Set;
@@ -35,6 +36,17 @@ final class Dtos {
     if (body.bool("withoutTenantId", false) && !tenantId.isEmpty())
       throw Problem.invalid("Expected either tenantId or withoutTenantId, but both are set");
     return tenantId.isEmpty() ? Tenants.DEFAULT : tenantId;
+  }
+
+  /// Returns a tenant that a request names. In Camunda 7, tenants need no configuration.
+  ///
+  /// @throws Problem 400 with advice, if multi-tenancy is disabled
+  static String checked(Request request, String tenantId) {
+    if (request.tenants().isMultiTenant() || request.tenants().problemOf(tenantId) == null)
+      return tenantId;
+    throw Problem.invalid(
+        "Expected no tenant, because multi-tenancy is disabled, but the request names '%s'. Leave it out, or set zeebe.gateway.multiTenancy.enabled to true and deploy the model in a tenant whose ID has at most 31 characters"
+            .formatted(tenantId));
   }
 
   /// A tenant as Camunda 7 shows it: the default tenant is none.

@@ -70,7 +70,7 @@ record ExternalTasks(V2Calls v2, CommandTargets targets, CommandGateway commands
         request,
         "POST " + JOB + "/completion",
         job.id(),
-        new JsonWriter().open().json("variables", variables));
+        new JsonWriter().open().json("variables", withoutOldTypes(request, job, variables)));
     return Response.done();
   }
 
@@ -90,7 +90,7 @@ record ExternalTasks(V2Calls v2, CommandTargets targets, CommandGateway commands
             .json("variables", TypedValueReader.variables(request, "localVariables"));
     JsonObject variables = TypedValueReader.variables(request, "variables");
     Hit job = ownJob(request);
-    v2.setVariables(request, elementOf(job), variables, false);
+    v2.setVariables(request, elementOf(job), withoutOldTypes(request, job, variables), false);
     v2.send(request, "POST " + JOB + "/failure", job.id(), failure);
     return Response.done();
   }
@@ -101,9 +101,11 @@ record ExternalTasks(V2Calls v2, CommandTargets targets, CommandGateway commands
         new JsonWriter()
             .open()
             .text("errorCode", body.neededText("errorCode"))
-            .text("errorMessage", body.text("errorMessage", ""))
-            .json("variables", TypedValueReader.variables(request, "variables"));
-    v2.send(request, "POST " + JOB + "/error", ownJob(request).id(), error);
+            .text("errorMessage", body.text("errorMessage", ""));
+    JsonObject variables = TypedValueReader.variables(request, "variables");
+    Hit job = ownJob(request);
+    error.json("variables", withoutOldTypes(request, job, variables));
+    v2.send(request, "POST " + JOB + "/error", job.id(), error);
     return Response.done();
   }
 
@@ -151,6 +153,11 @@ record ExternalTasks(V2Calls v2, CommandTargets targets, CommandGateway commands
         .filter(job -> JobFields.STATE.of(job) != JobState.CANCELED)
         .findFirst()
         .orElseThrow(() -> missing);
+  }
+
+  private JsonObject withoutOldTypes(Request request, Hit job, JsonObject variables) {
+    long instanceKey = requireNonNull(JobFields.PROCESS_INSTANCE_KEY.of(job));
+    return new ReplacedTypes(targets).clear(request, instanceKey, variables);
   }
 
   private static long elementOf(Hit job) {

@@ -72,6 +72,12 @@ final class Filters {
     return query.text(name);
   }
 
+  /// Returns the value of one parameter, or else the values of a list.
+  List<String> values(String name, String listName) {
+    String one = query.text(name);
+    return one == null ? list(listName) : List.of(one);
+  }
+
   void add(Condition condition) {
     all.add(condition);
   }
@@ -139,10 +145,13 @@ final class Filters {
     if (!tenants.isEmpty()) all.add(field.in(tenants));
   }
 
-  /// Translates SQL's wildcards.
+  /// Reads a pattern with SQL's wildcards.
   void like(String name, Field field) {
     String like = query.text(name);
-    if (like == null) return;
+    if (like != null) all.add(Condition.compare(field, Operator.LIKE, wildcards(like)));
+  }
+
+  static String wildcards(String like) {
     var pattern = new StringBuilder();
     for (int i = 0; i < like.length(); i++) {
       char c = like.charAt(i);
@@ -150,7 +159,7 @@ final class Filters {
       else if (c == '%' || c == '_') pattern.append(c == '%' ? '*' : '?');
       else pattern.append("*?\\".indexOf(c) >= 0 ? "\\" : "").append(c);
     }
-    all.add(Condition.compare(field, Operator.LIKE, pattern.toString()));
+    return pattern.toString();
   }
 
   void number(String name, TypedField<Long> field, Operator operator) {

@@ -30,8 +30,10 @@ final class InstanceQuery {
 
   private InstanceQuery() {}
 
+  /// Reads a query, and waits for the instances that it names.
+  ///
   /// @throws io.skep.http.Problem 400 if a filter or an order is malformed or not supported
-  static Filters read(Request request) {
+  static Filters read(Request request, NextWaitStates waitStates) {
     Filters query = Filters.of(request);
     query.add(STATE.in(List.of(ACTIVE, SUSPENDED)));
     query.anyKey("processInstanceIds", PROCESS_INSTANCE_KEY);
@@ -56,6 +58,12 @@ final class InstanceQuery {
               Condition.all(
                   ElementInstanceFields.ELEMENT_ID.in(activities),
                   ElementInstanceFields.END_DATE.exists(false))));
-    return query.sortedBy(SORTABLE);
+    Filters sorted = query.sortedBy(SORTABLE);
+    String businessKey = query.value("businessKey");
+    waitStates.await(
+        request,
+        query.list("processInstanceIds"),
+        businessKey == null ? List.of() : List.of(businessKey));
+    return sorted;
   }
 }

@@ -6,14 +6,17 @@ import io.skep.adapter.rest.http.JsonBody;
 import io.skep.adapter.rest.http.Request;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.problem.ProblemCode;
+import io.skep.domain.view.ProcessInstanceFields;
+import io.skep.domain.view.field.Condition;
 import io.skep.http.JsonWriter;
 import io.skep.http.Problem;
 import io.skep.http.Response;
 import io.skep.port.in.access.Operation;
+import org.jspecify.annotations.Nullable;
 
 /// Correlates messages and broadcasts signals. Both first wait for the instances that are on their
 /// way to the event, where Camunda 7 would have taken them before its last call returned.
-record Messages(V2Calls v2) {
+record Messages(V2Calls v2, ReplacedTypes types, NextWaitStates waitStates) {
   private static final long WAIT_MS = 10_000;
 
   void addTo(Endpoints endpoints) {
@@ -24,7 +27,7 @@ record Messages(V2Calls v2) {
   private Response broadcast(Request request) {
     JsonBody body = request.body();
     String name = body.neededText("name");
-    String tenantId = Dtos.tenantOf(body);
+    String tenantId = Dtos.checked(request, Dtos.tenantOf(body));
     JsonObject variables = TypedValueReader.variables(request, "variables");
     Dtos.refuseUnread(body);
     // A delegate that takes longer is likely asynchronous, and Camunda 7 does not wait for those.
@@ -44,13 +47,16 @@ record Messages(V2Calls v2) {
   private Response correlate(Request request) {
     JsonBody body = request.body();
     String name = body.neededText("messageName");
-    String tenantId = Dtos.tenantOf(body);
+    String tenantId = Dtos.checked(request, Dtos.tenantOf(body));
     String businessKey = body.text("businessKey", "");
     String instanceId = body.text("processInstanceId", "");
     JsonObject keys = TypedValueReader.values(body, "correlationKeys");
     JsonObject localKeys = TypedValueReader.values(body, "localCorrelationKeys");
     boolean isForAll = body.bool("all", false);
     boolean wantsResult = body.bool("resultEnabled", false);
+    JsonObject variables = TypedValueReader.variables(request, "processVariables");
+    if (!instanceId.isEmpty()) variables = types.clear(request, Dtos.keyOf(instanceId), variables);
+    else if (!businessKey.isEmpty()) variables = types.clear(request, businessKey, variables);
     JsonWriter delivery =
         new JsonWriter()
             .open()
@@ -58,7 +64,7 @@ record Messages(V2Calls v2) {
             .text("tenantId", tenantId)
             .text("mode", isForAll ? "ALL" : "ONE")
             .number("requestTimeout", WAIT_MS)
-            .json("variables", TypedValueReader.variables(request, "processVariables"))
+            .json("variables", variables)
             .open("filter")
             .textOrNull("businessId", businessKey)
             .json("variables", keys)
@@ -79,7 +85,11 @@ record Messages(V2Calls v2) {
 
     JsonNode result;
     try {
-      result = v2.read(request, "POST /v2/messages/delivery", delivery);
+      Condition unsettled =
+          keys.isEmpty() && localKeys.isEmpty()
+              ? null
+              : instances(tenantId, instanceId, businessKey);
+      result = deliver(request, delivery.close().bytes(), unsettled);
     } catch (Problem e) {
       if (e.status() == 409 && mayOnlyStart) throw emptyId(name);
       boolean isMismatch =
@@ -87,6 +97,29 @@ record Messages(V2Calls v2) {
       throw isMismatch ? mismatch(name, e.detail()) : e;
     }
     return wantsResult ? results(result, businessKey, tenantId) : Response.done();
+  }
+
+  /// A running delegate may be about to set the variables that a message selects by.
+  ///
+  /// @param unsettled the instances to wait for before a second attempt; `null` for no such attempt
+  private JsonNode deliver(Request request, byte[] delivery, @Nullable Condition unsettled) {
+    String route = "POST /v2/messages/delivery";
+    if (unsettled == null) return v2.read(request, route, delivery);
+    try {
+      return v2.read(request, route, delivery);
+    } catch (Problem e) {
+      if (!e.hasCode(ProblemCode.NO_RECEIVER)) throw e;
+    }
+    waitStates.await(request, unsettled);
+    return v2.read(request, route, delivery);
+  }
+
+  private static Condition instances(String tenantId, String instanceId, String businessKey) {
+    if (!instanceId.isEmpty())
+      return ProcessInstanceFields.PROCESS_INSTANCE_KEY.equalTo(Dtos.keyOf(instanceId));
+    return businessKey.isEmpty()
+        ? ProcessInstanceFields.TENANT_ID.equalTo(tenantId)
+        : ProcessInstanceFields.BUSINESS_ID.equalTo(businessKey);
   }
 
   private static Response results(JsonNode delivery, String businessKey, String tenantId) {

@@ -28,7 +28,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// Starts and cancels process instances, and reads them and their variables.
-record ProcessInstances(V2Calls v2, Queries queries, CommandTargets targets) {
+record ProcessInstances(
+    V2Calls v2, Queries queries, CommandTargets targets, NextWaitStates waitStates) {
   private static final String INSTANCE = "/process-instance/{id}";
 
   void addTo(Endpoints endpoints) {
@@ -39,7 +40,7 @@ record ProcessInstances(V2Calls v2, Queries queries, CommandTargets targets) {
     endpoints.addCommand(
         Operation.CREATE_INSTANCE,
         "POST /process-definition/key/{key}/tenant-id/{tenant}/start",
-        request -> startByKey(request, request.parameter("tenant")));
+        request -> startByKey(request, Dtos.checked(request, request.parameter("tenant"))));
     endpoints.addCommand(
         Operation.CREATE_INSTANCE, "POST /process-definition/{id}/start", this::startById);
     endpoints.addCommand(Operation.CANCEL_INSTANCE, "DELETE " + INSTANCE, this::cancel);
@@ -49,11 +50,15 @@ record ProcessInstances(V2Calls v2, Queries queries, CommandTargets targets) {
           Operation.SEARCH_INSTANCES,
           method + " /process-instance",
           request ->
-              listing.list(request, InstanceQuery.read(request), each -> Instance.of(each).json()));
+              listing.list(
+                  request,
+                  InstanceQuery.read(request, waitStates),
+                  each -> Instance.of(each).json()));
       endpoints.add(
           Operation.SEARCH_INSTANCES,
           method + " /process-instance/count",
-          request -> Listing.count(listing.total(request, InstanceQuery.read(request))));
+          request ->
+              Listing.count(listing.total(request, InstanceQuery.read(request, waitStates))));
     }
     endpoints.add(Operation.READ_INSTANCE, "GET " + INSTANCE, this::get);
     endpoints.add(
@@ -190,7 +195,8 @@ record ProcessInstances(V2Calls v2, Queries queries, CommandTargets targets) {
   private void setVariables(Request request, JsonObject variables) {
     EngineError missing = missing(request, 500, EngineError.REST);
     long key = missing.keyOf(request.parameter("id"));
-    missing.ifNotFound(() -> v2.setVariables(request, key, variables, false));
+    JsonObject values = new ReplacedTypes(targets).clear(request, key, variables);
+    missing.ifNotFound(() -> v2.setVariables(request, key, values, false));
   }
 
   /// Camunda 7's runtime API does not know instances that have ended.
@@ -199,6 +205,7 @@ record ProcessInstances(V2Calls v2, Queries queries, CommandTargets targets) {
   }
 
   private Hit running(Request request, long key, EngineError missing) {
+    waitStates.await(request, key);
     Hit instance =
         missing.ifNotFound(
             () -> ReadCall.await(queries.one(request.tenants(), Entity.PROCESS_INSTANCE, key)));

@@ -60,15 +60,16 @@ final class Resources {
   /// @param table has the routes of `/v2`
   void addTo(Endpoints endpoints, RouteTable table) {
     var v2 = new V2Calls(table);
+    var waitStates = new NextWaitStates(delegates);
     new FetchAndLock(
             activation, selection, commands, targets, new PollGuard(access), settings.maxJobBytes())
         .addTo(endpoints);
     new ExternalTasks(v2, targets, commands).addTo(endpoints);
     new ProcessDefinitions(queries).addTo(endpoints);
     new Deployments(v2, queries).addTo(endpoints);
-    new ProcessInstances(v2, queries, targets).addTo(endpoints);
-    new Messages(v2).addTo(endpoints);
-    new UserTasks(v2, queries, targets, worklist, inbox, delegates).addTo(endpoints);
+    new ProcessInstances(v2, queries, targets, waitStates).addTo(endpoints);
+    new Messages(v2, new ReplacedTypes(targets), waitStates).addTo(endpoints);
+    new UserTasks(v2, queries, targets, worklist, inbox, waitStates).addTo(endpoints);
     endpoints.add(
         Operation.IDENTIFIED,
         "GET /version",

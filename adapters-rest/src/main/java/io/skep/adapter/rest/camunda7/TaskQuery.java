@@ -1,6 +1,9 @@
 package io.skep.adapter.rest.camunda7;
 
 import io.skep.adapter.rest.http.Request;
+import io.skep.adapter.rest.search.ReadCall;
+import io.skep.domain.search.Tally;
+import io.skep.domain.search.Wildcards;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.ProcessInstanceFields;
 import io.skep.domain.view.TaskFields;
@@ -10,9 +13,10 @@ import io.skep.domain.view.field.Operator;
 import io.skep.domain.view.field.TypedField;
 import io.skep.domain.view.value.ProcessInstanceState;
 import io.skep.domain.view.value.UserTaskState;
+import io.skep.port.in.query.Queries;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /// The filters and orders of a task query.
 final class TaskQuery {
@@ -30,8 +34,10 @@ final class TaskQuery {
 
   private TaskQuery() {}
 
+  /// Reads a query, and waits for the instances that it names.
+  ///
   /// @throws io.skep.http.Problem 400 if a filter or an order is malformed or not supported
-  static Filters read(Request request) {
+  static Filters read(Request request, Queries queries, NextWaitStates waitStates) {
     Filters query = Filters.of(request);
     query.add(TaskFields.STATE.in(OPEN));
     readProcess(query);
@@ -39,15 +45,31 @@ final class TaskQuery {
     readPeople(query);
     query.variables("processVariables", TaskFields.PROCESS_INSTANCE_KEY);
     query.variables("taskVariables", TaskFields.ELEMENT_INSTANCE_KEY);
-    return query.sortedBy(SORTABLE);
+    String name = query.value("name");
+    String like = query.value("nameLike");
+    Filters sorted = query.sortedBy(SORTABLE);
+    waitStates.await(
+        request,
+        query.values("processInstanceId", "processInstanceIdIn"),
+        query.values("processInstanceBusinessKey", "processInstanceBusinessKeyIn"));
+    if (name != null) matchName(request, queries, sorted, name.replaceAll("[%_\\\\]", "\\\\$0"));
+    if (like != null) matchName(request, queries, sorted, like);
+    return sorted;
   }
 
-  /// The instance that a query names by its ID or business key; `null` if it names none.
-  static @Nullable Condition instanceOf(Filters query) {
-    String id = query.value("processInstanceId");
-    if (id != null) return ProcessInstanceFields.PROCESS_INSTANCE_KEY.equalTo(Dtos.keyOf(id));
-    String businessKey = query.value("processInstanceBusinessKey");
-    return businessKey == null ? null : ProcessInstanceFields.BUSINESS_ID.equalTo(businessKey);
+  /// Camunda 7 ignores the case of names, and a search does not. So this lists the names of the
+  /// tasks that could match, and selects among them.
+  private static void matchName(Request request, Queries queries, Filters query, String like) {
+    String shape = like.contains("\\") ? "%" : like.replaceAll("\\p{L}", "_");
+    query.add(TaskFields.NAME.compare(Operator.LIKE, Filters.wildcards(shape)));
+    var tally = new Tally(Entity.TASK, query.condition(), List.of(TaskFields.NAME), null);
+    String pattern = Filters.wildcards(like).toUpperCase(Locale.ROOT);
+    List<String> names =
+        ReadCall.await(queries.count(request.tenants(), tally)).stream()
+            .map(group -> String.valueOf(group.values().getFirst()))
+            .filter(each -> Wildcards.matches(pattern, each.toUpperCase(Locale.ROOT)))
+            .toList();
+    query.add(names.isEmpty() ? TaskFields.NAME.exists(false) : TaskFields.NAME.in(names));
   }
 
   private static void readProcess(Filters query) {
@@ -72,8 +94,6 @@ final class TaskQuery {
     query.keys("taskId", TaskFields.USER_TASK_KEY);
     query.texts("taskDefinitionKey", TaskFields.ELEMENT_ID);
     query.like("taskDefinitionKeyLike", TaskFields.ELEMENT_ID);
-    query.text("name", TaskFields.NAME);
-    query.like("nameLike", TaskFields.NAME);
     query.number("priority", TaskFields.PRIORITY, Operator.EQUAL);
     query.number("minPriority", TaskFields.PRIORITY, Operator.GREATER_OR_EQUAL);
     query.number("maxPriority", TaskFields.PRIORITY, Operator.LESS_OR_EQUAL);

@@ -84,7 +84,10 @@ record Topic(
     var named = new ArrayList<>(topic.texts("tenantIdIn"));
     if (topic.bool("withoutTenantId", false)) named.add(io.skep.domain.engine.Tenants.DEFAULT);
     if (!named.isEmpty())
-      return named.stream().map(each -> Tenants.of(request, each)).distinct().toList();
+      return named.stream()
+          .map(each -> Tenants.of(request, Dtos.checked(request, each)))
+          .distinct()
+          .toList();
     TenantScope scope = request.tenants();
     if (scope.problemOfAssigned() == null) return scope.assigned();
     throw Problem.invalid(

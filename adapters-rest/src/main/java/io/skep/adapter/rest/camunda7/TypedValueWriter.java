@@ -12,6 +12,7 @@ import io.skep.http.JsonWriter;
 import io.skep.http.Problem;
 import io.skep.http.Response;
 import java.time.OffsetDateTime;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +48,8 @@ final class TypedValueWriter {
     var out = new JsonObject.Builder();
     variables.forEach(
         (name, value) -> {
-          if (!name.endsWith(TypeVariables.SUFFIX)) out.append(name, typed(name, value));
+          if (!name.endsWith(TypeVariables.SUFFIX) && !isRemoved(name, value))
+            out.append(name, typed(name, value));
         });
     return out.build().text();
   }
@@ -55,7 +57,12 @@ final class TypedValueWriter {
   /// One typed value; `null` if there is no such variable.
   byte @Nullable [] one(String name) {
     byte[] value = variables.get(name);
-    return value == null ? null : typed(name, value);
+    return value == null || isRemoved(name, value) ? null : typed(name, value);
+  }
+
+  /// The starter stores a removed variable as null, with an empty type.
+  private boolean isRemoved(String name, byte[] value) {
+    return value[0] == 'n' && Arrays.equals(variables.get(typeVariable(name)), Json.quote(""));
   }
 
   /// The content of a `File` or `Bytes` variable, or the text of a string, number or boolean.

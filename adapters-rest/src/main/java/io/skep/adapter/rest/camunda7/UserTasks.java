@@ -4,20 +4,17 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
-import io.skep.adapter.rest.http.JsonBody;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.search.ReadCall;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.TaskFields;
-import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Hit;
 import io.skep.http.JsonWriter;
 import io.skep.http.Problem;
 import io.skep.http.Response;
 import io.skep.port.in.access.Operation;
 import io.skep.port.in.query.CommandTargets;
-import io.skep.port.in.query.DelegateWaits;
 import io.skep.port.in.query.Inbox;
 import io.skep.port.in.query.Queries;
 import io.skep.port.in.query.Worklist;
@@ -33,10 +30,9 @@ record UserTasks(
     CommandTargets targets,
     Worklist worklist,
     Inbox inbox,
-    DelegateWaits delegates) {
+    NextWaitStates waitStates) {
   private static final String TASK = "/task/{id}";
   private static final String NOT_FOUND = "NotFoundException";
-  private static final long DELEGATE_WAIT_MS = 5_000;
 
   void addTo(Endpoints endpoints) {
     for (String method : List.of("GET", "POST")) {
@@ -54,9 +50,7 @@ record UserTasks(
   }
 
   private Response list(Request request) {
-    Filters query = TaskQuery.read(request);
-    List<Hit> tasks = listing().page(request, query);
-    if (tasks.isEmpty() && awaitDelegates(request, query)) tasks = listing().page(request, query);
+    List<Hit> tasks = listing().page(request, TaskQuery.read(request, queries, waitStates));
     Set<Long> suspended = ReadCall.await(inbox.suspendedAmong(request.tenants(), tasks));
     var out = new JsonWriter().openArray();
     for (Hit task : tasks) write(task, suspended.contains(task.id()), out);
@@ -64,23 +58,11 @@ record UserTasks(
   }
 
   private Response count(Request request) {
-    Filters query = TaskQuery.read(request);
-    long count = listing().total(request, query);
-    if (count == 0 && awaitDelegates(request, query)) count = listing().total(request, query);
-    return Listing.count(count);
+    return Listing.count(listing().total(request, TaskQuery.read(request, queries, waitStates)));
   }
 
   private Listing listing() {
     return new Listing(queries, Entity.TASK, TaskFields.STATE);
-  }
-
-  /// Clients expect an instance's next task to exist when their start or completion has returned.
-  ///
-  /// @return whether the query is worth repeating
-  private boolean awaitDelegates(Request request, Filters query) {
-    Condition instance = TaskQuery.instanceOf(query);
-    return instance != null
-        && ReadCall.await(delegates.beforeRead(request.tenants(), instance, DELEGATE_WAIT_MS));
   }
 
   private Response get(Request request) {
@@ -161,28 +143,36 @@ record UserTasks(
   /// @param user empty to unassign the task
   private Response assign(Request request, String user, boolean overrides, EngineError missing) {
     long key = missing.keyOf(request.parameter("id"));
-    JsonWriter body = new JsonWriter().open();
-    if (!user.isEmpty()) body.text("assignee", user).bool("allowOverride", overrides);
     String route =
         user.isEmpty()
             ? "DELETE /v2/user-tasks/{userTaskKey}/assignee"
             : "POST /v2/user-tasks/{userTaskKey}/assignment";
-    change(missing, () -> v2.send(request, route, key, body));
+    // Sending closes the body, so each attempt needs its own.
+    change(
+        missing,
+        () -> {
+          JsonWriter body = new JsonWriter().open();
+          if (!user.isEmpty()) body.text("assignee", user).bool("allowOverride", overrides);
+          v2.send(request, route, key, body);
+        });
     return Response.done();
   }
 
   /// Camunda 7 does not require the caller to be the assignee.
   private Response complete(Request request) {
-    JsonBody body = request.body();
-    JsonWriter completion =
-        new JsonWriter()
-            .open()
-            .json("variables", TypedValueReader.variables(request, "variables"))
-            .bool("allowOverride", true);
-    Dtos.refuseUnread(body);
+    JsonObject variables = TypedValueReader.variables(request, "variables");
+    Dtos.refuseUnread(request.body());
     EngineError missing = missing(request, 500, EngineError.REST);
-    long key = target(request, missing).id();
-    change(missing, () -> v2.send(request, "POST /v2/tasks/{key}/completion", key, completion));
+    Hit task = target(request, missing);
+    JsonObject values = withoutOldTypes(request, task, variables);
+    change(
+        missing,
+        () ->
+            v2.send(
+                request,
+                "POST /v2/tasks/{key}/completion",
+                task.id(),
+                new JsonWriter().open().json("variables", values).bool("allowOverride", true)));
     return Response.done();
   }
 
@@ -213,8 +203,15 @@ record UserTasks(
 
   private void setVariables(Request request, JsonObject variables) {
     EngineError missing = missing(request, 500, EngineError.REST);
-    long element = requireNonNull(TaskFields.ELEMENT_INSTANCE_KEY.of(target(request, missing)));
-    change(missing, () -> v2.setVariables(request, element, variables, false));
+    Hit task = target(request, missing);
+    long element = requireNonNull(TaskFields.ELEMENT_INSTANCE_KEY.of(task));
+    JsonObject values = withoutOldTypes(request, task, variables);
+    change(missing, () -> v2.setVariables(request, element, values, false));
+  }
+
+  private JsonObject withoutOldTypes(Request request, Hit task, JsonObject variables) {
+    long instanceKey = requireNonNull(TaskFields.PROCESS_INSTANCE_KEY.of(task));
+    return new ReplacedTypes(targets).clear(request, instanceKey, variables);
   }
 
   private static void change(EngineError missing, Runnable command) {

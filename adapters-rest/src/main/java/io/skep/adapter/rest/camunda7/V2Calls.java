@@ -44,7 +44,12 @@ final class V2Calls {
 
   /// The same for a response that may exceed the limits of a request's body.
   JsonNode read(Request request, String route, JsonWriter body) {
-    return tree(call(route, request.forwarded(Map.of(), body.close().bytes())));
+    return read(request, route, body.close().bytes());
+  }
+
+  /// The same for a complete body, which can be sent again.
+  JsonNode read(Request request, String route, byte[] body) {
+    return tree(call(route, request.forwarded(Map.of(), body)));
   }
 
   /// Calls a route that takes a form.

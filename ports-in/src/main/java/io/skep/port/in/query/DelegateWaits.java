@@ -21,8 +21,7 @@ public interface DelegateWaits {
       TenantScope scope, String tenantId, String signalName, List<Long> among, long waitMs);
 
   /// Waits for the instances of the caller's tenants that match a condition, and for those that
-  /// they call. This checks no permission, so the result must not reach the caller.
-  ///
-  /// @return whether any running instance matches
-  CompletionStage<Boolean> beforeRead(TenantScope scope, Condition instances, long waitMs);
+  /// they call. A job counts only until it is `waitMs` old, so that one which is asynchronous or
+  /// has no worker does not delay every read. This checks no permission.
+  CompletionStage<Void> beforeRead(TenantScope scope, Condition instances, long waitMs);
 }
