@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.skep.api.model.DocumentReference;
 import io.skep.camunda7.api.EngineApi;
 import io.skep.camunda7.api.Vendor;
 import io.skep.camunda7.code.Application;
@@ -16,7 +17,6 @@ import io.skep.camunda7.deployment.RuntimeDeployer;
 import io.skep.camunda7.jobs.JobHandler;
 import io.skep.camunda7.jobs.JobWorkers;
 import io.skep.camunda7.jobs.RetrySettings;
-import io.skep.camunda7.services.Cluster;
 import io.skep.camunda7.services.ServicesConfiguration;
 import io.skep.camunda7.variables.VariableConverter;
 import io.skep.spring.SkepAutoConfiguration;
@@ -41,8 +41,8 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
-import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 
 /// Runs a Camunda 7, Operaton or CIB seven application on Skep, unless `skep.camunda7.enabled` is
@@ -92,7 +92,7 @@ public class Camunda7AutoConfiguration {
         reference ->
             client.download(
                 "/v2/documents/"
-                    + URLEncoder.encode(reference.path("documentId").asText(), UTF_8)
+                    + URLEncoder.encode(new DocumentReference(reference).documentId(), UTF_8)
                         .replace("+", "%20")));
   }
 
@@ -113,7 +113,7 @@ public class Camunda7AutoConfiguration {
 
     var deployer = new Deployer(client, properties.startupTimeout());
     Map<String, byte[]> converted = deployer.convert(files, conversionOptions(properties, context));
-    files.forEach(context.getBean(Cluster.class)::addModel);
+    files.values().forEach(context.getBean(VariableConverter.class)::storePropertiesReadBy);
     // In Camunda 7, this property does not affect a process application.
     boolean deploysByDefault =
         engine.isProcessApplication()

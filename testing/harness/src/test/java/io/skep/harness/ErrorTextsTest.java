@@ -51,6 +51,8 @@ class ErrorTextsTest {
           entry("file/Entries.java", 1),
           entry("scenario/YamlParser.java", 1),
           entry("connection/Api.java", 2),
+          // Only the message of a NullPointerException names the call that returned null.
+          entry("code/InternalContext.java", 1),
           // Operaton names its page limit only in a message.
           entry("operaton/EngineApi.java", 1),
           // Spring MVC reacts to certain words in a message, so they must be hidden from it.

@@ -89,6 +89,7 @@ public final class CodeRunner {
       while (error != null && !api.isInstance("engine.delegate.BpmnError", error))
         error = error.getCause();
       if (error == null) {
+        InternalContext.explain(e);
         Command caught = context.eventName() == null ? errorForClassOf(e, key, context) : null;
         if (caught == null) throw e;
         return caught;
@@ -214,7 +215,7 @@ public final class CodeRunner {
   private static UnsupportedCallException notADelegate(String source, String found) {
     return new UnsupportedCallException(
         "Running %s (%s) at this element".formatted(source, found),
-        "Implement JavaDelegate for a task, ExecutionListener for an execution listener, or TaskListener for a task listener. Replace an ActivityBehavior with a JavaDelegate and a receive task.");
+        "Implement JavaDelegate for a task, ExecutionListener for an execution listener, or TaskListener for a task listener. Replace an ActivityBehavior with a JavaDelegate and a receive task, and a DelegateVariableMapping with camunda:in and camunda:out.");
   }
 
   /// Computes the values that the converter could not express in FEEL.

@@ -70,8 +70,9 @@ final class JobContext {
     element.loopItems().forEach(variables::inferType);
     execution =
         application.api().proxy("engine.delegate.DelegateExecution", new JobExecution(this, false));
+    // The end listeners of a canceled user task run in the jobs of task listeners.
     task =
-        job.kind().equals("TASK_LISTENER")
+        job.kind().equals("TASK_LISTENER") && !"end".equals(eventName())
             ? application.api().proxy("engine.delegate.DelegateTask", new JobTask(this))
             : null;
   }

@@ -50,8 +50,8 @@ final class JobExecution extends JobScope {
           "Changing a business key", "Store the new value in a variable.");
   }
 
-  public String getCurrentActivityId() {
-    return context.element.id();
+  public @Nullable String getCurrentActivityId() {
+    return context.isEvent("CANCEL") ? null : context.element.id();
   }
 
   public @Nullable String getCurrentActivityName() {

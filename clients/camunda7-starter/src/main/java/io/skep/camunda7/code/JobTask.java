@@ -2,6 +2,7 @@ package io.skep.camunda7.code;
 
 import io.skep.api.model.ActivatedUserTask;
 import io.skep.camunda7.api.UnsupportedCallException;
+import io.skep.camunda7.services.HistoryMarks;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.Collection;
@@ -60,7 +61,8 @@ final class JobTask extends JobScope {
   }
 
   public @Nullable String getDeleteReason() {
-    return context.isEvent("CANCELING") ? "deleted" : null;
+    if (!context.isEvent("CANCELING")) return null;
+    return context.job.variables().path(HistoryMarks.DELETE_REASON).asText("deleted");
   }
 
   public Object getExecution() {

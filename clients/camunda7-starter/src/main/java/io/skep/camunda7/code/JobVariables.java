@@ -67,7 +67,8 @@ final class JobVariables {
 
   boolean has(String name) {
     if (removed.contains(name)) return false;
-    if (written.containsKey(name) || isSetLocally(name) || stored.has(name)) return true;
+    if (written.containsKey(name) || isSetLocally(name) || VariableConverter.exists(stored, name))
+      return true;
     if (isInLoop && LOOP_COUNTS.contains(name))
       throw new UnsupportedCallException(
           "Reading the variable " + name + " in Java code",
@@ -106,15 +107,13 @@ final class JobVariables {
   }
 
   void set(String name, @Nullable Object value, boolean isLocal) {
-    removed.remove(name);
+    if (VariableConverter.REMOVED.equals(value)) removed.add(name);
+    else removed.remove(name);
     (isLocal || isSetLocally(name) ? writtenLocally : written).put(name, converter.unpack(value));
   }
 
-  /// The engine cannot delete a variable, so later jobs see it with the value null.
   void remove(String name, boolean isLocal) {
-    if (!has(name)) return;
-    set(name, null, isLocal);
-    removed.add(name);
+    if (has(name)) set(name, VariableConverter.REMOVED, isLocal);
   }
 
   /// Returns the variables of the job's result. Like Camunda 7, it includes the objects that the

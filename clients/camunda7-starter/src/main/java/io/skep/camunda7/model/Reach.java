@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.w3c.dom.Element;
-import org.w3c.dom.NamedNodeMap;
 
-/// Finds the flow nodes that an instance can reach before it waits, whatever its conditions say.
-public final class Reach {
+/// Finds the flow nodes of a converted process that an instance can reach before it waits for a
+/// person or an event, whatever its conditions say.
+final class Reach {
   private static final Set<String> WAIT_STATES =
       Set.of("userTask", "receiveTask", "intermediateCatchEvent", "eventBasedGateway");
 
@@ -44,44 +44,6 @@ public final class Reach {
     lists.computeIfAbsent(key, absent -> new ArrayList<>()).add(value);
   }
 
-  /// Returns, by process ID, the elements of an unconverted file that Camunda 7's job executor can
-  /// run: those behind a timer or an asynchronous continuation.
-  ///
-  /// @throws IllegalStateException if the content is not XML
-  public static Map<String, Set<String>> asynchronous(String fileName, byte[] content) {
-    var byProcess = new HashMap<String, Set<String>>();
-    for (Element process : children(Xml.parse(fileName, content), "process")) {
-      var reach = new Reach(process);
-      var first = new ArrayList<String>();
-      var ids = new HashSet<String>();
-      reach.nodes.forEach(
-          (id, node) -> {
-            boolean isTimer = !children(node, "timerEventDefinition").isEmpty();
-            if (isAsync(node, "async", "asyncBefore") || isTimer) first.add(id);
-            if (isAsync(node, "asyncAfter") || isTimer) first.addAll(reach.after(node));
-          });
-      reach.from(first).forEach(each -> ids.add(each.getAttribute("id")));
-      byProcess.put(process.getAttribute("id"), ids);
-    }
-    return byProcess;
-  }
-
-  private static boolean isAsync(Element node, String... attributes) {
-    var holders = new ArrayList<>(children(node, "multiInstanceLoopCharacteristics"));
-    holders.add(node);
-    for (Element holder : holders)
-      for (String name : attributes) if (extension(holder, name).equals("true")) return true;
-    return false;
-  }
-
-  /// Returns an attribute in the namespace of any vendor.
-  private static String extension(Element node, String name) {
-    NamedNodeMap all = node.getAttributes();
-    for (int i = 0; i < all.getLength(); i++)
-      if (name.equals(all.item(i).getLocalName())) return all.item(i).getNodeValue();
-    return "";
-  }
-
   /// Returns these nodes and those that follow, up to and including the wait states.
   Set<Element> from(Collection<String> first) {
     var reached = new HashSet<Element>();
@@ -105,7 +67,6 @@ public final class Reach {
   }
 
   static boolean isWaitState(Element node) {
-    if (extension(node, "type").equals("external")) return true;
     // A link does not wait, and a condition may be true already.
     return WAIT_STATES.contains(node.getLocalName())
         && children(node, "linkEventDefinition").isEmpty()

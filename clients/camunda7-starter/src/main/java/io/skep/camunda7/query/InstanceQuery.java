@@ -41,13 +41,9 @@ public abstract class InstanceQuery<T> extends ClusterQuery<T> {
   /// Adds a comparison of a variable to the list in `field`.
   protected final Query<T> whereVariable(
       String field, String name, String operator, @Nullable Object value) {
-    String json = cluster.jsonText(value);
-    // JSON has doubled the backslashes, which escape wildcards in the pattern.
-    String operand =
-        operator.equals("$like") ? Like.wildcards(json.replaceAll("\\\\(\\\\[%_])", "$1")) : json;
     variables
         .computeIfAbsent(field, absent -> new ArrayList<>())
-        .add(Map.of("name", required(name), "value", Map.of(operator, operand)));
+        .add(cluster.comparison(name, operator, value));
     return this;
   }
 

@@ -14,7 +14,7 @@ public final class Like {
   }
 
   /// Returns the operand of Skep's `$like`.
-  static String wildcards(String pattern) {
+  public static String wildcards(String pattern) {
     return translate(pattern, "*", "?", each -> "*?\\".contains(each) ? "\\" + each : each);
   }
 

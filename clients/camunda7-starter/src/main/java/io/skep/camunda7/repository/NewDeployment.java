@@ -135,6 +135,7 @@ final class NewDeployment {
     if (files.isEmpty())
       throw cluster.api.exception(
           "engine.exception.NotValidException", "Expected files to deploy, but there are none");
+    files.values().forEach(cluster.variables::storePropertiesReadBy);
     var changed = new LinkedHashMap<>(files);
     if (filtersDuplicates) {
       RecordedDeployment earlier = removeUnchanged(changed);

@@ -70,7 +70,7 @@ final class CallTrees {
   /// Returns whether the change can affect the read's instances.
   boolean areAffectedBy(Change change) {
     if (!read.namesInstances()) {
-      if (change.changesDefinitions()) return change.effect() != Effect.IDENTITY;
+      if (change.effect() == Effect.IDENTITY) return false;
       String only = read.processIds().isEmpty() ? null : change.onlyProcess();
       return only == null || read.processIds().contains(only);
     }

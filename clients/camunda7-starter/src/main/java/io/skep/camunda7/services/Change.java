@@ -1,6 +1,7 @@
 package io.skep.camunda7.services;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.api.model.CorrelateMessageRequest;
 import io.skep.api.model.CreateProcessInstanceRequest;
 import io.skep.api.model.ProcessDefinition;
 import io.skep.api.model.ProcessInstance;
@@ -59,7 +60,8 @@ final class Change {
     path = command.path();
     instanceId = startedId != null ? startedId : command.instanceId();
     businessId = command.businessId();
-    hasCorrelationKey = instanceId == null && command.body().has("correlationKey");
+    hasCorrelationKey =
+        instanceId == null && new CorrelateMessageRequest(command.body()).hasCorrelationKey();
     Matcher ofTask = TASK.matcher(path);
     boolean isOfTask = ofTask.matches();
     taskKey = isOfTask ? ofTask.group(1) : null;
@@ -138,11 +140,6 @@ final class Change {
     return direct == Effect.START || effect() == Effect.PROGRESS;
   }
 
-  /// Returns whether the command can change something other than instances.
-  boolean changesDefinitions() {
-    return direct == Effect.IDENTITY || path.startsWith("/v2/resources/");
-  }
-
   /// Returns whether the command names a task or an element, and not its instance.
   boolean addressesPart() {
     return instanceId == null
@@ -164,8 +161,9 @@ final class Change {
     return !path.startsWith("/v2/messages/") || other.hasMessages();
   }
 
+  /// This is true if the process is unknown, as that of a start by a message is.
   boolean throwsSignals() {
-    return movesInstances() && processIs(ProcessTraits::throwsSignals);
+    return movesInstances() && !processIs(each -> !each.throwsSignals());
   }
 
   /// Returns the only process whose instances can change, or null if there may be several.

@@ -1,6 +1,5 @@
 package io.skep.camunda7.services;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.api.model.ElementInstance;
@@ -8,6 +7,7 @@ import io.skep.api.model.ProcessDefinition;
 import io.skep.api.model.ProcessInstance;
 import io.skep.camunda7.api.EngineApi;
 import io.skep.camunda7.api.SendInterceptor;
+import io.skep.camunda7.query.Like;
 import io.skep.camunda7.variables.VariableConverter;
 import io.skep.spring.client.InstanceIds;
 import io.skep.spring.client.SkepClient;
@@ -27,7 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// The services' access to Skep. Reports failures with the engine's exceptions.
@@ -35,11 +34,6 @@ import org.jspecify.annotations.Nullable;
 public final class Cluster {
   public static final String DEFAULT_TENANT = SkepClient.DEFAULT_TENANT;
   public static final Map<String, ?> RUNNING = Map.of("$in", List.of("ACTIVE", "SUSPENDED"));
-
-  /// Matches the reads that do not depend on instances.
-  private static final Pattern OF_DEFINITIONS =
-      Pattern.compile(
-          "((Repository|Identity|Decision)Service|(Deployment|User|Group|Tenant|\\w*Definition)(Query)?)\\..*|FormService\\.\\w*Start.*");
 
   private static final int KEYS_PER_SEARCH = 400;
 
@@ -67,14 +61,8 @@ public final class Cluster {
     this.client = client;
     this.ids = ids;
     this.outbox = outbox;
-    models = new Models(this);
+    models = new Models(this, client);
     lastWrite = new LastWrite(this, client.requestTimeout());
-  }
-
-  /// Adds one of the application's unconverted files, which tells what Camunda 7 would do.
-  public void addModel(String fileName, byte[] content) {
-    if (fileName.matches(".*\\.bpmn(20\\.xml)?")) models.addOriginal(fileName, content);
-    variables.storePropertiesReadBy(new String(content, UTF_8));
   }
 
   public Receipt send(Command command) {
@@ -86,18 +74,14 @@ public final class Cluster {
   /// Prepares a read by the application, which must show the caller's own changes. Waits for those
   /// that are committed, and throws the engine's `ProcessEngineException` if that takes too long.
   ///
-  /// @param call such as `TaskQuery.list`. Reads of definitions, deployments, users, groups and
-  ///   tenants are recognized by their interface, and do not depend on changes to instances
+  /// @param call such as `TaskQuery.list`
   /// @param instanceId the only instance that the read concerns, or an execution or task of it, or
   ///   null
   /// @param businessId the only business key that the read concerns, or null
   /// @throws io.skep.camunda7.api.UnsupportedCallException if the answer could depend on a command
   ///   of the current transaction
   public void beforeRead(String call, @Nullable String instanceId, @Nullable String businessId) {
-    if (OF_DEFINITIONS.matcher(call).matches()) {
-      OpenTransaction.requireNone(this, call, Change::changesDefinitions);
-      outbox.catchUp();
-    } else beforeQuery(Read.of(call, instanceId, businessId, change -> false));
+    beforeQuery(Read.of(call, instanceId, businessId, change -> false));
   }
 
   void beforeRead(Read read) {
@@ -248,7 +232,7 @@ public final class Cluster {
     return chosen != null ? chosen : client.tenantOrDefault();
   }
 
-  private <T extends @Nullable Object> T call(Supplier<T> request) {
+  <T extends @Nullable Object> T call(Supplier<T> request) {
     try {
       return request.get();
     } catch (SkepException e) {
@@ -291,13 +275,20 @@ public final class Cluster {
     return variables.toJson(Collections.singletonMap("value", value)).elements().next().toString();
   }
 
+  /// Returns a search's comparison of a variable with a value.
+  ///
+  /// @param operator such as `$eq`; for `$like`, the value is a pattern of SQL's `LIKE`
+  public Map<String, ?> comparison(String name, String operator, @Nullable Object value) {
+    String json = jsonText(value);
+    // JSON has doubled the backslashes, which escape wildcards in the pattern.
+    String operand =
+        operator.equals("$like") ? Like.wildcards(json.replaceAll("\\\\(\\\\[%_])", "$1")) : json;
+    return Map.of("name", required("a variable name", name), "value", Map.of(operator, operand));
+  }
+
   @SuppressWarnings("JavaUtilDate") // toInstant fails for java.sql.Date.
   public static String format(Date date) {
     return Instant.ofEpochMilli(date.getTime()).toString();
-  }
-
-  public static @Nullable String text(JsonNode item, String field) {
-    return item.hasNonNull(field) ? item.get(field).asText() : null;
   }
 
   /// The generated records return an empty text for an absent one.

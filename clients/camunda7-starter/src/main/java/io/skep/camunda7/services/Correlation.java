@@ -183,11 +183,13 @@ public final class Correlation {
     for (MessageToReceivers planned : plan.messages()) {
       MessageReceiver first = planned.receivers().get(0);
       Map<String, JsonNode> values = Scope.replacing(cluster, first.elementInstanceKey(), payload);
+      // A command can name only one instance. Without one, it counts as a change to any receiver.
+      String receiverId = planned.receivers().size() == 1 ? idOf(first) : null;
       Command message =
           Command.correlate(name, planned.correlationKey(), values)
               .with("businessId", planned.hasBusinessId() ? planned.businessId() : null)
               .with("tenantId", receiverTenant)
-              .orderedBy(idOf(first), null);
+              .orderedBy(receiverId, null);
       try {
         cluster.send(message);
       } catch (RuntimeException e) {

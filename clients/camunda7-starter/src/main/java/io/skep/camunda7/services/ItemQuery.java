@@ -1,6 +1,7 @@
 package io.skep.camunda7.services;
 
 import io.skep.api.model.ProcessInstance;
+import io.skep.camunda7.query.Like;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -70,20 +71,7 @@ public abstract class ItemQuery<T extends ItemQuery.Item> {
 
   /// @param pattern as for SQL's `LIKE`
   final ItemQuery<T> whereLike(Function<T, @Nullable String> attribute, @Nullable String pattern) {
-    var regex = new StringBuilder();
-    String like = cluster.required("a pattern", pattern);
-    for (int at = 0; at < like.length(); at++) {
-      char each = like.charAt(at);
-      if (each == '%' || each == '_') regex.append(each == '%' ? ".*" : ".");
-      else {
-        if (each == '\\' && at + 1 < like.length()) each = like.charAt(++at);
-        regex.append(
-            Character.isSurrogate(each)
-                ? String.valueOf(each)
-                : Pattern.quote(String.valueOf(each)));
-      }
-    }
-    Pattern compiled = Pattern.compile(regex.toString(), Pattern.DOTALL);
+    Pattern compiled = Like.regex(cluster.required("a pattern", pattern), false);
     return where(
         each -> {
           String value = attribute.apply(each);

@@ -1,6 +1,7 @@
 package io.skep.camunda7.services;
 
 import io.skep.api.model.CorrelateMessageRequest;
+import io.skep.api.model.Incident;
 import io.skep.api.model.Job;
 import io.skep.api.model.ProcessInstance;
 import io.skep.spring.client.InstanceIds;
@@ -27,6 +28,8 @@ import org.springframework.util.ReflectionUtils;
 /// relies on that when it then reads. Such a read therefore waits for the outbox, and for the
 /// delegates and listeners that Camunda 7 would have run in the call. It throws if they take longer
 /// than the request timeout. For other code, it waits until the change is five seconds old.
+///
+/// If such code has failed, Camunda 7's call would have thrown, so the first read does.
 final class LastWrite {
   private static final long GRACE_NANOS = Duration.ofSeconds(5).toNanos();
   private static final long MEMORY_NANOS = Duration.ofMinutes(5).toNanos();
@@ -47,6 +50,7 @@ final class LastWrite {
     final Change change;
     final WeakReference<Object> request;
     final long atNanos = System.nanoTime();
+    boolean isCheckedForFailure;
 
     /// The command in the outbox, until it is known to be answered.
     @Nullable String commandId;
@@ -168,6 +172,27 @@ final class LastWrite {
                   && !each.change.throwsSignals());
       if (isCovered && isStrict && each.commandId == null) own.remove(each);
     }
+    requireNoFailure(read, wait, strict);
+  }
+
+  private void requireNoFailure(Read read, Wait wait, List<Write> strict) {
+    List<Write> causes =
+        strict.stream()
+            .filter(each -> !each.isCheckedForFailure && each.change.movesInstances())
+            .toList();
+    causes.forEach(each -> each.isCheckedForFailure = each.commandId == null);
+    // A query for incidents reports the failure itself.
+    if (causes.isEmpty() || read.call().contains("Incident")) return;
+    // The margin covers the duration of the command, and the difference between the clocks.
+    Duration age = Duration.ofNanos(System.nanoTime() - causes.get(0).atNanos + GRACE_NANOS);
+    Incident failed = jobs.failureIn(wait.instances(), System.currentTimeMillis() - age.toMillis());
+    if (failed != null)
+      throw cluster.failure(
+          "Expected %s to show the result of this thread's change, but the code of '%s' in the instance %s has failed. Skep has raised an incident instead of rolling the change back: remove the cause and resolve it, or delete the instance. Cause: %s",
+          read.call(),
+          failed.elementId(),
+          failed.processInstanceKey(),
+          failed.errorMessage().lines().findFirst().orElse(""));
   }
 
   private void pause(long ms, Read read) {

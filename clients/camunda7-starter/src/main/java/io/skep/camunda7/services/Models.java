@@ -1,11 +1,16 @@
 package io.skep.camunda7.services;
 
+import com.fasterxml.jackson.databind.node.MissingNode;
+import io.skep.api.model.Job;
 import io.skep.api.model.ProcessInstance;
+import io.skep.camunda7.deployment.ApplicationModels;
+import io.skep.camunda7.jobs.Origins;
 import io.skep.camunda7.model.ProcessTraits;
-import io.skep.camunda7.model.Reach;
+import io.skep.camunda7.model.Step;
+import io.skep.spring.client.SkepClient;
+import io.skep.spring.client.SkepException;
+import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.util.ConcurrentLruCache;
 
 /// What the services know about the processes. Thread-safe.
@@ -13,9 +18,14 @@ final class Models {
   private record Version(String definitionKey, String processId) {}
 
   private final ConcurrentLruCache<Version, ProcessTraits> traits;
-  private final Map<String, Set<String>> asynchronous = new ConcurrentHashMap<>();
+  private final ApplicationModels versions;
+  private final Origins origins;
 
-  Models(Cluster cluster) {
+  Models(Cluster cluster, SkepClient client) {
+    versions =
+        new ApplicationModels(
+            client, cluster.api, Map.of(), Map.of(), MissingNode.getInstance(), List.of());
+    origins = new Origins(client, versions);
     traits =
         new ConcurrentLruCache<>(
             1_000,
@@ -35,13 +45,19 @@ final class Models {
     return of(instance.processDefinitionKey(), instance.processDefinitionId());
   }
 
-  /// Adds one of the application's unconverted BPMN files.
-  void addOriginal(String fileName, byte[] content) {
-    asynchronous.putAll(Reach.asynchronous(fileName, content));
-  }
-
-  /// Returns whether a call of Camunda 7 can return before this element has run.
-  boolean isAsynchronous(String processId, String elementId) {
-    return asynchronous.getOrDefault(processId, Set.of()).contains(elementId);
+  /// Returns whether Camunda 7 would have run the job's code before its caller's call returned.
+  /// This is false if the model does not say, or may not be read.
+  boolean isSynchronous(Job job) {
+    Step step;
+    try {
+      step =
+          versions.version(job.processDefinitionKey(), job.processDefinitionId()).steps().of(job);
+    } catch (SkepException e) {
+      if (e.isRejection(403) || e.isRejection(404)) return false;
+      throw e;
+    }
+    long elementKey = Long.parseLong(job.elementInstanceKey());
+    return step != null
+        && origins.of(step, job.processInstanceKey(), elementKey).origin().isSynchronous();
   }
 }

@@ -1,14 +1,16 @@
 package io.skep.camunda7.services;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.skep.api.model.ElementInstance;
+import io.skep.api.model.Incident;
 import io.skep.api.model.Job;
 import io.skep.api.model.ProcessInstance;
 import io.skep.camunda7.model.Code;
+import java.time.OffsetDateTime;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /// Finds the delegates and listeners that run now or are about to. An instance that has none is at
 /// its wait states.
@@ -57,17 +59,23 @@ final class OpenJobs {
 
   /// Returns whether Camunda 7 would have run the job's code before the call returned.
   boolean isSynchronous(Job job) {
-    if (CAUSED_BY_CALLS.contains(job.listenerEventType())) return true;
-    if (cluster.models.isAsynchronous(job.processDefinitionId(), job.elementId())) return false;
-    ProcessInstance instance = cluster.instanceAround(job.processInstanceKey());
-    while (instance != null && instance.hasParentProcessInstanceKey()) {
-      JsonNode found = cluster.get("element-instances", instance.parentElementInstanceKey());
-      if (found == null) break;
-      var caller = new ElementInstance(found);
-      if (cluster.models.isAsynchronous(caller.processDefinitionId(), caller.elementId()))
-        return false;
-      instance = cluster.instanceAround(caller.processInstanceKey());
+    return CAUSED_BY_CALLS.contains(job.listenerEventType())
+        || cluster.call(() -> cluster.models.isSynchronous(job));
+  }
+
+  /// Returns an open incident of synchronous code in the trees of these instances, or null.
+  ///
+  /// @param sinceMs since the epoch; earlier incidents do not count
+  @Nullable Incident failureIn(Collection<ProcessInstance> instances, long sinceMs) {
+    for (JsonNode each : cluster.searchTrees("incidents", instances, Map.of("state", "ACTIVE"))) {
+      var incident = new Incident(each);
+      long raisedMs = OffsetDateTime.parse(incident.creationTime()).toInstant().toEpochMilli();
+      if (!incident.hasJobKey() || raisedMs < sinceMs) continue;
+      JsonNode job =
+          cluster.first(
+              "jobs", Map.of("tenantId", incident.tenantId(), "jobKey", incident.jobKey()));
+      if (job != null && isSynchronous(new Job(job))) return incident;
     }
-    return true;
+    return null;
   }
 }

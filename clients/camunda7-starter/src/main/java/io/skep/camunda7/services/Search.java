@@ -1,6 +1,7 @@
 package io.skep.camunda7.services;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.camunda7.query.Like;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -74,7 +75,7 @@ public abstract class Search {
   }
 
   final Search whereLike(String field, String pattern) {
-    return where(field, "$like", wildcards(cluster.required("a pattern", pattern)));
+    return where(field, "$like", Like.wildcards(cluster.required("a pattern", pattern)));
   }
 
   final Search whereVariable(String name, String operator, @Nullable Object value) {
@@ -82,11 +83,9 @@ public abstract class Search {
   }
 
   final Search whereVariable(String field, String name, String operator, @Nullable Object value) {
-    String json = cluster.jsonText(value);
-    Map<String, ?> comparison = Map.of(operator, operator.equals("$like") ? wildcards(json) : json);
     variables
         .computeIfAbsent(field, absent -> new ArrayList<>())
-        .add(Map.of("name", cluster.required("a variable name", name), "value", comparison));
+        .add(cluster.comparison(name, operator, value));
     return this;
   }
 
@@ -100,20 +99,6 @@ public abstract class Search {
   final Search orderBy(String field) {
     order.add(new LinkedHashMap<>(Map.of("field", field)));
     return this;
-  }
-
-  /// Translates a pattern of SQL's `LIKE`, whose escape character is the backslash.
-  static String wildcards(String pattern) {
-    var result = new StringBuilder();
-    for (int at = 0; at < pattern.length(); at++) {
-      char each = pattern.charAt(at);
-      boolean isEscaped = each == '\\' && at + 1 < pattern.length();
-      if (isEscaped) each = pattern.charAt(++at);
-      if (!isEscaped && each == '%') result.append('*');
-      else if (!isEscaped && each == '_') result.append('?');
-      else result.append("*?\\".indexOf(each) < 0 ? "" : "\\").append(each);
-    }
-    return result.toString();
   }
 
   public Search processInstanceId(String id) {

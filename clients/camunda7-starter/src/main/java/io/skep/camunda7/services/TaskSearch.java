@@ -2,7 +2,9 @@ package io.skep.camunda7.services;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.api.model.ProcessInstance;
+import io.skep.api.model.Task;
 import io.skep.camunda7.api.UnsupportedCallException;
+import io.skep.camunda7.query.Like;
 import io.skep.spring.client.InstanceIds;
 import java.util.Arrays;
 import java.util.Collection;
@@ -22,8 +24,14 @@ public final class TaskSearch extends Search {
   private static final Set<String> LOCAL_ORDERS =
       Set.of("assignee", "processInstanceId", "elementInstanceKey", "tenantId");
 
+  private static final int TASKS_PER_LOOK = 100;
+
   private final Supplier<@Nullable UserGroups> userGroups;
   private final Set<String> tenants = new LinkedHashSet<>();
+
+  /// Patterns of SQL's `LIKE`, by criterion.
+  private final Map<String, String> namePatterns = new LinkedHashMap<>();
+
   private @Nullable String candidateUser;
   private boolean hasCandidate;
   private boolean includesAssigned;
@@ -98,6 +106,7 @@ public final class TaskSearch extends Search {
     if (!tenants.isEmpty()) filter.put("tenantId", Map.of("$in", tenants));
     if (hasCandidate && !includesAssigned) restrict(filter, "assignee", "$exists", false);
     if (candidateUser != null) filter.put("$or", candidacies(candidateUser));
+    if (!namePatterns.isEmpty() && !restrictNames(filter)) return false;
     if (isSuspended == null) return true;
     var instances = new LinkedHashMap<String, Object>(Map.of("state", "SUSPENDED"));
     for (String field : List.of("processInstanceKey", "processDefinitionId", "tenantId"))
@@ -109,6 +118,26 @@ public final class TaskSearch extends Search {
     if (keys.isEmpty()) return !isSuspended;
     restrict(filter, "processInstanceKey", isSuspended ? "$in" : "$notIn", keys);
     return true;
+  }
+
+  /// Camunda 7 ignores the case of names, and Skep's search does not. So this collects the names of
+  /// the tasks that could match, and selects among them. Returns false if none matches.
+  private boolean restrictNames(Map<String, Object> filter) {
+    String pattern = namePatterns.values().iterator().next();
+    String shape = pattern.contains("\\") ? "%" : pattern.replaceAll("\\p{L}", "_");
+    var others = new LinkedHashMap<>(filter);
+    restrict(others, "name", "$like", Like.wildcards(shape));
+    var names = new LinkedHashSet<String>();
+    while (true) {
+      List<JsonNode> found = cluster.search("user-tasks", others, List.of(), TASKS_PER_LOOK);
+      List<String> more = found.stream().map(each -> new Task(each).name()).toList();
+      if (!names.addAll(more) || found.size() < TASKS_PER_LOOK) break;
+      restrict(others, "name", "$notIn", List.copyOf(names));
+    }
+    for (String each : namePatterns.values())
+      names.removeIf(Like.regex(each, true).asMatchPredicate().negate());
+    restrict(filter, "name", "$in", names);
+    return !names.isEmpty();
   }
 
   private static void restrict(
@@ -243,11 +272,13 @@ public final class TaskSearch extends Search {
   }
 
   public Search taskName(String name) {
-    return where("name", "$eq", name);
+    namePatterns.put("name", cluster.required("a name", name).replaceAll("[%_\\\\]", "\\\\$0"));
+    return this;
   }
 
   public Search taskNameLike(String pattern) {
-    return whereLike("name", pattern);
+    namePatterns.put("nameLike", cluster.required("a pattern", pattern));
+    return this;
   }
 
   public Search taskAssignee(String user) {

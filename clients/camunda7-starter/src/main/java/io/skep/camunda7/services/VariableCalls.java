@@ -50,11 +50,11 @@ public abstract class VariableCalls {
     return Collections.singletonMap(cluster.required("a variable name", name), value);
   }
 
-  /// Skep cannot delete a variable, so a removed one has the value null.
   private void remove(String id, Collection<String> names, boolean local) {
-    var nulls = new LinkedHashMap<String, @Nullable Object>();
-    for (String name : VariableConverter.names(read(id, local, names))) nulls.put(name, null);
-    write(id, nulls, local);
+    var removals = new LinkedHashMap<String, Object>();
+    for (String name : VariableConverter.names(read(id, local, names)))
+      removals.put(name, VariableConverter.REMOVED);
+    write(id, removals, local);
   }
 
   public @Nullable Object getVariable(String id, String name) {

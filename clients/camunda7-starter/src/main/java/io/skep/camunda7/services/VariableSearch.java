@@ -49,7 +49,9 @@ public final class VariableSearch extends ItemQuery<VariableSearch.Found> {
     Set<String> matching = matching(instances.keySet());
     var found = new ArrayList<Found>();
     for (Variable each : all) {
+      ObjectNode scope = Objects.requireNonNull(byScope.get(each.scopeKey()));
       if (isVisible(each.name())
+          && VariableConverter.exists(scope, each.name())
           && active.contains(each.scopeKey())
           && (comparisons.isEmpty() || matching.contains(each.variableKey())))
         found.add(
@@ -57,7 +59,7 @@ public final class VariableSearch extends ItemQuery<VariableSearch.Found> {
                 cluster,
                 each,
                 Objects.requireNonNull(instances.get(each.processInstanceKey())),
-                Objects.requireNonNull(byScope.get(each.scopeKey()))));
+                scope));
     }
     return found;
   }
@@ -140,10 +142,7 @@ public final class VariableSearch extends ItemQuery<VariableSearch.Found> {
   }
 
   private VariableSearch compare(String name, String operator, @Nullable Object value) {
-    String json = cluster.jsonText(value);
-    Map<String, ?> comparison =
-        Map.of(operator, operator.equals("$like") ? Search.wildcards(json) : json);
-    comparisons.add(Map.of("name", cluster.required("a variable name", name), "value", comparison));
+    comparisons.add(cluster.comparison(name, operator, value));
     return this;
   }
 

@@ -9,11 +9,13 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.skep.api.model.DocumentReference;
 import io.skep.camunda7.api.EngineApi;
 import io.skep.camunda7.api.UnsupportedCallException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collection;
@@ -36,6 +38,10 @@ import org.springframework.util.StringUtils;
 ///
 /// A value that cannot be converted is reported with the engine's `ProcessEngineException`.
 public final class VariableConverter {
+  /// The value that removes a variable. Skep cannot delete one, so it is stored as null with an
+  /// empty type variable.
+  public static final Object REMOVED = new Object();
+
   private static final String TYPE_SUFFIX = "__type";
   private static final String VARIABLES = "engine.variable.Variables";
   private static final String SPIN_VALUES = "spin.plugin.variable.SpinValues";
@@ -84,10 +90,10 @@ public final class VariableConverter {
   /// Stores the properties that a model's expressions read with each object that has their getters,
   /// even if Jackson ignores or renames them.
   ///
-  /// @param model the text of an unconverted BPMN or DMN file
-  public void storePropertiesReadBy(String model) {
+  /// @param model an unconverted BPMN or DMN file
+  public void storePropertiesReadBy(byte[] model) {
     EXPRESSION
-        .matcher(model)
+        .matcher(new String(model, StandardCharsets.UTF_8))
         .results()
         .flatMap(expression -> PROPERTY.matcher(expression.group()).results())
         .map(
@@ -107,11 +113,17 @@ public final class VariableConverter {
     return name.endsWith(TYPE_SUFFIX);
   }
 
-  /// Returns the names in a JSON object of variables, without the type variables.
+  /// Returns whether a JSON object of variables has this one, and it is not [#REMOVED].
+  public static boolean exists(JsonNode variables, String name) {
+    return variables.hasNonNull(name)
+        || (variables.has(name) && !"".equals(variables.path(typeVariable(name)).textValue()));
+  }
+
+  /// Returns the names in a JSON object of variables, without type variables and removed ones.
   public static List<String> names(JsonNode variables) {
     var names = new ArrayList<String>();
     variables.fieldNames().forEachRemaining(names::add);
-    names.removeIf(VariableConverter::isTypeVariable);
+    names.removeIf(name -> isTypeVariable(name) || !exists(variables, name));
     return names;
   }
 
@@ -168,7 +180,7 @@ public final class VariableConverter {
 
   /// Returns a variable as the engine's `TypedValue`, or null if it does not exist.
   public @Nullable Object typedValue(JsonNode variables, String name) {
-    return variables.has(name) ? typed(read(variables, name)) : null;
+    return exists(variables, name) ? typed(read(variables, name)) : null;
   }
 
   /// Returns the content of a `TypedValue`. Other values are returned unchanged.
@@ -282,7 +294,7 @@ public final class VariableConverter {
       for (JsonNode each : json) items.add(readAs(each, spinList.group(1), hints));
       return items;
     }
-    boolean isDocument = json.has("camunda.document.type");
+    boolean isDocument = new DocumentReference(json).hasCamundaDocumentType();
     switch (type) {
       case "Json" -> {
         if (api.has("spin.Spin")) return api.callStatic("spin.Spin", "JSON", json.toString());
@@ -296,7 +308,8 @@ public final class VariableConverter {
         if (json.isTextual()) return Base64.getDecoder().decode(json.asText());
       }
       case "File" -> {
-        if (isDocument) return file(json.path("metadata"), documents.apply(json));
+        if (isDocument)
+          return file(new DocumentReference(json).metadata().json(), documents.apply(json));
         if (json.has("fileName"))
           return file(json, Base64.getDecoder().decode(json.path("content").asText()));
       }
@@ -318,6 +331,7 @@ public final class VariableConverter {
 
   private Written write(@Nullable Object value) {
     if (value == null) return new Written(NullNode.getInstance(), null);
+    if (REMOVED.equals(value)) return new Written(NullNode.getInstance(), "");
     if (api.isInstance("engine.variable.value.builder.TypedValueBuilder", value))
       return write(get(value, "create"));
     requireNotTransient(value);

@@ -69,7 +69,6 @@ class ReadsIT {
   private static Outbox outbox;
   private static JdbcTransactionManager transactions;
   private static TransactionTemplate transaction;
-  private static byte[] model;
 
   private final String businessKey = UUID.randomUUID().toString();
   private Cluster cluster;
@@ -88,11 +87,13 @@ class ReadsIT {
     var settings = new OutboxSettings(true, true, 2, Duration.ofMillis(100), day, day, day);
     outbox = new Outbox(client, ids, database, settings, Clock.systemUTC(), _ -> {});
     outbox.start();
+    byte[] model;
     try (var in = ReadsIT.class.getResourceAsStream("/services/reads.xml")) {
       model = in.readAllBytes();
     }
     var file = Map.of("name", "reads.bpmn", "content", model);
-    JsonNode converted = client.post("/v2/conversions", Map.of("files", List.of(file)));
+    JsonNode converted =
+        client.post("/v2/conversions", Map.of("files", List.of(file), "starter", true));
     client.deploy(Map.of("reads.bpmn", converted.at("/files/0/results/0/content").binaryValue()));
   }
 
@@ -116,7 +117,6 @@ class ReadsIT {
     var api = new EngineApi(Vendor.CAMUNDA, ReadsIT.class.getClassLoader());
     var converter = new VariableConverter(api, List.of(), Map.of(), _ -> new byte[0]);
     cluster = new Cluster(api, converter, own, ids, outbox);
-    cluster.addModel("reads.bpmn", model);
     runtime = (RuntimeService) api.proxy("engine.RuntimeService", new RuntimeCalls(cluster));
     tasks = (TaskService) api.proxy("engine.TaskService", new TaskCalls(cluster, () -> null));
   }
@@ -184,7 +184,6 @@ class ReadsIT {
           assertEquals(
               1, tasks.createTaskQuery().processInstanceBusinessKey(businessKey + "other").count());
           assertEquals(0, tasks.createTaskQuery().processDefinitionKey("background").count());
-          cluster.beforeRead("ProcessDefinitionQuery.list", null, null);
           assertAdvice(runtime.startProcessInstanceByKey("background")::isEnded);
         });
   }

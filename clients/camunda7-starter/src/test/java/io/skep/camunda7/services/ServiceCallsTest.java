@@ -81,10 +81,4 @@ class ServiceCallsTest {
     // then
     assertTrue(failure.getMessage().endsWith("use a message."), failure.getMessage());
   }
-
-  @Test
-  void shouldTranslateLikePatterns() {
-    assertEquals("a*b?", Search.wildcards("a%b_"));
-    assertEquals("100%_\\*\\?\\\\", Search.wildcards("100\\%\\_*?\\"));
-  }
 }

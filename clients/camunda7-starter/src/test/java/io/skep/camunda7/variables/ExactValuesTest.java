@@ -20,6 +20,7 @@ import io.skep.camunda7.api.UnsupportedCallException;
 import io.skep.camunda7.api.Vendor;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -264,7 +265,8 @@ class ExactValuesTest {
   @Test
   void shouldStoreIgnoredAndRenamedPropertiesOnlyIfModelReadsThem() {
     converter.storePropertiesReadBy(
-        "<a b='x.password'>${customer.urgent and customer.isKnown()} ${c['initial']}</a>");
+        "<a b='x.password'>${customer.urgent and customer.isKnown()} ${c['initial']}</a>"
+            .getBytes(StandardCharsets.UTF_8));
 
     JsonNode json = stored(new Customer()).get("x");
 

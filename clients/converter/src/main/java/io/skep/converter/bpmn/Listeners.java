@@ -54,6 +54,7 @@ final class Listeners {
 
   void convertExecutionListeners(Element node) {
     dropIdle(node, "executionListener");
+    if (isForStarter) failAtVariableMapping(node);
     if (mapAssignments(node)) return;
     // Start listeners first, because they may have to move to the end, and the other way round.
     var listeners = new ArrayList<>(Model.extensions(node, "executionListener"));
@@ -83,13 +84,42 @@ final class Listeners {
               && !code.headers().containsKey("expression");
       if (!isBare) code.writeHeaders(converted.add("taskHeaders"), "");
       code.report(report, listener, isForStarter);
-      if (event.equals("end") && !node.name().endsWith("Event")) {
+      boolean runsOnTermination =
+          "end".equals(given.headers().get("event")) && addTerminationListener(node, given);
+      if (event.equals("end") && !node.name().endsWith("Event") && !runsOnTermination) {
         report.reviewOnce(
             listener,
             "End listeners run when their element completes, and not when it is terminated.",
             "If it has to run then too, add it as an end listener to each interrupting boundary event, and as a 'cancel' listener to the process.");
       }
     }
+  }
+
+  /// Lets the starter also run an end listener when its element is terminated.
+  ///
+  /// @return false if the element has no listeners for that
+  private boolean addTerminationListener(Element node, Implementation code) {
+    if (!isForStarter || !(node.is("process") || node.is("userTask"))) return false;
+    if (node.is("process")) addExecutionListener(node, "cancel", code);
+    else addTaskListener(node, "canceling", code);
+    return true;
+  }
+
+  /// The starter cannot run a `DelegateVariableMapping`, and says so when it gets one as a
+  /// listener. Otherwise the called instance would run without its variables.
+  private static void failAtVariableMapping(Element node) {
+    for (Element.Attribute each : node.attributes()) {
+      if (!each.name().matches("variableMapping(Class|DelegateExpression)")) continue;
+      String kind = each.name().endsWith("Class") ? "class" : "delegateExpression";
+      Implementation code =
+          Implementation.of(name -> name.equals(kind) ? each.value() : "", node.id() + "-mapping");
+      if (code != null) addExecutionListener(node, "start", code);
+    }
+  }
+
+  private static void addExecutionListener(Element node, String event, Implementation code) {
+    Element converted = Model.zeebe(node, "executionListeners").add("executionListener");
+    name(converted, event, code).writeHeaders(converted.add("taskHeaders"), "");
   }
 
   void convertTaskListeners(Element task) {
@@ -109,17 +139,22 @@ final class Listeners {
       Implementation code = implementation(listener, task.id() + "-" + listener.get("event"));
       if (event == null || code == null) continue;
       listener.remove();
-      Element converted = Model.zeebe(task, "taskListeners").add("taskListener");
-      code = name(converted, event, code);
-      // Their jobs have the headers of the task, so keys say whose they are.
-      long position =
-          Model.parentOf(converted).children().stream()
-              .filter(each -> each.get("eventType").equals(event))
-              .count();
-      code.writeHeaders(
-          Model.zeebe(task, "taskHeaders"), event + (position > 1 ? position : "") + ".");
-      code.report(report, listener, isForStarter);
+      addTaskListener(task, event, code).report(report, listener, isForStarter);
     }
+  }
+
+  /// Returns the code with the job type that it got.
+  private static Implementation addTaskListener(Element task, String event, Implementation code) {
+    Element converted = Model.zeebe(task, "taskListeners").add("taskListener");
+    Implementation named = name(converted, event, code);
+    // Their jobs have the headers of the task, so keys say whose they are.
+    long position =
+        Model.parentOf(converted).children().stream()
+            .filter(each -> each.get("eventType").equals(event))
+            .count();
+    named.writeHeaders(
+        Model.zeebe(task, "taskHeaders"), event + (position > 1 ? position : "") + ".");
+    return named;
   }
 
   private void checkAssignee(Element task) {
