@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.skep.api.model.DocumentReference;
 import io.skep.camunda7.api.EngineApi;
 import io.skep.camunda7.api.EngineService;
 import io.skep.camunda7.api.JobControl;
@@ -21,7 +22,6 @@ import io.skep.camunda7.jobs.JobWorkers;
 import io.skep.camunda7.jobs.RetrySettings;
 import io.skep.camunda7.management.ManagementCalls;
 import io.skep.camunda7.repository.Definitions;
-import io.skep.camunda7.services.Cluster;
 import io.skep.camunda7.services.ServicesConfiguration;
 import io.skep.camunda7.variables.VariableConverter;
 import io.skep.spring.SkepAutoConfiguration;
@@ -97,7 +97,7 @@ public class Camunda7AutoConfiguration {
         reference ->
             client.download(
                 "/v2/documents/"
-                    + URLEncoder.encode(reference.path("documentId").asText(), UTF_8)
+                    + URLEncoder.encode(new DocumentReference(reference).documentId(), UTF_8)
                         .replace("+", "%20")));
   }
 
@@ -118,7 +118,7 @@ public class Camunda7AutoConfiguration {
 
     var deployer = new Deployer(client, properties.startupTimeout(), controlOf(context));
     Map<String, byte[]> converted = deployer.convert(files, conversionOptions(properties, context));
-    files.forEach(context.getBean(Cluster.class)::addModel);
+    files.values().forEach(context.getBean(VariableConverter.class)::storePropertiesReadBy);
     // In Camunda 7, this property does not affect a process application.
     boolean deploysByDefault =
         engine.isProcessApplication()
