@@ -22,6 +22,7 @@ import io.skep.camunda7.jobs.JobWorkers;
 import io.skep.camunda7.jobs.RetrySettings;
 import io.skep.camunda7.management.ManagementCalls;
 import io.skep.camunda7.repository.Definitions;
+import io.skep.camunda7.services.Cluster;
 import io.skep.camunda7.services.ServicesConfiguration;
 import io.skep.camunda7.variables.VariableConverter;
 import io.skep.spring.SkepAutoConfiguration;

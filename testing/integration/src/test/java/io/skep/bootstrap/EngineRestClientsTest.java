@@ -298,7 +298,7 @@ class EngineRestClientsTest {
   }
 
   @Test
-  void shouldTellWhyAMessageHasNoSingleReceiver() {
+  void shouldReportWhyAMessageHasNoSingleReceiver() {
     // given
     deploy("twins", "<task id='a'/>", catching("message", "twins"));
     List<String> twins = List.of(start("twins", "t", "{}"), start("twins", "t", "{}"));

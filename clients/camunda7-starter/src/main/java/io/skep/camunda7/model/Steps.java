@@ -68,7 +68,7 @@ public final class Steps {
     return exits.size() > 1;
   }
 
-  /// Returns the origins of the transactions that go on in another instance.
+  /// Returns the origins of the transactions that continue in another instance.
   ///
   /// @param id of a call activity, or of the process for its end
   public List<Origin> leaving(String id) {

@@ -291,7 +291,7 @@ class ReplicasIT {
   }
 
   @Test
-  void shouldRetryAsTheTransactionWasRetriedAndLetOtherPathsGoOn() {
+  void shouldRetryAsTheTransactionWasRetriedAndLetOtherPathsContinue() {
     // when
     long sinceNanos = System.nanoTime();
     String key = run("failing", 0);

@@ -152,7 +152,7 @@ final class Mappings {
         .ifPresent(type -> add(node, direction, at, type, target + SUFFIX));
   }
 
-  /// Tells the starter the Java type of a task's result. A loop cannot have output mappings.
+  /// Gives the starter the Java type of a task's result. A loop cannot have output mappings.
   void setType(Element task, String variable, String type) {
     boolean isLoop = task.child("multiInstanceLoopCharacteristics") != null;
     if (isForStarter && !isLoop && Feel.isPlainName(variable))
