@@ -88,15 +88,15 @@ class EnginePropertiesTest {
     String warning =
         of(
                 Vendor.OPERATON,
-                "operaton.bpm.admin-user.id=hunter1",
-                "OPERATON_BPM_ADMINUSER_PASSWORD=hunter2",
+                "operaton.bpm.webapp.application-path=hunter1",
+                "OPERATON_BPM_WEBAPP_CSRF_COOKIENAME=hunter2",
                 "operaton.bpm.filter.create=hunter3")
             .warning()
             .orElseThrow();
 
-    assertTrue(
-        warning.contains("OPERATON_BPM_ADMINUSER_PASSWORD, operaton.bpm.admin-user.id, "), warning);
-    assertTrue(warning.contains("operaton.bpm.filter.create: "), warning);
+    String names =
+        "OPERATON_BPM_WEBAPP_CSRF_COOKIENAME, operaton.bpm.filter.create, operaton.bpm.webapp.application-path: ";
+    assertTrue(warning.contains(names), warning);
     assertFalse(warning.contains("hunter"), warning);
   }
 

@@ -53,6 +53,11 @@ class ErrorTextsTest {
           entry("connection/Api.java", 2),
           // Only the message of a NullPointerException names the call that returned null.
           entry("code/InternalContext.java", 1),
+          // They remove the stack trace from a failure that the starter has reported.
+          entry("history/PastIncident.java", 1),
+          entry("services/IncidentSearch.java", 1),
+          // Its `reason` is the provider's status code.
+          entry("agent/OpenAiResponses.java", 1),
           // Operaton names its page limit only in a message.
           entry("operaton/EngineApi.java", 1),
           // Spring MVC reacts to certain words in a message, so they must be hidden from it.

@@ -94,14 +94,6 @@ class EngineRestClientsTest {
   }
 
   @Test
-  void shouldSayHowToUseATenant() {
-    Answer answer = send("POST /process-definition/key/drawn/tenant-id/blue/start", "");
-
-    assertEquals(400, answer.status());
-    assertTrue(answer.body().contains("multiTenancy.enabled"), answer::body);
-  }
-
-  @Test
   void shouldListCountAndDeleteInstances() {
     // given
     deploy("listed", USER_TASK.formatted("a"), USER_TASK.formatted("b"));

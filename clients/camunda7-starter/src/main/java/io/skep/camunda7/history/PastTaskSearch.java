@@ -66,10 +66,10 @@ final class PastTaskSearch extends PastSearch<PastTask> {
     return where("elementId", "$in", keys);
   }
 
-  public Object taskDeleteReason(String reason) {
-    if (required(reason).equals("completed")) return where("state", "$eq", "COMPLETED");
+  public Object taskDeleteReason(String wanted) {
+    if (required(wanted).equals("completed")) return where("state", "$eq", "COMPLETED");
     where("state", "$eq", "CANCELED");
-    return keepEqual("reason", PastTask::getDeleteReason, reason);
+    return keepEqual("reason", PastTask::getDeleteReason, wanted);
   }
 
   public Object taskAssignee(String userId) {

@@ -1,5 +1,6 @@
 package io.skep.camunda7.services;
 
+import java.util.Objects;
 import io.skep.api.model.CorrelateMessageRequest;
 import io.skep.api.model.Incident;
 import io.skep.api.model.Job;
@@ -172,20 +173,25 @@ final class LastWrite {
                   && !each.change.throwsSignals());
       if (isCovered && isStrict && each.commandId == null) own.remove(each);
     }
-    requireNoFailure(read, wait, strict);
+    requireNoFailure(read, trees, wait, strict);
   }
 
-  private void requireNoFailure(Read read, Wait wait, List<Write> strict) {
+  private void requireNoFailure(Read read, CallTrees trees, Wait wait, List<Write> strict) {
     List<Write> causes =
         strict.stream()
             .filter(each -> !each.isCheckedForFailure && each.change.movesInstances())
+            .filter(each -> trees.areAffectedBy(each.change))
             .toList();
     causes.forEach(each -> each.isCheckedForFailure = each.commandId == null);
     // A query for incidents reports the failure itself.
     if (causes.isEmpty() || read.call().contains("Incident")) return;
+    List<ProcessInstance> changed =
+        read.namesInstances() || causes.stream().anyMatch(each -> each.change.instance() == null)
+            ? wait.instances()
+            : causes.stream().map(each -> Objects.requireNonNull(each.change.instance())).toList();
     // The margin covers the duration of the command, and the difference between the clocks.
     Duration age = Duration.ofNanos(System.nanoTime() - causes.get(0).atNanos + GRACE_NANOS);
-    Incident failed = jobs.failureIn(wait.instances(), System.currentTimeMillis() - age.toMillis());
+    Incident failed = jobs.failureIn(changed, System.currentTimeMillis() - age.toMillis());
     if (failed != null)
       throw cluster.failure(
           "Expected %s to show the result of this thread's change, but the code of '%s' in the instance %s has failed. Skep has raised an incident instead of rolling the change back: remove the cause and resolve it, or delete the instance. Cause: %s",

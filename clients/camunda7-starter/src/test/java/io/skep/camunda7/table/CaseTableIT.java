@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.Test;
 import com.example.table.TableApplication;
 import io.skep.camunda7.table.Run.Desk;
 import io.skep.harness.ClusterSpec;
@@ -121,6 +122,13 @@ class CaseTableIT {
   @TestFactory
   Stream<DynamicTest> shouldGiveTheResultOfCamunda7OrAdvice() {
     return Cases.all().map(each -> DynamicTest.dynamicTest(each.name(), () -> check(each)));
+  }
+
+  @Test
+  void shouldSayHowToUseATenantWithoutMultiTenancy() {
+    var thrown = assertThrows(RuntimeException.class, () -> rest.start("plain/tenant-id/blue"));
+
+    assertTrue(thrown.getMessage().contains("multiTenancy.enabled"), thrown::getMessage);
   }
 
   private static void check(Case row) {

@@ -23,9 +23,7 @@ class FieldsByNameRuleTest {
           // The application's variables. The package `variables` is exempt too.
           "camunda7/code/JobScope",
           "camunda7/code/JobTask",
-          "camunda7/code/JobVariables",
           "camunda7/code/RunningJob",
-          "camunda7/externaltask/Fetch",
           "camunda7/services/Receivers",
           "camunda7/services/Scope",
           // The converter's job headers.
