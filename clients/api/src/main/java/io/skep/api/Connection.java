@@ -6,14 +6,15 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BiFunction;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
@@ -105,23 +106,39 @@ public final class Connection implements AutoCloseable {
           "Expected credentials that are valid in an HTTP header, but they contain invalid characters",
           null);
     }
-    HttpResponse<byte[]> response = await(builder.build(), limit);
-    return new Response(
-        request.method(),
-        uri,
-        request.headers().containsKey("Authorization") || header != null,
-        response.statusCode(),
-        response.headers().firstValue("Content-Type").orElse(""),
-        response.headers().firstValue("Retry-After").isPresent(),
-        response.body());
+    return await(
+        builder.build(),
+        limit,
+        (head, content) ->
+            new Response(
+                request.method(),
+                uri,
+                request.headers().containsKey("Authorization") || header != null,
+                head.statusCode(),
+                head.headers().firstValue("Content-Type").orElse(""),
+                head.headers().firstValue("Retry-After").isPresent(),
+                content));
   }
 
   /// The client's own timeout ends with the headers of a response, but the body may stall too.
-  private HttpResponse<byte[]> await(HttpRequest request, Duration limit)
+  private Response await(
+      HttpRequest request,
+      Duration limit,
+      BiFunction<HttpResponse.ResponseInfo, byte[], Response> reader)
       throws IOException, InterruptedException {
-    var response = client.sendAsync(request, BodyHandlers.ofByteArray());
+    // The future of sendAsync completes in the common pool, which an application can keep busy.
+    var answer = new CompletableFuture<Response>();
+    var response =
+        client.sendAsync(
+            request,
+            head ->
+                HttpResponse.BodySubscribers.mapping(
+                    HttpResponse.BodySubscribers.ofByteArray(),
+                    content -> answer.complete(reader.apply(head, content))));
     try {
-      return response.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+      return (Response)
+          CompletableFuture.anyOf(answer, response.thenCompose(done -> answer))
+              .get(limit.toMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException e) {
       if (e.getCause() instanceof Error error) throw error;
       throw e.getCause() instanceof IOException cause ? cause : new IOException(e.getCause());

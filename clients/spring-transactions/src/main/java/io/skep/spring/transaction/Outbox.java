@@ -148,7 +148,11 @@ public final class Outbox implements SmartLifecycle {
     // Another thread takes no part in the transaction, whichever manager has begun it.
     if (isLatest && isInTransaction() && row != null && row.status() == Status.PENDING)
       row =
-          CompletableFuture.supplyAsync(() -> Optional.ofNullable(own.row(id))).join().orElse(null);
+          CompletableFuture.supplyAsync(
+                  () -> Optional.ofNullable(own.row(id)),
+                  task -> new Thread(task, "skep-outbox-read").start())
+              .join()
+              .orElse(null);
     if (row == null || row.status() != Status.PENDING) return Progress.ANSWERED;
     return row.waits() > 0 ? Progress.TOO_EARLY : Progress.UNSENT;
   }
