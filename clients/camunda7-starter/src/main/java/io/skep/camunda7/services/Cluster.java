@@ -1,6 +1,5 @@
 package io.skep.camunda7.services;
 
-
 import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.api.model.ElementInstance;
 import io.skep.api.model.ProcessDefinition;

@@ -1,6 +1,5 @@
 package io.skep.camunda7.services;
 
-import java.util.Objects;
 import io.skep.api.model.CorrelateMessageRequest;
 import io.skep.api.model.Incident;
 import io.skep.api.model.Job;
@@ -18,6 +17,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.ClassUtils;
