@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.api.model.Incident;
 import io.skep.api.model.Job;
 import io.skep.api.model.ProcessInstance;
+import io.skep.camunda7.api.FailureTexts;
 import io.skep.camunda7.api.UnsupportedCallException;
 import io.skep.camunda7.externaltask.ExternalJob;
 import io.skep.camunda7.query.Values;
@@ -103,21 +104,7 @@ final class PastIncident extends PastItem {
   public @Nullable String getIncidentMessage() {
     if (cause != null) return null;
     String text = item.errorMessage();
-    return isExternal() ? ExternalJob.messageIn(text) : exceptionMessageIn(text);
-  }
-
-  /// The starter reports a failure as a stack trace, which a list of its causes may precede.
-  static @Nullable String exceptionMessageIn(String text) {
-    int frames = text.indexOf("\n\tat ");
-    if (frames < 0) return text;
-    String head = text.substring(0, frames).stripTrailing();
-    for (int at = head.indexOf("\n\n"); at >= 0; at = head.indexOf("\n\n", at + 1)) {
-      if (!head.startsWith(head.substring(at + 2) + "\n")) continue;
-      head = head.substring(at + 2);
-      break;
-    }
-    int colon = head.indexOf(": ");
-    return colon < 0 ? null : head.substring(colon + 2);
+    return isExternal() ? ExternalJob.messageIn(text) : FailureTexts.exceptionMessageIn(text);
   }
 
   public boolean isOpen() {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.api.model.Job;
 import io.skep.api.model.ProcessInstance;
 import io.skep.api.model.Timer;
+import io.skep.camunda7.api.FailureTexts;
 import io.skep.camunda7.api.UnsupportedCallException;
 import io.skep.camunda7.jobs.Origins.Found;
 import io.skep.camunda7.model.Gate;
@@ -106,17 +107,8 @@ record PendingJob(
     return retries;
   }
 
-  /// Skep's text has the exception's causes, an empty line, and the stack trace.
   public @Nullable String getExceptionMessage() {
-    int trace = error.indexOf("\n\tat ");
-    if (trace < 0) return Values.orNull(error);
-    String head = error.substring(0, trace);
-    for (int at = head.indexOf("\n\n"); at >= 0; at = head.indexOf("\n\n", at + 1)) {
-      if (!head.startsWith(head.substring(at + 2))) continue;
-      head = head.substring(at + 2);
-      break;
-    }
-    return Values.orNull(head.replaceFirst("^[\\w.$]+(: |$)", ""));
+    return error.isEmpty() ? null : FailureTexts.exceptionMessageIn(error);
   }
 
   public @Nullable String getFailedActivityId() {
