@@ -211,9 +211,9 @@ final class Turns {
     return Outcome.WAIT;
   }
 
-  private static boolean prevails(Job one, Job other) {
-    if (isAwaited(one) != isAwaited(other)) return isAwaited(one);
-    return Long.parseLong(one.jobKey()) < Long.parseLong(other.jobKey());
+  private static boolean prevails(Job job, Job rival) {
+    if (isAwaited(job) != isAwaited(rival)) return isAwaited(job);
+    return Long.parseLong(job.jobKey()) < Long.parseLong(rival.jobKey());
   }
 
   private static boolean isAwaited(Job job) {

@@ -192,7 +192,9 @@ public abstract class ItemQuery<T extends ItemQuery.Item> {
         new Read(type + "Query." + method, ids(), businessIds, List.of(), this::isRightDespite));
     return candidates().stream()
         .filter(each -> criteria.stream().allMatch(criterion -> criterion.test(each)))
-        .sorted(order.stream().reduce((one, other) -> 0, Comparator::thenComparing))
+        .sorted(
+            order.stream()
+                .reduce(Comparator.comparingInt(unsorted -> 0), Comparator::thenComparing))
         .skip(first)
         .limit(max)
         .map(each -> cluster.api.proxy("engine.runtime." + type, each))

@@ -71,7 +71,7 @@ public final class TaskSearch extends Search {
   List<JsonNode> find(Map<String, ?> filter, List<Map<String, String>> sort, int limit) {
     if (sort.stream().noneMatch(each -> LOCAL_ORDERS.contains(each.get("field"))))
       return super.find(filter, sort, limit);
-    Comparator<UserTask> order = (one, other) -> 0;
+    Comparator<UserTask> order = Comparator.comparingInt(unsorted -> 0);
     for (Map<String, String> each : sort) {
       Comparator<UserTask> next = comparator(String.valueOf(each.get("field")));
       order = order.thenComparing("DESC".equals(each.get("order")) ? next.reversed() : next);
