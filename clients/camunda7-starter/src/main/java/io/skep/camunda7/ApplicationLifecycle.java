@@ -19,6 +19,7 @@ final class ApplicationLifecycle implements SmartLifecycle, DisposableBean, Serv
   private final ServedJobs jobs;
   private final Supplier<JobWorkers> newWorkers;
   private volatile @Nullable JobWorkers workers;
+  private volatile @Nullable EngineRegistration registration;
   private volatile boolean isRunning;
   private boolean wasStarted;
 
@@ -36,6 +37,10 @@ final class ApplicationLifecycle implements SmartLifecycle, DisposableBean, Serv
 
   @Override
   public synchronized void start() {
+    EngineApi api = engine.api();
+    var entry = new EngineRegistration(api, context.getBean(api.type("engine.ProcessEngine")));
+    registration = entry;
+    entry.add();
     JobWorkers started = newWorkers.get();
     workers = started;
     started.start();
@@ -75,6 +80,8 @@ final class ApplicationLifecycle implements SmartLifecycle, DisposableBean, Serv
 
   @Override
   public void destroy() {
+    EngineRegistration entry = registration;
+    if (entry != null) entry.remove();
     JobWorkers running = workers;
     if (running == null) return;
     // Spring does not stop the lifecycle beans of a context that fails to start.

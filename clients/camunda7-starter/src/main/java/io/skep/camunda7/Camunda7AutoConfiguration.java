@@ -20,6 +20,7 @@ import io.skep.camunda7.jobs.JobExecutor;
 import io.skep.camunda7.jobs.JobHandler;
 import io.skep.camunda7.jobs.JobWorkers;
 import io.skep.camunda7.jobs.RetrySettings;
+import io.skep.camunda7.management.Continuations;
 import io.skep.camunda7.management.ManagementCalls;
 import io.skep.camunda7.repository.Definitions;
 import io.skep.camunda7.services.Cluster;
@@ -173,6 +174,7 @@ public class Camunda7AutoConfiguration {
   @Bean
   EngineService skepManagementCalls(
       Definitions definitions, JobExecutor executor, ApplicationContext context) {
+    definitions.cluster.findContinuations(new Continuations(definitions, executor)::of);
     return new EngineService(
         "engine.ManagementService", new ManagementCalls(definitions, executor, controlOf(context)));
   }

@@ -1,7 +1,10 @@
 package io.skep.camunda7;
 
 import io.skep.spring.SkepAutoConfiguration;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.boot.SpringBootVersion;
 import org.springframework.boot.autoconfigure.AutoConfigurationImportFilter;
 import org.springframework.boot.autoconfigure.AutoConfigurationMetadata;
@@ -12,6 +15,8 @@ import org.springframework.core.env.Environment;
 /// If the embedded engine is to run, excludes the outbox instead, unless the application enables
 /// it. Also stops the startup on a version of Spring Boot that the starter cannot run on.
 public final class EmbeddedEngineFilter implements AutoConfigurationImportFilter, EnvironmentAware {
+  private static final Logger LOG = LoggerFactory.getLogger(EmbeddedEngineFilter.class);
+
   private boolean isEnabled = true;
   private boolean wantsOutbox;
 
@@ -36,7 +41,16 @@ public final class EmbeddedEngineFilter implements AutoConfigurationImportFilter
   public boolean[] match(@Nullable String[] classNames, AutoConfigurationMetadata metadata) {
     boolean[] isKept = new boolean[classNames.length];
     for (int i = 0; i < isKept.length; i++) isKept[i] = !isExcluded(classNames[i]);
+    if (isEnabled && Arrays.stream(classNames).anyMatch(EmbeddedEngineFilter::servesHttp))
+      LOG.warn(
+          "The application no longer serves the engine's REST API and web applications. Use the cluster's /engine-rest and console, and remove their starters");
     return isKept;
+  }
+
+  static boolean servesHttp(@Nullable String name) {
+    return name != null
+        && isEngineStarterClass(name)
+        && name.matches(".*\\.starter\\.(rest|webapp)\\..*");
   }
 
   private boolean isExcluded(@Nullable String name) {

@@ -8,6 +8,8 @@ import io.skep.api.model.SequenceFlows;
 import io.skep.camunda7.api.UnsupportedCallException;
 import io.skep.camunda7.deployment.OriginalFile;
 import io.skep.camunda7.deployment.SourceElement;
+import io.skep.camunda7.model.Continuation;
+import io.skep.camunda7.model.Gate;
 import io.skep.camunda7.repository.Definitions;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -22,7 +24,8 @@ import org.jspecify.annotations.Nullable;
 /// Derives Camunda 7's activity instances from the element instances of one process instance.
 ///
 /// Camunda 7 has none for link events, compensation boundary events and what the converter has
-/// added. At a joining gateway it has one for each token, where Skep has one for each join.
+/// added, and none yet for an element that waits for its asynchronous continuation. At a joining
+/// gateway it has one for each token, where Skep has one for each join.
 final class Activities {
   static final String BODY = "#multiInstanceBody";
 
@@ -37,6 +40,7 @@ final class Activities {
   private final Map<String, PastActivity> activities = new LinkedHashMap<>();
   private final List<PastActivity> tokens = new ArrayList<>();
   private @Nullable List<String> takenFlows;
+  private @Nullable List<Continuation> continuations;
 
   private Activities(
       Definitions definitions, ProcessInstance instance, List<ElementInstance> elements) {
@@ -80,10 +84,40 @@ final class Activities {
     if (source.kind().equals("boundaryEvent") && source.event().equals("compensate")) return;
     if (element.type().equals("MULTI_INSTANCE_BODY")
         && source.find("multiInstanceLoopCharacteristics").isEmpty()) return;
+    if (isAhead(element, source)) return;
     var span =
         new PastActivity.Span(
             element.startDate(), element.endDate(), element.state().equals("TERMINATED"));
     activities.put(element.elementInstanceKey(), activity(element, source, span));
+  }
+
+  /// Returns whether Camunda 7 would not have entered the element yet.
+  private boolean isAhead(ElementInstance element, SourceElement source) {
+    boolean isOfItems =
+        source.find("multiInstanceLoopCharacteristics").stream()
+            .anyMatch(Activities::isAsyncBefore);
+    if (!isAsyncBefore(source) && !isOfItems) return false;
+    if (source.kind().matches("(start|boundary)Event")) return waitsBehind(element, source);
+    if (!element.state().equals("ACTIVE")) return false;
+    if (continuations == null) continuations = definitions.cluster.continuationsOf(instance);
+    return continuations.stream()
+        .anyMatch(
+            each -> each.isInPlace() && each.elementKey().equals(element.elementInstanceKey()));
+  }
+
+  private static boolean isAsyncBefore(SourceElement source) {
+    return source.text("asyncBefore").equals("true") || source.text("async").equals("true");
+  }
+
+  /// No flow leads to these events, so their [Gate] follows them, behind that of a timer.
+  private boolean waitsBehind(ElementInstance event, SourceElement source) {
+    return elements.stream()
+        .filter(each -> BY_KEY.compare(each, event) > 0)
+        .filter(each -> each.elementInstanceScopeKey().equals(event.elementInstanceScopeKey()))
+        .filter(each -> !each.elementId().equals(event.elementId()))
+        .filter(each -> Gate.activityOf(each.elementId()).equals(event.elementId()))
+        .limit(source.event().equals("timer") ? 2 : 1)
+        .anyMatch(each -> !each.state().equals("COMPLETED"));
   }
 
   private PastActivity activity(

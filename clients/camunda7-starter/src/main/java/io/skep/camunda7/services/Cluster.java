@@ -7,6 +7,7 @@ import io.skep.api.model.ProcessDefinition;
 import io.skep.api.model.ProcessInstance;
 import io.skep.camunda7.api.EngineApi;
 import io.skep.camunda7.api.SendInterceptor;
+import io.skep.camunda7.model.Continuation;
 import io.skep.camunda7.query.Like;
 import io.skep.camunda7.variables.VariableConverter;
 import io.skep.spring.client.InstanceIds;
@@ -26,6 +27,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +49,9 @@ public final class Cluster {
   private final SkepClient client;
   private final InstanceIds ids;
   private volatile SendInterceptor interceptor = (command, send) -> send.get();
+
+  private volatile Function<ProcessInstance, List<Continuation>> continuations =
+      instance -> List.of();
 
   volatile Predicate<Job> isHeld = job -> false;
   volatile StartVariables startVariables = (given, processId, definitionKey) -> given;
@@ -239,6 +244,16 @@ public final class Cluster {
   /// Names the jobs that wait for `executeJob`, so that no read waits for them.
   public void skipJobs(Predicate<Job> held) {
     isHeld = job -> call(() -> held.test(job));
+  }
+
+  /// Sets what answers [#continuationsOf].
+  public void findContinuations(Function<ProcessInstance, List<Continuation>> finder) {
+    continuations = finder;
+  }
+
+  /// Returns the asynchronous continuations at which an instance waits.
+  public List<Continuation> continuationsOf(ProcessInstance instance) {
+    return continuations.apply(instance);
   }
 
   public String tenantOr(@Nullable String chosen) {

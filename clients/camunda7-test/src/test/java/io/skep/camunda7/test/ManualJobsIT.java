@@ -29,6 +29,7 @@ import org.camunda.bpm.engine.ProcessEngineException;
 import org.camunda.bpm.engine.history.HistoricVariableInstance;
 import org.camunda.bpm.engine.impl.cfg.AbstractProcessEnginePlugin;
 import org.camunda.bpm.engine.impl.util.ClockUtil;
+import org.camunda.bpm.engine.runtime.ActivityInstance;
 import org.camunda.bpm.engine.runtime.Job;
 import org.camunda.bpm.engine.runtime.ProcessInstance;
 import org.junit.jupiter.api.AfterEach;
@@ -109,6 +110,42 @@ class ManualJobsIT {
         .hasPassedInOrder("filed", "price", "rate", "review", "payment", "archive", "closed")
         .hasVariables("total");
     assertThrows(AssertionError.class, () -> assertThat(instance).hasPassed("escalate"));
+  }
+
+  @Test
+  void shouldNotPassAnAsynchronousStartEventBeforeItsJob() {
+    ProcessInstance instance = start("claim", Map.of("nights", 3));
+    var filed =
+        historyService()
+            .createHistoricActivityInstanceQuery()
+            .processInstanceId(instance.getId())
+            .activityId("filed");
+    assertEquals(0, filed.count());
+
+    execute(job(instance));
+
+    assertEquals(1, filed.finished().count());
+  }
+
+  @Test
+  void shouldListAWaitingContinuationAsATransitionOnly() {
+    Map.of("claim", "filed", "lateFailure", "prepare")
+        .forEach(
+            (process, activity) -> {
+              String id = start(process, Map.of()).getId();
+              ActivityInstance tree = runtimeService().getActivityInstance(id);
+
+              assertEquals(1, tree.getTransitionInstances(activity).length, activity);
+              assertEquals(id, tree.getChildTransitionInstances()[0].getParentActivityInstanceId());
+              assertEquals(0, tree.getChildActivityInstances().length, activity);
+              assertEquals(
+                  0,
+                  historyService()
+                      .createHistoricActivityInstanceQuery()
+                      .processInstanceId(id)
+                      .activityId(activity)
+                      .count());
+            });
   }
 
   @Test
