@@ -128,11 +128,11 @@ final class Expressions {
 
   /// Whether the starter has to compute a value that becomes a variable. JUEL's numbers are a
   /// `Long`, a `Double` or a `BigDecimal`, depending on the operands' classes, which FEEL does not
-  /// know.
+  /// know. Nor does FEEL know the class of an object's property.
   ///
   /// @param value must satisfy [#needsNoJava]
   boolean needsJavaType(Element at, Juel value) {
-    if (!options.starter() || !isNumber(value)) return false;
+    if (!options.starter() || !hasJavaType(value)) return false;
     // Java code cannot read the counts of a loop, or the response of a connector.
     return extraNames.isEmpty() && !readsLoopCount(at, value) && !jobs.canBeSkipped(at);
   }
@@ -142,12 +142,13 @@ final class Expressions {
         Translator.translate(value, namesAt(at)).variables(), COUNTERS.keySet());
   }
 
-  private static boolean isNumber(Juel value) {
+  private static boolean hasJavaType(Juel value) {
     return switch (value) {
       case Juel.Numeral _ -> true;
       case Juel.Unary(String operator, _) -> operator.equals("-");
       case Juel.Binary(String operator, _, _) -> operator.matches("[-+*/%]");
-      case Juel.Choice(_, Juel then, Juel otherwise) -> isNumber(then) || isNumber(otherwise);
+      case Juel.Choice(_, Juel then, Juel otherwise) -> hasJavaType(then) || hasJavaType(otherwise);
+      case Juel.Member(Juel target, _) -> !target.equals(new Juel.Name("execution"));
       default -> false;
     };
   }
