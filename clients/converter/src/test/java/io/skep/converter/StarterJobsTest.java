@@ -48,6 +48,15 @@ class StarterJobsTest {
   }
 
   @Test
+  void shouldLeaveAStoredPropertyToTheStarterWhichKnowsItsClass() {
+    Resource model =
+        around("<serviceTask id='x' c:expression='${order.price}' c:resultVariable='price'/>");
+
+    assertEquals(List.of(), jobTypes(Models.CONVERTER.convert(List.of(model)).getFirst()));
+    assertEquals(1, jobTypes(STARTER.convert(List.of(model)).getFirst()).size());
+  }
+
+  @Test
   @Tag("slow")
   void shouldLeaveCodeAndFieldExpressionsToTheStarter() {
     Conversion conversion = convert(STARTER);
