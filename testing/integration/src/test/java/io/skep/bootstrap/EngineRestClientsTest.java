@@ -85,7 +85,7 @@ class EngineRestClientsTest {
           <process id='scripted' isExecutable='true'>
             <startEvent id='s'/><sequenceFlow id='f' sourceRef='s' targetRef='a'/>
             <serviceTask id='a' c:type='external' c:topic='scripted'><extensionElements><c:inputOutput>
-              <c:inputParameter name='unused'><c:script scriptFormat='javascript'>execution.setVariable("n", 1);</c:script></c:inputParameter>
+              <c:inputParameter name='unused'><c:script scriptFormat='javascript'>execution.setVariable("n", Math.random());</c:script></c:inputParameter>
             </c:inputOutput></extensionElements></serviceTask>
           </process>
         </definitions>""";
