@@ -61,6 +61,8 @@ report('On Camunda 7, 2 orders have ended, 2 wait for approval, and 4 for their 
 execFileSync(SKEP, ['import', '--from', 'camunda7', 'http://127.0.0.1:8081/engine-rest', '--starter', '--suspend-source', '--no-progress'],
   {stdio: 'inherit'})
 await embedded.stop('SIGKILL')
+// A new column would invalidate the prepared statements of a running application.
+await recordWriters()
 const first = application('application', 'skep', 8081)
 await first.start()
 const fresh = [SMALL, LARGE, OVER_LIMIT].map((amount) => newOrder(amount))
@@ -71,7 +73,6 @@ report(`On Skep, the imported and the new orders have ended: ${await verify(orde
 // ---- two copies
 
 if (isLong) await Promise.all([first, broker].map((server) => server.stop('SIGTERM')))
-await recordWriters()
 const servers = [first, application('worker', 'skep', 8082), broker]
 await Promise.all(servers.filter((server) => !server.isReady).map((server) => server.start()))
 ports.push(8082)
