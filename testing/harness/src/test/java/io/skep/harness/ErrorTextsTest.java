@@ -54,7 +54,7 @@ class ErrorTextsTest {
           // Only the message of a NullPointerException names the call that returned null.
           entry("code/InternalContext.java", 1),
           // They remove the stack trace from a failure that the starter has reported.
-          entry("api/FailureTexts.java", 1),
+          entry("api/FailureTexts.java", 0),
           entry("services/IncidentSearch.java", 1),
           // Its `reason` is the provider's status code.
           entry("agent/OpenAiResponses.java", 1),
