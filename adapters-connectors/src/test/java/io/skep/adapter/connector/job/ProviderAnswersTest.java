@@ -249,6 +249,7 @@ class ProviderAnswersTest {
 
   /// A row whose name ends with the step of the session that gets the answers.
   private static Row mcpRow(String type, String transport, String step) {
+    @SuppressWarnings("InlineFormatString") // The name says what the long text is.
     String input =
         """
         {'data': {'transport': {'type': '%s', '%s': {'url': 'URL/mcp'}},
