@@ -43,7 +43,7 @@
   </process>
   <process id="booking" isExecutable="true">
     <startEvent id="b-start"><messageEventDefinition messageRef="asked"/></startEvent>
-    <serviceTask id="book" camunda:class="io.skep.camunda7.FurtherServicesIT$Book"/>
+    <serviceTask id="book" camunda:class="io.skep.camunda7.further.FurtherServicesIT$Book"/>
     <intermediateThrowEvent id="jump"><linkEventDefinition id="l1" name="rest"/></intermediateThrowEvent>
     <intermediateCatchEvent id="land"><linkEventDefinition id="l2" name="rest"/></intermediateCatchEvent>
     <subProcess id="check">
