@@ -21,6 +21,10 @@ class NumberTypesTest {
           ${nights * 2}         | true
           ${7}                  | true
           ${late ? -fee : none} | true
+          ${late ? fee : none}  | true
+          ${fees.get(kind)}     | true
+          ${now()}              | true
+          ${fees.size()}        | false
           ${nights > 2}         | false
           ${nights} nights      | false
           """)

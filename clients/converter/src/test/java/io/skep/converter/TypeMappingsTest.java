@@ -76,6 +76,8 @@ class TypeMappingsTest {
           source='id' target='id' | 'java.util.ArrayList<java.lang.Long>'                 | 'java.lang.Long'
           variables='all'         | 'java.util.ArrayList<java.util.List<java.lang.Long>>' | 'java.util.List<java.lang.Long>'
           variables='all'         | 'Json'                                                | null
+          source='id' target='id' | '{/0#=7.00;/10#=1.0}java.util.ArrayList<Decimal>'     | '{#=7.00}Decimal'
+          source='id' target='id' | '{/0*=java.lang.Long;/1*=java.lang.Short}'            | '{*=java.lang.Long}'
           source='id' target='id' | null                                                  | null
           """)
   void shouldPassTheItemOfALoopWithTheElementTypeOfItsCollection(

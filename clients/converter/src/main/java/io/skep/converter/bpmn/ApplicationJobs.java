@@ -19,6 +19,9 @@ final class ApplicationJobs {
   /// Runs before the model's own start listeners, as input parameters do.
   private static final String EVALUATE_INPUTS = "camunda7:evaluate-inputs";
 
+  /// Runs before the model's own end listeners, as `camunda:out` does.
+  private static final String EVALUATE_RESULTS = "camunda7:evaluate-results";
+
   private record Listener(Element node, String event, String jobType) {}
 
   /// @param isNeeded false for a condition that is FEEL, and that the job evaluates only to find
@@ -96,6 +99,18 @@ final class ApplicationJobs {
     add(new Listener(node, "start", EVALUATE_INPUTS), step(name, value));
   }
 
+  /// Has the application set a variable to an expression over the variables of a called instance.
+  ///
+  /// @return the local variable that must hold these variables
+  String evaluateResult(Element call, String target, boolean isLocal, String source) {
+    String variable = "_evaluated" + ++variables;
+    // The starter of release 0.4 ignores `result`, and only clears that variable.
+    ObjectNode step = JsonNodeFactory.instance.objectNode().put("variable", variable);
+    step.set("result", expression(source).put("target", target).put("local", isLocal));
+    add(new Listener(call, "end", EVALUATE_RESULTS), step);
+    return variable;
+  }
+
   boolean evaluatesInputs(Element node) {
     return steps.containsKey(new Listener(node, "start", EVALUATE_INPUTS));
   }
@@ -126,7 +141,7 @@ final class ApplicationJobs {
   private static void write(Listener listener, ArrayNode steps) {
     Element added = Model.zeebe(listener.node(), "executionListeners").add("executionListener");
     added.set("eventType", listener.event()).set("type", listener.jobType());
-    if (listener.jobType().equals(EVALUATE_INPUTS)) added.moveBehind(Set.of());
+    if (!listener.jobType().equals(EVALUATE)) added.moveBehind(Set.of());
     Element headers = added.add("taskHeaders");
     Implementation.addHeader(headers, "evaluate", steps.toString());
     if (listener.node().is("exclusiveGateway")) Implementation.addHeader(headers, "until", "true");

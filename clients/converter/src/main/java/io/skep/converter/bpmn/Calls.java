@@ -8,6 +8,7 @@ import io.skep.converter.xml.Element;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.StringJoiner;
 
 /// Call activities.
 final class Calls {
@@ -53,7 +54,7 @@ final class Calls {
     called.set("propagateAllParentVariables", String.valueOf(ins.stream().anyMatch(Calls::isAll)));
     called.set("propagateAllChildVariables", String.valueOf(outs.stream().anyMatch(Calls::isAll)));
     for (Element in : ins) passIn(call, in, in == ins.getFirst());
-    for (Element out : outs) passOut(call, out, out == outs.getFirst());
+    for (Element out : outs) passOut(call, out, outs);
     if (mayCatchItself(call, process) && outs.stream().anyMatch(out -> isWatched(call, out))) {
       report.review(
           call,
@@ -95,10 +96,33 @@ final class Calls {
     }
   }
 
-  private void passOut(Element call, Element out, boolean isFirst) {
+  private void passOut(Element call, Element out, List<Element> outs) {
     String prefix = Model.isTrue(out.get("local")) ? OUT + Mappings.LOCAL : OUT;
-    if (!hasAll(out)) pass(call, prefix, out);
-    else if (!isFirst || !isAll(out)) Model.addProperty(call, prefix + "*", "all");
+    int index = outs.indexOf(out);
+    if (hasAll(out)) {
+      if (index > 0 || !isAll(out)) Model.addProperty(call, prefix + "*", "all");
+      return;
+    }
+    expressions.forgetRead();
+    pass(call, prefix, out);
+    String target = out.get("target").strip();
+    if (target.isEmpty() || !out.get("source").isBlank()) return;
+    List<String> read = List.copyOf(expressions.read());
+    boolean isFinal =
+        outs.subList(index + 1, outs.size()).stream()
+            .noneMatch(later -> hasAll(later) || later.get("target").strip().equals(target));
+    String variables = expressions.typedResult(call, out, isFinal);
+    if (variables != null)
+      Model.addProperty(call, OUT + Mappings.LOCAL + variables, "=" + withTypes(out, read));
+  }
+
+  /// The FEEL for a context of these variables and their type variables.
+  private String withTypes(Element at, List<String> variables) {
+    var context = new StringJoiner(", ", "{", "}");
+    for (String variable : variables)
+      for (String name : List.of(variable, variable + SUFFIX))
+        context.add(Feel.quote(name) + ": " + expressions.variable(at, name).text());
+    return context.toString();
   }
 
   private void pass(Element call, String prefix, Element mapping) {
@@ -174,6 +198,7 @@ final class Calls {
       String value = source(each).text();
       mappings.checkOrder(each, expressions.read(), changed);
       mappings.add(event, "input", each, value, target);
+      if (isForStarter) mappings.copyType(event, "input", each, value, target);
       if (!value.equals(target)) changed.add(target);
     }
   }

@@ -141,6 +141,13 @@ final class Compensations {
     if (isForStarter && Feel.isPlainName(item))
       TypeMappings.ofItem(item, activity)
           .ifPresent(type -> mappings.add(handler, "input", handler, type, item + SUFFIX));
+    if (!item.isEmpty() && source.get("inputCollection").contains("_evaluated")) {
+      report.handwork(
+          handler,
+          "The item '%s' loses its Java type in the compensation handler, because the collection of '%s' ends with the loop."
+              .formatted(item, activity.id()),
+          "Unless the items are texts or objects of your own classes, store the collection in a variable before the loop.");
+    }
 
     report.review(
         handler,

@@ -12,6 +12,7 @@ import io.skep.converter.juel.UntranslatableException;
 import io.skep.converter.report.Report;
 import io.skep.converter.report.Translations;
 import io.skep.converter.xml.Element;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -32,6 +33,7 @@ final class Expressions {
           "nrOfCompletedInstances", "numberOfCompletedInstances");
   private static final Feel FROM_ZERO =
       new Feel("loopCounter - 1", Feel.Type.NUMBER, false, Binding.SUM);
+  private static final String NO_JOB = "because no listener job can compute it here";
 
   private final ConversionOptions options;
   private final ApplicationJobs jobs;
@@ -85,6 +87,7 @@ final class Expressions {
             ? inApplication(at, source, ApplicationJobs.expression(source))
             : null;
     if (result != null) return result;
+    if (isPassedIn(at) && withoutTypeInFeel(at, source) != null) reportLostType(at, source, NO_JOB);
     jobs.translated(at, source);
     return feel(at, source, () -> JuelParser.parse(source));
   }
@@ -126,31 +129,138 @@ final class Expressions {
     }
   }
 
-  /// Whether the starter has to compute a value that becomes a variable. JUEL's numbers are a
-  /// `Long`, a `Double` or a `BigDecimal`, depending on the operands' classes, which FEEL does not
-  /// know. Nor does FEEL know the class of an object's property.
+  /// Whether the starter has to compute a value that becomes a variable, to keep its Java type.
   ///
   /// @param value must satisfy [#needsNoJava]
   boolean needsJavaType(Element at, Juel value) {
-    if (!options.starter() || !hasJavaType(value)) return false;
-    // Java code cannot read the counts of a loop, or the response of a connector.
-    return extraNames.isEmpty() && !readsLoopCount(at, value) && !jobs.canBeSkipped(at);
+    return options.starter() && JavaTypes.isNeededFor(value) && canComputeType(at, value);
   }
 
-  private boolean readsLoopCount(Element at, Juel value) {
-    return !Collections.disjoint(
-        Translator.translate(value, namesAt(at)).variables(), COUNTERS.keySet());
+  /// Java code cannot read the counts of a loop, or the response of a connector.
+  private boolean canComputeType(Element at, Juel value) {
+    return extraNames.isEmpty()
+        && !JavaTypes.isJodaTime(value)
+        && Collections.disjoint(variablesOf(at, value), COUNTERS.keySet());
   }
 
-  private static boolean hasJavaType(Juel value) {
-    return switch (value) {
-      case Juel.Numeral _ -> true;
-      case Juel.Unary(String operator, _) -> operator.equals("-");
-      case Juel.Binary(String operator, _, _) -> operator.matches("[-+*/%]");
-      case Juel.Choice(_, Juel then, Juel otherwise) -> hasJavaType(then) || hasJavaType(otherwise);
-      case Juel.Member(Juel target, _) -> !target.equals(new Juel.Name("execution"));
-      default -> false;
-    };
+  private Set<String> variablesOf(Element at, Juel value) {
+    return Translator.translate(value, namesAt(at)).variables();
+  }
+
+  /// The syntax of a stored value that FEEL can compute, but only without its Java type. Null for
+  /// any other value, and without the starter.
+  private @Nullable Juel withoutTypeInFeel(Element at, String source) {
+    if (!options.starter() || !extraNames.isEmpty()) return null;
+    try {
+      Juel syntax = JuelParser.parse(source);
+      boolean isCopied = JavaTypes.isCopy(syntax) && !isInCollection(at);
+      return JavaTypes.isNeededFor(syntax) && !isCopied && needsNoJava(at, syntax) ? syntax : null;
+    } catch (UntranslatableException _) {
+      return null;
+    }
+  }
+
+  /// Whether it is a part of a parameter's list or map. A connector needs no Java types.
+  private static boolean isInCollection(Element at) {
+    return (isWithin(at, "list") || isWithin(at, "map")) && !isWithin(at, "connector");
+  }
+
+  private static boolean isWithin(Element at, String name) {
+    for (Element each = at; each != null; each = each.parent()) if (each.is(name)) return true;
+    return false;
+  }
+
+  /// Reports a stored value that has become FEEL, if that loses its Java type.
+  void checkType(Element at, String source, Juel value) {
+    if (options.starter() && JavaTypes.isNeededFor(value)) reportLostType(at, source, NO_JOB);
+  }
+
+  private void reportLostType(Element at, String source, String reason) {
+    report.handwork(
+        at,
+        "The value of %s loses its Java type %s. A Long is then read as an Integer, a BigDecimal as a Double, and a Date as a String."
+            .formatted(Report.quote(source), reason),
+        "Unless the value is a String, a Boolean or an Integer, have a task store it in a variable first and copy that, or declare its type in skep.camunda7.variable-types.");
+  }
+
+  /// Leaves an output parameter's list or map to the application, if a part of it needs that.
+  @Nullable Feel collectionInApplication(Element parameter) {
+    List<Element> parts = parameter.tree();
+    if (hasFeelScript(parameter)
+        || parts.stream().noneMatch(part -> isInCollection(part) && needsApplication(part)))
+      return null;
+    return inApplication(parameter, parameter.get("name"), ApplicationJobs.valueOf(parameter));
+  }
+
+  /// Has the application compute an output parameter too, if its FEEL loses a Java type. The FEEL
+  /// remains for an interruption, at which no job runs.
+  ///
+  /// @param earlier the variables that earlier mappings set, which the job would not see
+  /// @return the local variable with the job's result, or null if there is no job
+  @Nullable String typedOutput(Element node, Element parameter, List<String> earlier) {
+    var untyped = new ArrayList<String>();
+    boolean isPossible =
+        !hasFeelScript(parameter)
+            && Collections.disjoint(Mappings.wordsInExpressions(parameter), earlier);
+    for (Element part : parameter.tree()) {
+      Juel syntax = withoutTypeInFeel(part, part.text());
+      if (syntax == null) continue;
+      untyped.add(part.text());
+      isPossible &= canComputeType(part, syntax);
+    }
+    if (untyped.isEmpty()) return null;
+    String source = untyped.getFirst();
+    String variable =
+        isPossible ? jobs.evaluate(parameter, ApplicationJobs.valueOf(parameter)) : null;
+    if (variable == null) reportLostType(parameter, source, NO_JOB);
+    else if (JavaTypes.canBeInterrupted(node))
+      reportLostType(parameter, source, "if an event interrupts the activity");
+    else reportJob(parameter, Report.quote(source));
+    return variable;
+  }
+
+  /// Has the application compute a `camunda:out` again when the call activity completes, if its
+  /// FEEL loses a Java type.
+  ///
+  /// @param isFinal false if a later mapping can replace the value
+  /// @return the local variable in which the job expects the variables that the expression reads,
+  ///   or null if there is no job
+  @Nullable String typedResult(Element call, Element out, boolean isFinal) {
+    String source = out.get("sourceExpression");
+    Juel syntax = withoutTypeInFeel(out, source);
+    if (syntax == null) return null;
+    Translation translation = Translator.translate(syntax, namesAt(out));
+    // The job runs in the calling instance, which has its own counter and keys.
+    if (!isFinal
+        || !canComputeType(out, syntax)
+        || translation.variables().contains("loopCounter")
+        || translation.feel().text().contains("camunda.processInstance")) {
+      reportLostType(out, source, NO_JOB);
+      return null;
+    }
+    if (JavaTypes.canPassEventOn(call))
+      reportLostType(out, source, "if the called process throws an error or an escalation");
+    else reportJob(out, Report.quote(source));
+    return jobs.evaluateResult(
+        call, out.get("target").strip(), Model.isTrue(out.get("local")), source);
+  }
+
+  /// A loop's collection, whose items become variables.
+  Feel items(Element loop, String source) {
+    Juel syntax = withoutTypeInFeel(loop, source);
+    if (syntax == null || JavaTypes.isSpinList(syntax)) return feel(loop, source);
+    Feel result =
+        canComputeType(loop, syntax)
+            ? inApplication(loop, source, ApplicationJobs.expression(source))
+            : null;
+    if (result != null) return result;
+    reportLostType(loop, source, NO_JOB);
+    return feel(loop, source);
+  }
+
+  private static boolean hasFeelScript(Element parameter) {
+    return parameter.tree().stream()
+        .anyMatch(part -> part.get("scriptFormat").equalsIgnoreCase("feel"));
   }
 
   /// Leaves an input parameter to the application if it needs the application, or if an earlier one
@@ -160,8 +270,7 @@ final class Expressions {
   boolean evaluatesInApplication(Element node, Element parameter) {
     if (!options.starter() || !Listeners.supports(node, "start")) return false;
     List<Element> parts = parameter.tree();
-    if (parts.stream().anyMatch(part -> part.get("scriptFormat").equalsIgnoreCase("feel")))
-      return false;
+    if (hasFeelScript(parameter)) return false;
     if (!jobs.evaluatesInputs(node) && parts.stream().noneMatch(this::needsApplication))
       return false;
     jobs.evaluateInput(node, parameter.get("name"), ApplicationJobs.valueOf(parameter));
@@ -179,16 +288,16 @@ final class Expressions {
     try {
       if (!options.starter()) return false;
       Juel syntax = JuelParser.parse(source);
-      boolean isStored = at.name().matches("(in|out)putParameter") || isPassedToCall(at);
-      return !needsNoJava(at, syntax) || (isStored && needsJavaType(at, syntax));
+      if (!needsNoJava(at, syntax)) return true;
+      return isPassedIn(at) && withoutTypeInFeel(at, source) != null && canComputeType(at, syntax);
     } catch (UntranslatableException _) {
       // The application could not parse it either.
       return false;
     }
   }
 
-  private static boolean isPassedToCall(Element at) {
-    return at.is("in") && at.get("businessKey").isBlank();
+  private static boolean isPassedIn(Element at) {
+    return isWithin(at, "inputParameter") || (at.is("in") && at.get("businessKey").isBlank());
   }
 
   private boolean isForApplication(String language, String resource) {

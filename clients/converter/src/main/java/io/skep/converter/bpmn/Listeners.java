@@ -212,6 +212,7 @@ final class Listeners {
     if (assignments.size() < listeners.size()) return false;
     assignments.forEach(
         (listener, assignment) -> {
+          expressions.checkType(listener, listener.get("expression"), assignment.value());
           Feel value = expressions.feel(listener, listener.get("expression"), assignment::value);
           mappings.add(node, "output", listener, value.text(), assignment.variable());
           listener.remove();

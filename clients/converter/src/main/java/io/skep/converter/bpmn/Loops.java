@@ -32,7 +32,7 @@ final class Loops {
     }
     Model.takeExtensions(loop, "failedJobRetryTimeCycle");
 
-    String list = collection.isEmpty() ? "" : collection(loop, collection);
+    String list = collection.isEmpty() ? "" : collection(loop, collection, !item.isEmpty());
     Feel size = Feel.atom("count(" + list + ")", Feel.Type.NUMBER);
     if (!cardinality.isEmpty()) {
       size = cardinality(loop, cardinality);
@@ -78,10 +78,9 @@ final class Loops {
     }
   }
 
-  private String collection(Element loop, String source) {
-    return JuelParser.hasExpression(source)
-        ? expressions.feel(loop, source).text()
-        : expressions.variable(loop, source).text();
+  private String collection(Element loop, String source, boolean hasItem) {
+    if (!JuelParser.hasExpression(source)) return expressions.variable(loop, source).text();
+    return (hasItem ? expressions.items(loop, source) : expressions.feel(loop, source)).text();
   }
 
   private Feel cardinality(Element loop, String source) {

@@ -138,14 +138,23 @@ final class Mappings {
   void convert(Element node, String direction, Element parameter) {
     if (direction.equals("input") && expressions.evaluatesInApplication(node, parameter)) return;
     expressions.forgetRead();
-    String value = valueOf(parameter);
-    if (direction.equals("input"))
-      checkOrder(parameter, expressions.read(), targets(node, direction));
-    add(node, direction, parameter, value, parameter.get("name"));
-    if (isForStarter) copyType(node, direction, parameter, value, parameter.get("name"));
+    boolean isOutput = direction.equals("output");
+    String name = parameter.get("name");
+    Feel whole = isOutput ? expressions.collectionInApplication(parameter) : null;
+    String value = whole == null ? valueOf(parameter) : whole.text();
+    if (!isOutput) checkOrder(parameter, expressions.read(), targets(node, direction));
+    String typed =
+        isOutput && whole == null
+            ? expressions.typedOutput(node, parameter, targets(node, direction))
+            : null;
+    String source =
+        typed == null ? value : "if %1$s != null then %1$s else %2$s".formatted(typed, value);
+    add(node, direction, parameter, source, name);
+    if (isForStarter) copyType(node, direction, parameter, typed == null ? value : typed, name);
   }
 
-  private void copyType(Element node, String direction, Element at, String value, String target) {
+  /// Adds a mapping for the type variable, if the FEEL `value` only reads a variable.
+  void copyType(Element node, String direction, Element at, String value, String target) {
     if (!Feel.isPlainName(target)) return;
     TypeMappings.variableIn(value)
         .map(source -> TypeMappings.ofItem(source, node).orElse(source + SUFFIX))

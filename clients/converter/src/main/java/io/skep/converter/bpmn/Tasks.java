@@ -200,6 +200,7 @@ final class Tasks {
     boolean isForEffect = syntax instanceof Juel.Method || syntax instanceof Juel.Member;
     if ((target.isEmpty() && isForEffect) || !expressions.needsNoJava(task, syntax)) return false;
     if (!target.isEmpty() && expressions.needsJavaType(task, syntax)) return false;
+    if (!target.isEmpty()) expressions.checkType(task, source, syntax);
     Juel value = syntax;
     expressions.forgetRead();
     String feel = expressions.feel(task, source, () -> value).text();

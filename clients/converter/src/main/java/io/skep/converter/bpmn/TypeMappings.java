@@ -33,9 +33,23 @@ final class TypeMappings {
     for (Element at = scope; at != null; at = at.parent()) {
       Element loop = loopOf(at);
       if (loop != null && loop.get("inputElement").equals(variable))
-        return variableIn(loop.get("inputCollection")).map(list -> elementType(list + SUFFIX));
+        return variableIn(loop.get("inputCollection")).map(list -> itemType(variable, list));
     }
     return Optional.empty();
+  }
+
+  /// The hints that the collection has for the item, such as a decimal's scale, and the element
+  /// type. In nested loops, the counter is that of the innermost.
+  private static String itemType(String item, String list) {
+    String type = list + SUFFIX;
+    String position =
+        "(if %2$s[loopCounter] = %1$s then loopCounter else index of(%2$s, %1$s)[1])"
+            .formatted(Feel.name(item), list);
+    String hints =
+        "for _hint in split(substring before(substring(%s, 2), \"}\"), \";\") return if matches(_hint, \"^/\" + string(%s - 1) + \"[^0-9]\") then replace(_hint, \"^/[0-9]+\", \"\") else null"
+            .formatted(type, position);
+    return "if %1$s != null and starts with(%1$s, \"{\") then \"{\" + string join(%2$s, \";\") + \"}\" + get or else(%3$s, \"\") else %3$s"
+        .formatted(type, hints, elementType(type));
   }
 
   private static String elementType(String type) {
