@@ -3,6 +3,7 @@
   xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" id="definitions" targetNamespace="travel">
   <error id="full" errorCode="FULL"/>
   <message id="asked" name="asked"/>
+  <message id="phoned" name="phoned"/>
   <process id="trip" name="Trip" isExecutable="true" camunda:versionTag="first" camunda:historyTimeToLive="P30D">
     <documentation>Books a trip</documentation>
     <startEvent id="start" camunda:initiator="traveler" camunda:formKey="app:start">
@@ -58,6 +59,7 @@
   </process>
   <process id="order" isExecutable="true">
     <startEvent id="o-start"/>
+    <startEvent id="o-phoned" camunda:formKey="app:phone"><messageEventDefinition messageRef="phoned"/></startEvent>
     <callActivity id="o-call" calledElement="shipping"/>
     <sequenceFlow id="o1" sourceRef="o-start" targetRef="o-call"/>
   </process>
@@ -65,6 +67,7 @@
     <startEvent id="s-start"/>
     <serviceTask id="ship" camunda:type="external" camunda:topic="ship"/>
     <boundaryEvent id="s-full" attachedToRef="ship"><errorEventDefinition errorRef="full"/></boundaryEvent>
+    <boundaryEvent id="s-late" attachedToRef="ship"><timerEventDefinition><timeDuration>P1D</timeDuration></timerEventDefinition></boundaryEvent>
     <endEvent id="shipped"/>
     <sequenceFlow id="s1" sourceRef="s-start" targetRef="ship"/>
     <sequenceFlow id="s2" sourceRef="ship" targetRef="shipped"/>

@@ -57,7 +57,11 @@ import org.springframework.core.env.Environment;
 @AutoConfiguration(after = SkepAutoConfiguration.class)
 @ConditionalOnProperty(name = Camunda7Properties.ENABLED, matchIfMissing = true)
 @EnableConfigurationProperties(Camunda7Properties.class)
-@Import({ServicesConfiguration.class, FurtherServicesConfiguration.class})
+@Import({
+  ServicesConfiguration.class,
+  FurtherServicesConfiguration.class,
+  FormerEndpointsConfiguration.class
+})
 public class Camunda7AutoConfiguration {
 
   @Bean

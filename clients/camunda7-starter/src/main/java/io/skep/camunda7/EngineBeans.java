@@ -3,8 +3,11 @@ package io.skep.camunda7;
 import io.skep.camunda7.api.EngineApi;
 import io.skep.camunda7.api.EngineService;
 import io.skep.camunda7.deployment.ApplicationModels;
+import io.skep.camunda7.jobs.JobExecutor;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -12,6 +15,7 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.beans.factory.support.BeanDefinitionRegistryPostProcessor;
 import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
 
 /// Replaces the beans of the embedded engine: removes what `@EnableProcessApplication` imports, and
@@ -63,6 +67,8 @@ final class EngineBeans implements BeanDefinitionRegistryPostProcessor {
         beans.getBeanNamesForType(api.type("engine.impl.cfg.ProcessEnginePlugin"), true, false))
       LOG.warn("The engine plugin '{}' has no effect, because no embedded engine runs", name);
 
+    MissingEngineBeans.explainIn(beans);
+    registerHealth(beans);
     register(beans, "processEngine", api.type(ENGINE), () -> engine(beans));
     for (Method getter : api.type("engine.ProcessEngineServices").getMethods()) {
       Class<?> type = getter.getReturnType();
@@ -72,6 +78,20 @@ final class EngineBeans implements BeanDefinitionRegistryPostProcessor {
     String bound = api.vendor().propertiesClass();
     if (api.has(bound))
       register(beans, nameOf(api.type(bound)), api.type(bound), () -> api.create(bound));
+  }
+
+  /// As with the embedded engine, an outage of the engine's store changes neither status.
+  private void registerHealth(ConfigurableListableBeanFactory beans) {
+    Environment environment = beans.getBean(Environment.class);
+    String vendor = api.vendor().propertyPrefix().replace(".bpm.", "");
+    if (!environment.getProperty("management.health." + vendor + ".enabled", Boolean.class, true))
+      return;
+    var registry = (BeanDefinitionRegistry) beans;
+    Map<String, String> name = Map.of("name", properties.engineName());
+    EngineHealth.register(registry, api.loader(), "processEngine", () -> true, name);
+    BooleanSupplier runs = () -> beans.getBean(ApplicationLifecycle.class).isRunning();
+    if (JobExecutor.isEnabled(environment, api.vendor()))
+      EngineHealth.register(registry, api.loader(), "jobExecutor", runs, Map.of());
   }
 
   private static String nameOf(Class<?> type) {

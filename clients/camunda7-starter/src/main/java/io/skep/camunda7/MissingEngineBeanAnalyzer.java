@@ -13,10 +13,6 @@ import org.springframework.core.env.Environment;
 @Order(Ordered.HIGHEST_PRECEDENCE)
 final class MissingEngineBeanAnalyzer
     extends AbstractFailureAnalyzer<NoSuchBeanDefinitionException> {
-  private static final String PARTS =
-      "org\\.(camunda|operaton|cibseven)\\.bpm\\.(application\\..*|container\\..*|spring\\.boot\\..*"
-          + "|engine\\.(impl\\..*|spring\\..*|ProcessEngineConfiguration))";
-
   private final Environment environment;
 
   MissingEngineBeanAnalyzer(Environment environment) {
@@ -27,13 +23,12 @@ final class MissingEngineBeanAnalyzer
   protected @Nullable FailureAnalysis analyze(
       Throwable failure, NoSuchBeanDefinitionException cause) {
     Class<?> type = cause.getBeanType();
-    if (type == null || cause.getNumberOfBeansFound() > 0 || !type.getName().matches(PARTS))
+    if (type == null || cause.getNumberOfBeansFound() > 0 || !MissingEngineBeans.isPart(type))
       return null;
     if (!environment.getProperty(Camunda7Properties.ENABLED, Boolean.class, true)) return null;
     return new FailureAnalysis(
-        "Injecting %s is not supported on Skep, because no embedded engine runs. %s"
-            .formatted(type.getName(), failure.getMessage()),
-        "Remove this dependency. You can inject ProcessEngine and its services.",
+        MissingEngineBeans.describe(type) + " " + failure.getMessage(),
+        MissingEngineBeans.ADVICE,
         cause);
   }
 }

@@ -1,13 +1,19 @@
 package com.example.table;
 
+import java.io.IOException;
 import java.io.Serializable;
+import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Date;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.camunda.bpm.engine.ProcessEngineException;
+import org.camunda.bpm.engine.delegate.BpmnError;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.camunda.bpm.engine.delegate.DelegateTask;
 import org.camunda.bpm.engine.delegate.DelegateVariableMapping;
+import org.camunda.bpm.engine.delegate.TaskListener;
 import org.camunda.bpm.engine.delegate.VariableScope;
 import org.camunda.bpm.engine.impl.context.Context;
 import org.camunda.bpm.engine.variable.VariableMap;
@@ -28,7 +34,58 @@ public class TableApplication {
 
   public record Parcel(String town, int grams) implements Serializable {}
 
+  /// JSON shows the type of none of its properties.
+  @SuppressWarnings("JavaUtilDate")
+  public static class Basket implements Serializable {
+    private static final long serialVersionUID = 1;
+
+    private long id = 7;
+    private BigDecimal price = new BigDecimal("10.10");
+    private Date placed = new Date(1_000);
+    private ArrayList<Object> items = new ArrayList<>(List.of(5L, new BigDecimal("2.50")));
+
+    public long getId() {
+      return id;
+    }
+
+    public BigDecimal getPrice() {
+      return price;
+    }
+
+    public Date getPlaced() {
+      return placed;
+    }
+
+    public List<Object> getItems() {
+      return items;
+    }
+  }
+
+  /// Throws the exception that the variable `kind` names.
+  public static class Refusal implements TaskListener {
+    @Override
+    public void notify(DelegateTask task) {
+      throw switch ((String) task.getVariable("kind")) {
+        case "engine" -> new ProcessEngineException("no", 21_000);
+        case "error" -> new BpmnError("no");
+        case "caught" -> new ArithmeticException("no");
+        default -> new IllegalArgumentException("no");
+      };
+    }
+  }
+
   public static class Work implements DelegateVariableMapping {
+    public void refuse(DelegateTask task) throws IOException {
+      if (task.getVariable("kind").equals("checked")) throw new IOException("no");
+      new Refusal().notify(task);
+    }
+
+    public void show(DelegateExecution execution, String name) {
+      Object value = execution.getVariable(name);
+      for (Object each : value instanceof List<?> list ? list : List.of(value))
+        LOG.add("%s %s %s".formatted(name, each.getClass().getSimpleName(), each));
+    }
+
     /// Takes long enough for the caller's next call to arrive before the result.
     public void calculate(DelegateExecution execution) throws InterruptedException {
       Thread.sleep(300);

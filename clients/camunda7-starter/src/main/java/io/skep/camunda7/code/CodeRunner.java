@@ -90,11 +90,15 @@ public final class CodeRunner {
         error = error.getCause();
       if (error == null) {
         InternalContext.explain(e);
-        Command caught = context.eventName() == null ? errorForClassOf(e, key, context) : null;
+        boolean isCatchable = context.eventName() == null || !job.userTask().action().isEmpty();
+        Command caught = isCatchable ? errorForClassOf(e, key, context) : null;
         if (caught == null) throw e;
+        if (context.eventName() != null)
+          throw listenerError("Catching the exception of a task listener with an error event", e);
         return caught;
       }
-      if (context.eventName() != null) throw listenerError(error);
+      if (context.eventName() != null)
+        throw listenerError("Throwing a BpmnError from a listener or an expression", error);
       String errorCode = (String) EngineApi.get(error, "getErrorCode");
       return Command.throwError(key, errorCode, error.getMessage(), context.variables.changes());
     } finally {
@@ -106,6 +110,11 @@ public final class CodeRunner {
           command.with("result", Map.of("type", "userTask", "corrections", context.corrections));
     String businessKey = context.assignedBusinessKey;
     return businessKey == null ? command : command.with("businessId", businessKey);
+  }
+
+  /// Returns what Camunda 7 throws to the caller if this task listener fails.
+  public Throwable refusalOf(ActivatedJob job, Code code, Throwable failure) {
+    return new ListenerRefusal(api, job, code).of(failure);
   }
 
   /// In Camunda 7, the assignment listeners follow the create or update listeners if one of these
@@ -153,11 +162,8 @@ public final class CodeRunner {
         || failure.getClass().getSimpleName().equals("ELException");
   }
 
-  private static UnsupportedCallException listenerError(Throwable error) {
-    var unsupported =
-        new UnsupportedCallException(
-            "Throwing a BpmnError from a listener or an expression",
-            "Move the code into a service task.");
+  private static UnsupportedCallException listenerError(String call, Throwable error) {
+    var unsupported = new UnsupportedCallException(call, "Move the code into a service task.");
     unsupported.initCause(error);
     return unsupported;
   }
@@ -223,11 +229,19 @@ public final class CodeRunner {
     boolean stopsAtTrue = "true".equals(code.header("until"));
     boolean isDecided = false;
     for (JsonNode step : code.json("evaluate")) {
+      if (step.has("result")) setResult(step, job);
       Object value = false;
       if (!isDecided) value = valueOf(step, job);
       job.variables.set(step.path("variable").asText(), value, true);
       isDecided |= stopsAtTrue && Boolean.TRUE.equals(value);
     }
+  }
+
+  /// Replaces the value that FEEL has computed for a `camunda:out` by one with its Java type.
+  private void setResult(JsonNode step, JobContext job) throws Exception {
+    JsonNode result = step.path("result");
+    Object value = valueOf(result, job.ofCalledInstance(step.path("variable").asText()));
+    job.variables.set(result.path("target").asText(), value, result.path("local").asBoolean());
   }
 
   private @Nullable Object valueOf(JsonNode value, JobContext job) throws Exception {

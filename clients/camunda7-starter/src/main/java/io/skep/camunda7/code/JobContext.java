@@ -47,6 +47,7 @@ final class JobContext {
   Code code;
 
   private String event;
+  private final ProcessModel model;
 
   JobContext(
       Application application,
@@ -54,6 +55,18 @@ final class JobContext {
       ModelElement element,
       Code code,
       ProcessModel model) {
+    this(application, job, element, code, model, null);
+  }
+
+  /// @param called the variables of a called instance, which replace the job's own
+  private JobContext(
+      Application application,
+      ActivatedJob job,
+      ModelElement element,
+      Code code,
+      ProcessModel model,
+      @Nullable ObjectNode called) {
+    this.model = model;
     this.application = application;
     this.job = job;
     this.element = element;
@@ -63,11 +76,11 @@ final class JobContext {
     variables =
         new JobVariables(
             application.converter(),
-            (ObjectNode) job.variables(),
-            isInLoop,
+            called == null ? (ObjectNode) job.variables() : called,
+            isInLoop && called == null,
             model.hasCamunda7Rules());
     localNames = model.localNames(element.id());
-    element.loopItems().forEach(variables::inferType);
+    if (called == null) element.loopItems().forEach(variables::inferType);
     execution =
         application.api().proxy("engine.delegate.DelegateExecution", new JobExecution(this, false));
     // The end listeners of a canceled user task run in the jobs of task listeners.
@@ -75,6 +88,13 @@ final class JobContext {
         job.kind().equals("TASK_LISTENER") && !"end".equals(eventName())
             ? application.api().proxy("engine.delegate.DelegateTask", new JobTask(this))
             : null;
+  }
+
+  /// Returns the context for a `camunda:out`.
+  ///
+  /// @param name of the variable in which the called instance has passed its own variables
+  JobContext ofCalledInstance(String name) {
+    return new JobContext(application, job, element, code, model, variables.storedObject(name));
   }
 
   /// Switches to a task listener that runs in the same job, with the changes made so far.

@@ -56,6 +56,11 @@ final class JobVariables {
     if (type != null) stored.put(VariableConverter.typeVariable(item), type);
   }
 
+  /// Returns a variable that is a JSON object as it is stored, or else an empty object.
+  ObjectNode storedObject(String name) {
+    return stored.get(name) instanceof ObjectNode object ? object : stored.objectNode();
+  }
+
   Set<String> names() {
     var names = new LinkedHashSet<>(VariableConverter.names(stored));
     names.addAll(written.keySet());

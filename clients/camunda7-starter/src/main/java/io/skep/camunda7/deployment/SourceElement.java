@@ -78,4 +78,12 @@ public record SourceElement(
             .toList();
     return texts.isEmpty() ? null : String.join("\n\n", texts);
   }
+
+  /// Returns the event at which a start by key or ID begins this process, or null if it has none.
+  public @Nullable SourceElement initialEvent() {
+    List<SourceElement> starts = find("startEvent");
+    for (SourceElement each : starts)
+      if (starts.size() == 1 || each.event().matches("|timer")) return each;
+    return null;
+  }
 }

@@ -33,7 +33,7 @@ final class ExternalJobSearch extends InstanceQuery<ExternalJob> {
   }
 
   public Object externalTaskIdIn(Set<String> ids) {
-    return where("jobKey", "$in", required(ids).stream().map(this::keyIn).toList());
+    return where("jobKey", "$in", notEmpty(ids).stream().map(this::keyIn).toList());
   }
 
   public Object topicName(String topic) {

@@ -9,9 +9,7 @@ import io.skep.camunda7.deployment.SourceElement;
 import io.skep.camunda7.repository.Definitions;
 import io.skep.camunda7.services.Cluster;
 import java.util.Collection;
-import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 
@@ -36,19 +34,13 @@ public final class FormCalls {
 
   private Form startForm(String definitionId) {
     ProcessDefinition definition = definitions.deployedProcess(definitionId);
-    List<SourceElement> starts =
+    SourceElement initial =
         definitions
             .processFile(CALL, definition.processDefinitionKey())
             .require(definition.processDefinitionId())
-            .find("startEvent");
-    SourceElement initial =
-        starts.stream()
-            .filter(each -> starts.size() == 1 || Set.of("", "timer").contains(each.event()))
-            .findFirst()
-            .orElseThrow(
-                () ->
-                    cluster.failure(
-                        "Expected a none start event in '%s', but there is none", definitionId));
+            .initialEvent();
+    if (initial == null)
+      throw cluster.failure("Expected a none start event in '%s', but there is none", definitionId);
     var scope = new FormScope(cluster, () -> FormScope.emptyMap(cluster));
     return new Form(
         cluster.api, beans, initial, scope, () -> definitions.proxy(definition), Object::new);

@@ -42,7 +42,7 @@ final class PastInstanceSearch extends PastSearch<PastInstance> {
   }
 
   public Object processInstanceIds(Set<String> ids) {
-    return whereInstanceIn("ids", ids);
+    return whereInstanceIn("ids", notEmpty(ids));
   }
 
   public Object superProcessInstanceId(String id) {
@@ -63,7 +63,7 @@ final class PastInstanceSearch extends PastSearch<PastInstance> {
   }
 
   public Object processDefinitionKeyNotIn(List<String> keys) {
-    return required(keys).isEmpty() ? this : where("processDefinitionId", "$notIn", keys);
+    return where("processDefinitionId", "$notIn", notEmpty(keys));
   }
 
   public Object processDefinitionName(String name) {
@@ -79,7 +79,7 @@ final class PastInstanceSearch extends PastSearch<PastInstance> {
   }
 
   public Object processInstanceBusinessKeyIn(String[] keys) {
-    return where("businessId", "$in", keys);
+    return where("businessId", "$in", notEmpty(Arrays.asList(required(keys))));
   }
 
   public Object processInstanceBusinessKeyLike(String pattern) {
@@ -150,8 +150,10 @@ final class PastInstanceSearch extends PastSearch<PastInstance> {
     return keep(
         criterion,
         instance ->
-            instance.activities(true).stream()
-                .anyMatch(each -> wanted.contains(each.getActivityId()) && condition.test(each)));
+            wanted.isEmpty()
+                || instance.activities(true).stream()
+                    .anyMatch(
+                        each -> wanted.contains(each.getActivityId()) && condition.test(each)));
   }
 
   public Object variableValueEquals(String name, @Nullable Object value) {

@@ -145,7 +145,7 @@ final class PastVariableSearch extends PastSearch<PastVariable> {
   }
 
   public Object taskIdIn(String[] ids) {
-    taskIds = required(ids).clone();
+    taskIds = required(ids).length == 0 ? null : ids.clone();
     return keepIn("task", PastVariable::getTaskId, ids);
   }
 
@@ -165,7 +165,7 @@ final class PastVariableSearch extends PastSearch<PastVariable> {
   }
 
   public Object variableNameIn(String[] names) {
-    counts.retainAll(Arrays.asList(required(names)));
+    counts.retainAll(notEmpty(Arrays.asList(required(names))));
     return where("name", "$in", names);
   }
 

@@ -90,7 +90,7 @@ public final class JobHandler {
     } catch (Exception | Error e) {
       stopExtending.run();
       try {
-        if (work.isAwaited() && !Retries.isOutage(e)) deny(job, e);
+        if (work.isAwaited() && !Retries.isOutage(e)) deny(work, e);
         else fail(work, e);
       } catch (SkepException second) {
         LOG.warn(
@@ -102,14 +102,16 @@ public final class JobHandler {
   }
 
   /// The task stays as it was, and the request that wanted to change it is rejected.
-  private void deny(ActivatedJob job, Throwable failure) {
+  private void deny(Work work, Throwable failure) {
+    ActivatedJob job = work.job();
     LOG.warn(
         "A listener of '{}' in the process instance {} has denied the action '{}'",
         job.elementId(),
         job.processInstanceKey(),
         job.userTask().action(),
         failure);
-    CodeFailures.record(Long.parseLong(job.userTask().userTaskKey()), failure);
+    CodeFailures.record(
+        Long.parseLong(job.userTask().userTaskKey()), runner.refusalOf(job, work.code(), failure));
     String text = Objects.requireNonNullElse(failure.getMessage(), failure.getClass().getName());
     client.post(
         "/v2/jobs/" + job.jobKey() + "/completion",

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("JavaUtilDate") // The engine's API has this type.
 final class JobSearch extends InstanceQuery<PendingJob> {
   private final PendingJobs jobs;
+  private final Map<String, Object> definition = new HashMap<>();
   private Map<String, Object> common = Map.of();
   private List<String> instanceKeys = List.of();
   private @Nullable String id;
@@ -61,11 +62,22 @@ final class JobSearch extends InstanceQuery<PendingJob> {
   @Override
   protected boolean complete(Map<String, Object> filter) {
     if (!super.complete(filter) || (id != null && !InstanceIds.isKey(id))) return false;
+    var own = new HashMap<>(filter);
+    own.putAll(definition);
+    jobs.control.beforeQuery(own);
+    if (!definition.isEmpty() && !hasOpenCall(own)) filter.putAll(definition);
     common = new HashMap<>(filter);
-    jobs.control.beforeQuery(common);
     filter.put("endTime", Map.of("$exists", false));
     filter.putAll(byKey("jobKey"));
     return true;
+  }
+
+  /// The code of a job can run or fail in a called instance, which has another definition.
+  private boolean hasOpenCall(Map<String, Object> instances) {
+    var calls = new HashMap<>(instances);
+    calls.put("type", "CALL_ACTIVITY");
+    calls.put("state", "ACTIVE");
+    return cluster.first("element-instances", calls) != null;
   }
 
   private Map<String, ?> byKey(String field) {
@@ -114,12 +126,12 @@ final class JobSearch extends InstanceQuery<PendingJob> {
   }
 
   public Object jobIds(Set<String> values) {
-    Set<String> ids = Set.copyOf(required(values));
+    Set<String> ids = Set.copyOf(notEmpty(values));
     return keep("ids", each -> ids.contains(each.id()) || ids.contains(each.key()));
   }
 
   public Object processInstanceIds(Collection<String> ids) {
-    return whereInstanceIn("ids", ids);
+    return whereInstanceIn("ids", notEmpty(ids));
   }
 
   public Object rootProcessInstanceId(String value) {
@@ -127,11 +139,13 @@ final class JobSearch extends InstanceQuery<PendingJob> {
   }
 
   public Object processDefinitionId(String value) {
-    return where("processDefinitionKey", "$eq", keyIn(value));
+    definition.put("processDefinitionKey", keyIn(value));
+    return keepEqual("definitionId", PendingJob::getProcessDefinitionId, value);
   }
 
   public Object processDefinitionKey(String key) {
-    return where("processDefinitionId", "$eq", key);
+    definition.put("processDefinitionId", required(key));
+    return keepEqual("definitionKey", PendingJob::getProcessDefinitionKey, key);
   }
 
   public Object executionId(String value) {

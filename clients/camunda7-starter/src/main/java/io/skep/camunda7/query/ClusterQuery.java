@@ -64,15 +64,17 @@ public abstract class ClusterQuery<T> extends Query<T> {
     return type.substring(type.lastIndexOf('.') + 1) + "Query";
   }
 
-  /// Adds a comparison to the search.
+  /// Adds a comparison to the search. As in Camunda 7, an empty list does not restrict it.
   ///
   /// @param operator such as `$eq`
   protected final Query<T> where(String field, String operator, @Nullable Object value) {
     Object given = required(value);
     if (given instanceof Object[] values) given = Arrays.asList(values);
-    comparisons
-        .computeIfAbsent(field, absent -> new LinkedHashMap<>())
-        .put(operator, given instanceof Date date ? Cluster.format(date) : given);
+    Map<String, Object> ofField =
+        comparisons.computeIfAbsent(field, absent -> new LinkedHashMap<>());
+    if (given instanceof Collection<?> values && values.isEmpty()) ofField.remove(operator);
+    else ofField.put(operator, given instanceof Date date ? Cluster.format(date) : given);
+    if (ofField.isEmpty()) comparisons.remove(field);
     return this;
   }
 
@@ -101,10 +103,7 @@ public abstract class ClusterQuery<T> extends Query<T> {
 
   private @Nullable Map<String, Object> filter() {
     var filter = new LinkedHashMap<String, Object>(comparisons);
-    boolean isEmpty =
-        comparisons.values().stream()
-            .anyMatch(each -> each.get("$in") instanceof Collection<?> list && list.isEmpty());
-    return complete(filter) && !isEmpty ? filter : null;
+    return complete(filter) ? filter : null;
   }
 
   @Override

@@ -23,7 +23,8 @@ public abstract class InstanceQuery<T> extends ClusterQuery<T> {
   }
 
   protected final Query<T> whereInstanceIn(String criterion, Collection<String> ids) {
-    instanceIds.put(criterion, required(ids).stream().map(this::required).toList());
+    if (required(ids).isEmpty()) instanceIds.remove(criterion);
+    else instanceIds.put(criterion, ids.stream().map(this::required).toList());
     return this;
   }
 

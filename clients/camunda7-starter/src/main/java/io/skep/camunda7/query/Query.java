@@ -3,6 +3,7 @@ package io.skep.camunda7.query;
 import io.skep.camunda7.api.EngineApi;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.Date;
 import java.util.HashSet;
@@ -65,9 +66,17 @@ public abstract class Query<T> {
     return keep(criterion, row -> wanted.equals(getter.of(row)));
   }
 
+  /// For the criteria whose empty list Camunda 7 refuses. It ignores that of the others.
+  protected final <V extends Collection<String>> V notEmpty(@Nullable V values) {
+    if (values != null && !values.isEmpty()) return values;
+    throw api.exception(
+        "engine.ProcessEngineException", "Expected values for the query, but there are none");
+  }
+
+  /// As in Camunda 7, an empty array does not restrict the query.
   protected final Query<T> keepIn(String criterion, Getter<T, String> getter, String[] values) {
     var wanted = new HashSet<>(Arrays.asList(required(values)));
-    return keep(criterion, row -> wanted.contains(getter.of(row)));
+    return keep(criterion, row -> wanted.isEmpty() || wanted.contains(getter.of(row)));
   }
 
   protected final Query<T> keepLike(String criterion, Getter<T, String> getter, String pattern) {

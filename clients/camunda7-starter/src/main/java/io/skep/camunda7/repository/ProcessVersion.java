@@ -49,8 +49,8 @@ final class ProcessVersion extends Version {
   }
 
   public boolean hasStartFormKey() {
-    return file("hasStartFormKey").require(getKey()).find("startEvent").stream()
-        .anyMatch(each -> each.attribute("formKey") != null);
+    SourceElement start = file("hasStartFormKey").require(getKey()).initialEvent();
+    return start != null && start.attribute("formKey") != null;
   }
 
   public boolean isStartableInTasklist() {

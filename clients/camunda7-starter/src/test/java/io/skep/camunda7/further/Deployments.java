@@ -51,6 +51,12 @@ final class Deployments {
                 trip.hasStartFormKey(),
                 trip.getDeploymentId().equals(second)));
     run.note(
+        "start forms",
+        () ->
+            rows(
+                repository.createProcessDefinitionQuery().deploymentId(second).list(),
+                each -> row(each.getKey(), each.getName(), each.hasStartFormKey())));
+    run.note(
         "model",
         () -> Bpmn.convertToString(repository.getBpmnModelInstance(trip.getId())).hashCode());
     run.note(

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.camunda.bpm.engine.ProcessEngine;
 import org.camunda.bpm.engine.ProcessEngineConfiguration;
@@ -140,6 +141,22 @@ public class FurtherServicesIT {
 
   @Test
   @Order(6)
+  void shouldApplyEachCriterionAsTheEngineDoes() {
+    for (ProcessEngine engine : List.of(camunda, skep))
+      engine.getRuntimeService().startProcessInstanceByKey("shipping");
+    Map<String, String> expected = Criteria.outcomes(camunda);
+
+    Map<String, String> actual = Criteria.outcomes(skep);
+
+    actual.values().removeIf(Criteria.UNSUPPORTED::equals);
+    assertTrue(actual.size() > 150, actual::toString);
+    actual.entrySet().removeAll(expected.entrySet());
+    actual.replaceAll((call, outcome) -> outcome + " instead of " + expected.get(call));
+    assertEquals(Map.of(), actual);
+  }
+
+  @Test
+  @Order(7)
   void shouldServeEarlierDeploymentsAndUseTheEnginesUsersAfterARestart() {
     application.close();
 

@@ -24,9 +24,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
+import org.camunda.bpm.engine.ManagementService;
+import org.camunda.bpm.engine.ProcessEngineException;
 import org.camunda.bpm.engine.RuntimeService;
 import org.camunda.bpm.engine.TaskService;
 import org.camunda.bpm.engine.task.Task;
@@ -313,6 +316,24 @@ class ReplicasIT {
             IllegalStateException.class,
             () -> CodeFailures.rethrow(bean(EngineApi.class), Long.parseLong(key), sinceNanos));
     assertEquals("sync is down", thrown.getMessage());
+    // In this thread, the first read would report the failure.
+    CompletableFuture.runAsync(() -> assertFindsJobsByTheirOwnDefinition(key)).join();
+  }
+
+  /// The job of the asynchronous call activity has failed in the called instance.
+  private static void assertFindsJobsByTheirOwnDefinition(String key) {
+    ManagementService management = bean(ManagementService.class);
+    assertEquals(0, management.createJobQuery().processDefinitionKey("failingChild").count());
+    assertEquals(
+        1,
+        management
+            .createJobQuery()
+            .processDefinitionKey("failing")
+            .activityId("failing-call")
+            .count());
+    assertEquals(
+        management.createJobQuery().processInstanceId(key).count(),
+        management.createJobQuery().processInstanceId(key).processDefinitionKey("failing").count());
   }
 
   private static String describe(Job job) {
@@ -342,15 +363,16 @@ class ReplicasIT {
 
     // when
     var invalid =
-        assertThrows(IllegalArgumentException.class, () -> tasks.complete(id, Map.of("ok", false)));
-    assertThrows(SecurityException.class, () -> tasks.claim(id, "eve"));
+        assertThrows(ProcessEngineException.class, () -> tasks.complete(id, Map.of("ok", false)));
+    var forbidden = assertThrows(ProcessEngineException.class, () -> tasks.claim(id, "eve"));
     bean(TransactionTemplate.class)
         .executeWithoutResult(_ -> tasks.complete(id, Map.of("ok", false)));
     Outbox outbox = bean(Outbox.class);
     AWAIT.until("the rejection", () -> outbox.rejectedCount() == 1);
 
     // then
-    assertEquals("bad form", invalid.getMessage());
+    assertEquals("bad form", invalid.getCause().getCause().getMessage());
+    assertEquals(SecurityException.class, forbidden.getCause().getCause().getClass());
     assertTrue(outbox.rejected().getFirst().reason().endsWith("bad form"));
     assertNull(taskOf(key).getAssignee());
     assertNull(runtime.getVariable(key, "ok"));

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import org.camunda.bpm.engine.ProcessEngine;
 import org.camunda.bpm.engine.ProcessEngineConfiguration;
 import org.camunda.bpm.engine.RuntimeService;
+import org.camunda.bpm.engine.impl.DefaultArtifactFactory;
 import org.camunda.bpm.engine.impl.jobexecutor.DefaultJobExecutor;
 import org.camunda.bpm.engine.runtime.ProcessInstance;
 import org.camunda.bpm.engine.spring.SpringProcessEngineConfiguration;
@@ -91,6 +92,7 @@ class CaseTableIT {
     configuration.setHistory(ProcessEngineConfiguration.HISTORY_NONE);
     configuration.setEnforceHistoryTimeToLive(false);
     configuration.setBeans(new HashMap<>(Map.of("work", new TableApplication.Work())));
+    configuration.setArtifactFactory(new DefaultArtifactFactory());
     configuration.getProcessEnginePlugins().add(new SpinProcessEnginePlugin());
     configuration.setFailedJobRetryTimeCycle(RETRIES);
     configuration.setJobExecutor(executor);

@@ -13,6 +13,7 @@ final class Cases {
             SignalCases.all(),
             QueryCases.all(),
             VariableCases.all(),
+            TypeCases.all(),
             ConflictCases.all(),
             CodeCases.all(),
             TransactionCases.all())

@@ -3,9 +3,11 @@ package io.skep.camunda7.table;
 import static com.example.table.TableApplication.LOG;
 import static io.skep.camunda7.table.Run.outcomeOf;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import org.camunda.bpm.engine.ProcessEngineException;
 
 /// The cases for changes of a task that are refused.
 final class ConflictCases {
@@ -15,6 +17,15 @@ final class ConflictCases {
 
   static List<Case> all() {
     return List.of(
+        refusal("Class", "unchecked"),
+        refusal("Class", "engine"),
+        refusal("Class", "error").refused("Move the code into a service task"),
+        refusal("Class", "caught").refused("Move the code into a service task"),
+        refusal("Expression", "unchecked"),
+        refusal("Expression", "checked"),
+        refusal("Expression", "engine"),
+        refusal("Script", "unchecked"),
+        refusal("Script", "checked"),
         new Case(
             "claims by two users",
             run -> {
@@ -73,5 +84,23 @@ final class ConflictCases {
                   outcomeOf(() -> run.side().claim(task, "ada")),
                   run.task(id).assignee());
             }));
+  }
+
+  /// Gives the exception that the caller gets, and its causes.
+  private static Case refusal(String listener, String kind) {
+    return new Case(
+            "exception of a listener: " + listener + ", " + kind,
+            run -> {
+              String id = run.side().start("refusedBy" + listener, "key", Map.of("kind", kind));
+              var causes = new ArrayList<String>();
+              try {
+                run.side().complete(run.task(id).id(), NONE);
+              } catch (ProcessEngineException e) {
+                for (Throwable each = e; each != null; each = each.getCause())
+                  causes.add(each.toString().replaceAll(":1:[\\w-]+", ":1:ID"));
+              }
+              return List.of(causes, run.at(id));
+            })
+        .onlyInJava();
   }
 }

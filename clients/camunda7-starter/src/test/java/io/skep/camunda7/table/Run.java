@@ -102,7 +102,7 @@ record Run(Side side, Side other, JavaSide services, TransactionTemplate transac
     try {
       call.run();
       return "returns";
-    } catch (ProcessEngineException | IllegalArgumentException e) {
+    } catch (ProcessEngineException e) {
       return Stream.of("bad form", "not eve")
           .filter(String.valueOf(e.getMessage())::contains)
           .findFirst()

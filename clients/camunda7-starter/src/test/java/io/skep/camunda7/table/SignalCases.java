@@ -1,6 +1,5 @@
 package io.skep.camunda7.table;
 
-
 import java.util.List;
 import java.util.Map;
 
