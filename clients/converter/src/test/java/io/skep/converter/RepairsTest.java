@@ -214,7 +214,7 @@ class RepairsTest {
     // given
     Resource model =
         Models.process(
-            "<startEvent id='s' c:initiator='user'/><serviceTask id='x' c:expression='${user}' c:resultVariable='seen'/>"
+            "<startEvent id='s' c:initiator='user'/><serviceTask id='x' c:expression='[${user}]' c:resultVariable='seen'/>"
                 + flows("s", "x"));
 
     // when
@@ -222,7 +222,7 @@ class RepairsTest {
 
     // then
     assertFalse(run.conversions.getFirst().has(HANDWORK));
-    assertEquals("'Ada'", run.start("{'user': 'Ada'}").variable("seen"));
-    assertEquals("null", run.start("{}").variable("seen"));
+    assertEquals("'[Ada]'", run.start("{'user': 'Ada'}").variable("seen"));
+    assertEquals("'[]'", run.start("{}").variable("seen"));
   }
 }
