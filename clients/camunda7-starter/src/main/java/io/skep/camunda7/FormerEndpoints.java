@@ -16,17 +16,18 @@ import org.springframework.core.env.Environment;
 /// Answers with 501 and advice where the application served the engine's REST API and web
 /// applications. Only a servlet application may load this class.
 final class FormerEndpoints extends HttpServlet {
+  static final String JERSEY_PATH = "spring.jersey.application-path";
   private static final long serialVersionUID = 1;
 
   /// Returns the servlet's registration, which is disabled if the application had no such paths.
   ///
   /// @param configurations the names of the auto-configurations on the class path
-  /// @param servesJersey whether the application has its own Jersey resources, which keep the path
+  /// @param servesJersey whether the application has Jersey resources that may use the path
   static ServletRegistrationBean<FormerEndpoints> registration(
       Vendor vendor, Environment environment, List<String> configurations, boolean servesJersey) {
     var paths = new ArrayList<String>();
     if (!servesJersey && has(configurations, vendor, "rest")) {
-      String path = pathOf(environment, "spring.jersey.application-path", "engine-rest");
+      String path = pathOf(environment, JERSEY_PATH, "engine-rest");
       if (!path.isEmpty()) paths.add(path + "/*");
     }
     if (has(configurations, vendor, "webapp")) {

@@ -1,6 +1,7 @@
 package io.skep.camunda7;
 
 import io.skep.camunda7.api.EngineApi;
+import java.util.Arrays;
 import java.util.List;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
@@ -22,13 +23,16 @@ class FormerEndpointsConfiguration {
     EngineApi api = engine.api();
     List<String> configurations =
         ImportCandidates.load(AutoConfiguration.class, api.loader()).getCandidates();
-    boolean servesJersey =
-        ClassUtils.isPresent(JERSEY, api.loader())
-            && context.getBeanNamesForType(
-                        ClassUtils.resolveClassName(JERSEY, api.loader()), true, false)
-                    .length
-                > 0;
     return FormerEndpoints.registration(
-        api.vendor(), context.getEnvironment(), configurations, servesJersey);
+        api.vendor(), context.getEnvironment(), configurations, servesJersey(api, context));
+  }
+
+  /// The actuator adds a plain `ResourceConfig`, which is at the root unless the path is set.
+  private static boolean servesJersey(EngineApi api, ApplicationContext context) {
+    if (!ClassUtils.isPresent(JERSEY, api.loader())) return false;
+    Class<?> plain = ClassUtils.resolveClassName(JERSEY, api.loader());
+    boolean hasPath = context.getEnvironment().containsProperty(FormerEndpoints.JERSEY_PATH);
+    return Arrays.stream(context.getBeanNamesForType(plain, true, false))
+        .anyMatch(name -> hasPath || !plain.equals(context.getType(name)));
   }
 }
