@@ -172,6 +172,7 @@ public class Camunda7AutoConfiguration {
             JobExecutor.isEnabled(environment, api.vendor()),
             controlOf(context).isOnlyReplica());
     cluster.skipJobs(executor::holds);
+    cluster.findJobActivities(executor::activityOf);
     return executor;
   }
 

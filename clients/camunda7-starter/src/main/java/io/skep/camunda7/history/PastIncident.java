@@ -71,11 +71,11 @@ final class PastIncident extends PastItem {
   }
 
   public String getActivityId() {
-    return cause == null ? item.elementId() : element(elementKey).elementId();
+    return cause == null ? definitions.cluster.jobActivityOf(item) : getFailedActivityId();
   }
 
   public String getFailedActivityId() {
-    return getActivityId();
+    return cause == null ? item.elementId() : element(elementKey).elementId();
   }
 
   public @Nullable String getConfiguration() {

@@ -7,6 +7,7 @@ import io.skep.api.model.Job;
 import io.skep.camunda7.api.Vendor;
 import io.skep.camunda7.deployment.ApplicationModels;
 import io.skep.camunda7.jobs.Origins.Found;
+import io.skep.camunda7.model.Gate;
 import io.skep.camunda7.model.Origin;
 import io.skep.camunda7.model.Step;
 import io.skep.camunda7.model.Steps;
@@ -102,6 +103,16 @@ public final class JobExecutor {
         ? null
         : origins.of(
             step, incident.processInstanceKey(), Long.parseLong(incident.elementInstanceKey()));
+  }
+
+  /// Returns the ID of the timer or continuation whose transaction has led to an incident, or else
+  /// that of the failed element.
+  public String activityOf(Incident incident) {
+    Found found = transactionOf(incident);
+    if (found == null
+        || !found.origin().isJob()
+        || !found.instanceKey().equals(incident.processInstanceKey())) return incident.elementId();
+    return Gate.activityOf(found.origin().elementId());
   }
 
   /// Returns the origin of the transaction that a timer event begins.

@@ -2,6 +2,7 @@ package io.skep.camunda7.services;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.api.model.ElementInstance;
+import io.skep.api.model.Incident;
 import io.skep.api.model.Job;
 import io.skep.api.model.ProcessDefinition;
 import io.skep.api.model.ProcessInstance;
@@ -52,6 +53,8 @@ public final class Cluster {
 
   private volatile Function<ProcessInstance, List<Continuation>> continuations =
       instance -> List.of();
+
+  private volatile Function<Incident, String> jobActivities = Incident::elementId;
 
   volatile Predicate<Job> isHeld = job -> false;
   volatile StartVariables startVariables = (given, processId, definitionKey) -> given;
@@ -244,6 +247,17 @@ public final class Cluster {
   /// Names the jobs that wait for `executeJob`, so that no read waits for them.
   public void skipJobs(Predicate<Job> held) {
     isHeld = job -> call(() -> held.test(job));
+  }
+
+  /// Sets what answers [#jobActivityOf].
+  public void findJobActivities(Function<Incident, String> finder) {
+    jobActivities = finder;
+  }
+
+  /// Returns the ID of the activity at which the job of an incident began in Camunda 7. It can come
+  /// before the activity that failed.
+  public String jobActivityOf(Incident incident) {
+    return call(() -> jobActivities.apply(incident));
   }
 
   /// Sets what answers [#continuationsOf].

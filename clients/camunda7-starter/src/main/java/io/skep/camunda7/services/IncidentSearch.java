@@ -175,7 +175,7 @@ public final class IncidentSearch extends ItemQuery<IncidentSearch.Found> {
     }
 
     public String getActivityId() {
-      return elementId;
+      return causeId == null ? cluster.jobActivityOf(root) : elementId;
     }
 
     public String getFailedActivityId() {

@@ -89,7 +89,7 @@ class CaseTableIT {
     configuration.setDataSource(database);
     configuration.setTransactionManager(transactions);
     configuration.setDatabaseSchemaUpdate(ProcessEngineConfiguration.DB_SCHEMA_UPDATE_TRUE);
-    configuration.setHistory(ProcessEngineConfiguration.HISTORY_NONE);
+    configuration.setHistory(ProcessEngineConfiguration.HISTORY_FULL);
     configuration.setEnforceHistoryTimeToLive(false);
     configuration.setBeans(new HashMap<>(Map.of("work", new TableApplication.Work())));
     configuration.setArtifactFactory(new DefaultArtifactFactory());

@@ -35,6 +35,30 @@ final class CodeCases {
         retrying("retried"),
         retrying("retriedTwice"),
         new Case(
+                "activities of an incident behind the continuation",
+                run -> {
+                  String id = run.start("failsLater");
+                  run.await("the incident", () -> run.side().hasIncident(id));
+                  var open =
+                      run.services()
+                          .runtime()
+                          .createIncidentQuery()
+                          .processInstanceId(id)
+                          .singleResult();
+                  var past =
+                      run.services()
+                          .history()
+                          .createHistoricIncidentQuery()
+                          .processInstanceId(id)
+                          .singleResult();
+                  return List.of(
+                      open.getActivityId(),
+                      open.getFailedActivityId(),
+                      past.getActivityId(),
+                      past.getFailedActivityId());
+                })
+            .onlyInJava(),
+        new Case(
             "attempts without a continuation",
             run -> {
               String id = run.start("notRetried");

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.camunda.bpm.engine.HistoryService;
 import org.camunda.bpm.engine.ProcessEngine;
 import org.camunda.bpm.engine.RuntimeService;
 import org.camunda.bpm.engine.TaskService;
@@ -16,9 +17,9 @@ import org.camunda.bpm.engine.variable.value.FileValue;
 import org.camunda.bpm.engine.variable.value.TypedValue;
 
 /// The services of the embedded engine or of the starter.
-record JavaSide(RuntimeService runtime, TaskService tasks) implements Side {
+record JavaSide(RuntimeService runtime, TaskService tasks, HistoryService history) implements Side {
   JavaSide(ProcessEngine engine) {
-    this(engine.getRuntimeService(), engine.getTaskService());
+    this(engine.getRuntimeService(), engine.getTaskService(), engine.getHistoryService());
   }
 
   @Override
