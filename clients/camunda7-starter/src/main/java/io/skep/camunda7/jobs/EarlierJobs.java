@@ -70,13 +70,15 @@ final class EarlierJobs {
               && step.compareTurn(Long.parseLong(job.jobKey()), claim.work.step(), claim.jobKey)
                   < 0;
         };
+    List<Map<String, ?>> alternatives = alternatives(claim, counts);
     Map<String, ?> filter =
-        Map.of("processInstanceKey", own.processInstanceKey(), "$or", alternatives(claim, counts));
+        Map.of("processInstanceKey", own.processInstanceKey(), "$or", alternatives);
     List<Job> page = search(filter, MARKED_FIRST, PAGE_JOBS);
     if (page.size() == PAGE_JOBS && page.stream().noneMatch(isEarlier))
       page = search(filter, MARKED_FIRST, Integer.MAX_VALUE);
     List<Job> found = page.stream().filter(isEarlier).toList();
-    return found.isEmpty() && model.steps().hasCallActivity() ? called(own, skippedTypes) : found;
+    if (!found.isEmpty() || !model.steps().hasCallActivity()) return found;
+    return withCalled(own.processInstanceKey(), alternatives, isEarlier, skippedTypes);
   }
 
   /// Matches all earlier jobs. It matches others only if an element has several listeners.
@@ -104,15 +106,35 @@ final class EarlierJobs {
 
   /// A called instance has its own turn, but its first jobs continue a transaction of the caller.
   /// Only an instance that no other has called waits for them.
-  private List<Job> called(ActivatedJob own, Set<String> skippedTypes) {
-    Map<String, ?> filter =
-        Map.of(
-            "rootProcessInstanceKey", own.processInstanceKey(),
-            "processInstanceKey", Map.of("$neq", own.processInstanceKey()),
-            "state", Map.of("$in", UNFAILED));
-    return search(filter, NEWEST_FIRST, PAGE_JOBS).stream()
-        .filter(job -> !skippedTypes.contains(job.type()) && continuesCaller(job))
-        .toList();
+  ///
+  /// The same search has to cover the caller's jobs again, because a called instance may have
+  /// returned since the previous one, and its path may have reached the next job.
+  private List<Job> withCalled(
+      String key,
+      List<Map<String, ?>> ofCaller,
+      Predicate<Job> isEarlier,
+      Set<String> skippedTypes) {
+    var alternatives = new ArrayList<Map<String, ?>>();
+    alternatives.add(
+        Map.of("processInstanceKey", Map.of("$neq", key), "state", Map.of("$in", UNFAILED)));
+    for (Map<String, ?> each : ofCaller) {
+      var alternative = new HashMap<String, Object>(each);
+      alternative.put("processInstanceKey", key);
+      alternatives.add(alternative);
+    }
+    Predicate<Job> isOwn = job -> job.processInstanceKey().equals(key);
+    Predicate<Job> comesFirst =
+        job ->
+            isOwn.test(job)
+                ? isEarlier.test(job)
+                : !skippedTypes.contains(job.type()) && continuesCaller(job);
+    Map<String, ?> filter = Map.of("rootProcessInstanceKey", key, "$or", alternatives);
+    List<Job> page = search(filter, NEWEST_FIRST, PAGE_JOBS);
+    if (page.size() == PAGE_JOBS
+        && page.stream().anyMatch(isOwn)
+        && page.stream().noneMatch(comesFirst))
+      page = search(filter, NEWEST_FIRST, Integer.MAX_VALUE);
+    return page.stream().filter(comesFirst).toList();
   }
 
   private boolean continuesCaller(Job job) {

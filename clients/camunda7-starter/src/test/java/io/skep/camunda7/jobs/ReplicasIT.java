@@ -39,6 +39,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import org.springframework.boot.Banner;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -48,6 +49,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /// Two replicas of an application, with one database and one broker.
 @Tag("slow")
+@ResourceLock("ReplicaApplication.LOG")
 class ReplicasIT {
   private static final Await AWAIT = Await.within(Duration.ofMinutes(2)).every(100);
   private static final List<ConfigurableApplicationContext> REPLICAS = new ArrayList<>();
