@@ -31,6 +31,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -231,7 +232,10 @@ class SegmentedSearchTest {
       if (operator == Operator.LIKE && value instanceof String text && text.length() > 1)
         return Condition.compare(
             field, operator, "?" + text.substring(1, 1 + random.nextInt(text.length())) + "*");
+      if (operator.ignoresCase() && value instanceof String text)
+        return Condition.compare(field, operator, text.toUpperCase(Locale.ROOT));
       if (value == null
+          || operator.ignoresCase()
           || value instanceof List
           || operator == Operator.EXISTS
           || operator == Operator.LIKE)

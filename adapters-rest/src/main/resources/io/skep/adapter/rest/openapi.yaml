@@ -2766,7 +2766,7 @@ paths:
       summary: Search process instances
       description: >-
         `{"$exists": false}` finds the instances without an active incident if used for `errorMessage`, and those that no batch
-        operation has selected if used for `batchOperationKey`. `incidentErrorPattern` and `incidentElementId` select one group of
+        operation has selected if used for `batchOperationKey`. `variableValue` compares the value of any variable. `incidentErrorPattern` and `incidentElementId` select one group of
         the incident statistics. `importSource` and `importId` are the system from which an instance was imported, and its ID
         there. `duration` is in milliseconds, and a running instance has none. These last five fields have no index, so a search
         scans all instances or active incidents that match the rest of the filter.
@@ -3557,7 +3557,7 @@ components:
         metadata: {type: object, additionalProperties: {type: [string, number]}}
     Comparison:
       description: A value to match exactly, or an object of operators that must all match.
-      oneOf: [{type: [string, number, boolean]}, {type: object, properties: {$eq: {}, $neq: {}, $exists: {type: boolean}, $gt: {}, $gte: {}, $lt: {}, $lte: {}, $in: {type: array, items: {}}, $notIn: {type: array, items: {}}, $like: {type: string, description: 'The wildcard * matches any characters, and ? matches one character'}}}]
+      oneOf: [{type: [string, number, boolean]}, {type: object, properties: {$eq: {}, $neq: {}, $exists: {type: boolean}, $gt: {}, $gte: {}, $lt: {}, $lte: {}, $in: {type: array, items: {}}, $notIn: {type: array, items: {}}, $like: {type: string, description: 'The wildcard * matches any characters, and ? matches one character'}, $containsIgnoreCase: {type: string, maxLength: 1000, description: 'The text contains this one, ignoring the case of each Unicode letter. There are no wildcards. A variable is searched as JSON, including the names in its objects'}, $inIgnoreCase: {type: array, items: {}, description: 'Like $in for texts, ignoring case. No index helps'}}}]
     CompleteAnyTaskRequest:
       type: object
       properties:
@@ -5991,6 +5991,7 @@ components:
         elementId: {$ref: '#/components/schemas/Comparison'}
         elementInstanceState: {$ref: '#/components/schemas/Comparison'}
         hasElementInstanceIncident: {$ref: '#/components/schemas/Comparison'}
+        variableValue: {$ref: '#/components/schemas/Comparison'}
         errorMessage: {$ref: '#/components/schemas/Comparison'}
         incidentErrorPattern: {$ref: '#/components/schemas/Comparison'}
         incidentElementId: {$ref: '#/components/schemas/Comparison'}

@@ -52,6 +52,10 @@ public record ConditionCheck(Function<Entity, List<Hit>> items) {
         : value != null && one(value, operator, with);
   }
 
+  private static String folded(Object text) {
+    return CaseFolding.fold((String) text);
+  }
+
   private static boolean one(Object value, Operator operator, List<Object> with) {
     return switch (operator) {
       case EQUAL, IN -> with.stream().anyMatch(each -> Objects.equals(value, each));
@@ -60,6 +64,9 @@ public record ConditionCheck(Function<Entity, List<Hit>> items) {
       case LESS -> HitOrder.compareValues(value, with.getFirst()) < 0;
       case LESS_OR_EQUAL -> HitOrder.compareValues(value, with.getFirst()) <= 0;
       case LIKE -> Wildcards.matches((String) with.getFirst(), (String) value);
+      case CONTAINS_IGNORING_CASE -> folded(value).contains(folded(with.getFirst()));
+      case IN_IGNORING_CASE ->
+          with.stream().map(ConditionCheck::folded).anyMatch(folded(value)::equals);
       case EXISTS, NOT_EQUAL, NOT_IN -> throw new IllegalArgumentException(operator.name());
     };
   }

@@ -10,6 +10,11 @@ public final class Wildcards {
 
   private Wildcards() {}
 
+  /// The pattern of all texts that contain a literal.
+  public static String containing(String literal) {
+    return "*" + literal.replace("\\", "\\\\").replace("*", "\\*").replace("?", "\\?") + "*";
+  }
+
   /// Whether the whole text fits. Takes time in proportion to the product of both lengths at worst.
   public static boolean matches(String pattern, String text) {
     return matches(pattern, text, () -> false);

@@ -116,12 +116,13 @@ public final class MadeUpSearches {
               Operator.GREATER, Operator.GREATER_OR_EQUAL, Operator.LESS, Operator.LESS_OR_EQUAL));
     } else {
       operators.remove(Operator.LIKE);
+      operators.removeIf(Operator::ignoresCase);
     }
     Operator operator = operators.get(random.nextInt(operators.size()));
     return switch (operator) {
       case EXISTS -> Condition.compare(field, operator, random.nextBoolean());
       case LIKE -> Condition.compare(field, operator, PATTERNS[random.nextInt(PATTERNS.length)]);
-      case IN, NOT_IN -> {
+      case IN, NOT_IN, IN_IGNORING_CASE -> {
         var values = new Object[random.nextInt(4)];
         for (int i = 0; i < values.length; i++) values[i] = value(field);
         yield Condition.compare(field, operator, values);

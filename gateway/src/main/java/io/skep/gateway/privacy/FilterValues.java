@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 final class FilterValues {
   private static final Pattern AROUND_PATTERN = Pattern.compile("^[*\"]+|[*\"]+$");
 
-  /// Stands for a pattern with a wildcard inside.
+  /// Stands for a pattern with a wildcard inside, or a text in any case.
   private static final String UNSEARCHABLE = "";
 
   private FilterValues() {}
@@ -50,6 +50,8 @@ final class FilterValues {
     if (!isJson && !compare.field().equals(ProcessInstanceFields.BUSINESS_ID))
       return Stream.empty();
     Stream<String> texts = compare.values().stream().map(String::valueOf);
+    // The search for what remains of a value distinguishes case.
+    if (compare.operator().ignoresCase()) return Stream.of(UNSEARCHABLE);
     if (compare.operator() == Operator.LIKE)
       return texts
           .map(pattern -> AROUND_PATTERN.matcher(pattern).replaceAll(""))

@@ -19,7 +19,13 @@ import java.util.function.UnaryOperator;
 final class PreviousValueFilter {
   /// The operators that name a value. With the others, such as "not equal" or "less than", nearly
   /// every variable that has changed would match.
-  private static final Set<Operator> NAMING = Set.of(Operator.EQUAL, Operator.IN, Operator.LIKE);
+  private static final Set<Operator> NAMING =
+      Set.of(
+          Operator.EQUAL,
+          Operator.IN,
+          Operator.LIKE,
+          Operator.CONTAINS_IGNORING_CASE,
+          Operator.IN_IGNORING_CASE);
 
   private static final Condition NEVER = new Any(List.of());
 

@@ -113,10 +113,12 @@ public final class MatchReasons {
   }
 
   private static Stream<String> variable(Condition related) {
-    return comparisons(related)
-        .filter(each -> each.field().equals(VariableFields.NAME))
-        .map(each -> String.valueOf(each.values().getFirst()))
-        .limit(1);
+    return Stream.of(
+        comparisons(related)
+            .filter(each -> each.field().equals(VariableFields.NAME))
+            .map(each -> String.valueOf(each.values().getFirst()))
+            .findFirst()
+            .orElse("of any name"));
   }
 
   private static Stream<Condition.Compare> comparisons(Condition condition) {

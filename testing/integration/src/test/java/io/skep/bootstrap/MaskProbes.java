@@ -186,7 +186,8 @@ final class MaskProbes {
 
   private String comparison() {
     String one = text(pick(VALUES));
-    return switch (random.nextInt(6)) {
+    return switch (random.nextInt(7)) {
+      case 4 -> "{'$containsIgnoreCase':'%s'}".formatted(pick(List.of("0", "de", "LONG")));
       case 0 -> "{'$like':'%s'}".formatted(pick(PATTERNS));
       case 1 -> "{'%s':[%s,%s]}".formatted(pick(List.of("$in", "$notIn")), one, text(pick(VALUES)));
       case 2 -> "{'$exists':%b}".formatted(random.nextBoolean());

@@ -131,6 +131,9 @@ class MaskingTest {
         List.of(
             List.of("variables", "{'value':{'$like':'*secret*'}}"),
             List.of("variables", "{'isTruncated':true}"),
+            List.of("variables", "{'value':{'$containsIgnoreCase':'SECRET'}}"),
+            List.of("process-instances", "{'variableValue':{'$containsIgnoreCase':'SECRET'}}"),
+            List.of("process-instances", "{'variableValue':{'$inIgnoreCase':['SECRET-NEW']}}"),
             List.of("variable-values", "{'value':{'$like':'*secret*'}}"),
             List.of("process-instances", "{'variables':[{'name':'email','value':'secret-new'}]}"),
             List.of("process-instances", "{'variables':[{'name':'email','value':{'$neq':'x'}}]}"),

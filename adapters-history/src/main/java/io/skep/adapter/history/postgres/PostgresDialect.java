@@ -2,7 +2,9 @@ package io.skep.adapter.history.postgres;
 
 import io.skep.adapter.history.sql.Dialect;
 import io.skep.adapter.history.sql.Sql;
+import io.skep.domain.search.CaseFolding;
 import io.skep.domain.search.JsonMembers;
+import io.skep.domain.search.Wildcards;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.ProcessInstanceFields;
 import io.skep.domain.view.field.Condition;
@@ -12,7 +14,10 @@ import java.sql.Array;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// The SQL dialect for the tables of [PostgresTable], with texts in [TextForm].
@@ -24,6 +29,10 @@ final class PostgresDialect implements Dialect {
 
   /// The start of Unicode's private use area, whose characters have no assigned meaning.
   private static final int PRIVATE_USE = 0xE000;
+
+  /// Beyond ASCII. Only the first two planes of Unicode have letters with a case.
+  private static final int[] CHANGED_BY_FOLDING =
+      IntStream.range(0x80, 0x20000).filter(point -> CaseFolding.fold(point) != point).toArray();
 
   @Override
   public @Nullable String table(Entity entity) {
@@ -80,6 +89,28 @@ final class PostgresDialect implements Dialect {
     sql.add("replace(replace(replace(" + value + ", chr(" + zero + "), chr(" + other + ")), ");
     sql.add("chr(1) || chr(1), chr(" + zero + ")), chr(1) || chr(2), chr(1)) LIKE ");
     sql.bind(like.replace("\0", Character.toString(zero)));
+  }
+
+  @Override
+  public void contains(Sql sql, String value, String literal) {
+    like(sql, value, Wildcards.containing(literal));
+  }
+
+  /// PostgreSQL's own rules depend on its version and locale, except for ASCII in the collation C.
+  @Override
+  public String folded(String value, List<String> compared) {
+    Set<Integer> wanted = new HashSet<>();
+    compared.forEach(text -> text.codePoints().forEach(wanted::add));
+    var from = new StringBuilder();
+    var to = new StringBuilder();
+    for (int point : CHANGED_BY_FOLDING) {
+      if (!wanted.contains(CaseFolding.fold(point))) continue;
+      from.appendCodePoint(point);
+      to.appendCodePoint(CaseFolding.fold(point));
+    }
+    String lower = "lower(" + value + " COLLATE \"C\")";
+    // No quote or backslash has a case, so the letters need no escaping.
+    return from.isEmpty() ? lower : "translate(%s, '%s', '%s')".formatted(lower, from, to);
   }
 
   private static int unused(int[] used, int from) {

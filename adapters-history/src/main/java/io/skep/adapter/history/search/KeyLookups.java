@@ -28,7 +28,9 @@ public final class KeyLookups {
       case Condition.All(List<Condition> all) -> 1 + all.stream().mapToLong(KeyLookups::cost).sum();
       case Condition.Any(List<Condition> any) -> 1 + any.stream().mapToLong(KeyLookups::cost).sum();
       case Condition.Compare compare ->
-          compare.operator() == Operator.LIKE ? MOST_CONDITIONS + 1 : 1;
+          compare.operator() == Operator.LIKE || compare.operator().ignoresCase()
+              ? MOST_CONDITIONS + 1
+              : 1;
       case Condition.Related related when ConditionSql.isOfProcesses(related) -> 1;
       case Condition.Related _, Condition.Unrelated _, Condition.Member _ -> MOST_CONDITIONS + 1;
     };

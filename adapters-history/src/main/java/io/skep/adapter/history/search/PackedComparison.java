@@ -3,6 +3,7 @@ package io.skep.adapter.history.search;
 import io.skep.adapter.history.store.pack.Block;
 import io.skep.adapter.history.store.pack.Group;
 import io.skep.adapter.history.store.pack.ValueFilter;
+import io.skep.domain.search.CaseFolding;
 import io.skep.domain.search.HitOrder;
 import io.skep.domain.search.Wildcards;
 import io.skep.domain.view.field.Condition;
@@ -44,7 +45,12 @@ final class PackedComparison implements PackedCondition {
     this.cancellation = cancellation;
     field = compare.field();
     source = PackedField.of(field);
-    with = compare.values();
+    with =
+        compare.operator().ignoresCase()
+            ? compare.values().stream()
+                .<Object>map(text -> CaseFolding.fold((String) text))
+                .toList()
+            : compare.values();
     isNegation = compare.operator() == Operator.NOT_EQUAL || compare.operator() == Operator.NOT_IN;
     operator =
         isNegation || compare.operator() == Operator.EQUAL ? Operator.IN : compare.operator();
@@ -113,6 +119,10 @@ final class PackedComparison implements PackedCondition {
 
   private boolean holdsForOne(Object value) {
     if (operator == Operator.IN) return members.contains(value);
+    if (operator == Operator.IN_IGNORING_CASE)
+      return members.contains(CaseFolding.fold((String) value));
+    if (operator == Operator.CONTAINS_IGNORING_CASE)
+      return CaseFolding.fold((String) value).contains((String) with.getFirst());
     if (operator == Operator.LIKE)
       return ((String) value).contains(literal)
           && Wildcards.matches((String) with.getFirst(), (String) value, cancellation::isCancelled);

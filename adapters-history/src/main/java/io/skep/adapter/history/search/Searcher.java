@@ -66,6 +66,7 @@ public final class Searcher {
     interruption = new StatementInterrupt(connection);
     ErrorPatternFunction.addTo(connection);
     PatchFunction.addTo(connection);
+    FoldFunction.addTo(connection);
     WildcardFunction.addTo(connection, () -> interruption.cancellation().isCancelled());
     ContainsFunction.addTo(connection, () -> interruption.cancellation().isCancelled());
   }

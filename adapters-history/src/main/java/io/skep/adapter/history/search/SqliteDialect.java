@@ -153,6 +153,16 @@ record SqliteDialect(
         .add(", " + value + (isSimple ? ") END" : ")"));
   }
 
+  @Override
+  public void contains(Sql sql, String value, String literal) {
+    sql.add("instr(" + value + ", ").bind(literal).add(") > 0");
+  }
+
+  @Override
+  public String folded(String value, List<String> compared) {
+    return FoldFunction.NAME + "(" + value + ")";
+  }
+
   /// Reads a [SharedColumn] once for all the literals that it may contain.
   @Override
   public List<Condition> combine(Sql sql, Entity entity, String row, List<Condition> any) {

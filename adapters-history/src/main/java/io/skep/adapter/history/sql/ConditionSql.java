@@ -1,5 +1,6 @@
 package io.skep.adapter.history.sql;
 
+import io.skep.domain.search.CaseFolding;
 import io.skep.domain.search.JsonMembers;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.ProcessInstanceFields;
@@ -97,7 +98,15 @@ public record ConditionSql(Sql sql, Dialect dialect) {
         holds(opposite, entity, row, value);
         sql.add(", FALSE)");
       }
-      case EQUAL, GREATER, GREATER_OR_EQUAL, LESS, LESS_OR_EQUAL, IN, LIKE ->
+      case EQUAL,
+          GREATER,
+          GREATER_OR_EQUAL,
+          LESS,
+          LESS_OR_EQUAL,
+          IN,
+          LIKE,
+          CONTAINS_IGNORING_CASE,
+          IN_IGNORING_CASE ->
           holds(compare, entity, row, value);
     }
   }
@@ -120,7 +129,8 @@ public record ConditionSql(Sql sql, Dialect dialect) {
     sql.add("(" + json + " IS NOT NULL AND ");
     switch (compare.operator()) {
       case EXISTS -> exists(compare, json);
-      case LIKE -> plain(compare, json);
+      case LIKE, CONTAINS_IGNORING_CASE -> plain(compare, json);
+      case IN_IGNORING_CASE -> oneOfIgnoringCase(compare.values(), json);
       case EQUAL, IN -> oneOf(compare.values(), json);
       case NOT_EQUAL, NOT_IN -> {
         sql.add("NOT ");
@@ -136,6 +146,11 @@ public record ConditionSql(Sql sql, Dialect dialect) {
     if (values.isEmpty()) sql.add("FALSE");
     else dialect.in(sql, value, values);
     sql.add(")");
+  }
+
+  private void oneOfIgnoringCase(List<Object> values, String value) {
+    List<String> folded = values.stream().map(each -> CaseFolding.fold((String) each)).toList();
+    oneOf(List.copyOf(folded), dialect.folded(value, folded));
   }
 
   private void inOrder(Condition.Compare compare, String json) {
@@ -160,7 +175,7 @@ public record ConditionSql(Sql sql, Dialect dialect) {
       case GREATER_OR_EQUAL -> " >= ";
       case LESS -> " < ";
       case LESS_OR_EQUAL -> " <= ";
-      case NOT_EQUAL, EXISTS, IN, NOT_IN, LIKE ->
+      case NOT_EQUAL, EXISTS, IN, NOT_IN, LIKE, CONTAINS_IGNORING_CASE, IN_IGNORING_CASE ->
           throw new IllegalArgumentException(operator.name());
     };
   }
@@ -198,6 +213,11 @@ public record ConditionSql(Sql sql, Dialect dialect) {
           sql.add(value).add(sign(compare.operator())).bind(dialect.parameter(first));
       case IN -> dialect.in(sql, value, compare.values());
       case LIKE -> dialect.like(sql, value, (String) first);
+      case CONTAINS_IGNORING_CASE -> {
+        String folded = CaseFolding.fold((String) first);
+        dialect.contains(sql, dialect.folded(value, List.of(folded)), folded);
+      }
+      case IN_IGNORING_CASE -> oneOfIgnoringCase(compare.values(), value);
       case NOT_EQUAL, NOT_IN, EXISTS ->
           throw new IllegalArgumentException(compare.operator().name());
     }

@@ -59,6 +59,15 @@ public interface Dialect {
   /// Adds the test whether a text fits a pattern of [io.skep.domain.search.Wildcards].
   void like(Sql sql, String value, String pattern);
 
+  /// Adds the test whether a text contains a literal.
+  void contains(Sql sql, String value, String literal);
+
+  /// The expression for a text after [io.skep.domain.search.CaseFolding].
+  ///
+  /// @param compared the folded texts that it is compared with. Characters that fold to none of
+  ///   theirs may stay as they are
+  String folded(String value, List<String> compared);
+
   /// Adds the expression for the JSON text of a member, which is `NULL` if there is none.
   ///
   /// @param path as in [Condition.Member], with at least one name

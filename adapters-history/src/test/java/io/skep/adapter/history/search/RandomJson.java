@@ -52,7 +52,9 @@ record RandomJson(RandomSearch draw) {
         switch (operator) {
           case EXISTS -> List.of(draw.random().nextBoolean());
           case LIKE -> List.of(draw.oneOf(List.of("9*", "\"a*\"", "*~*", "\"?\"", "{*")));
-          case IN, NOT_IN ->
+          case CONTAINS_IGNORING_CASE ->
+              List.of(draw.oneOf(List.of("A", "b", "\\U", "~B", "", "TRUE")));
+          case IN, NOT_IN, IN_IGNORING_CASE ->
               List.<Object>of(value(0), value(1)).subList(0, draw.random().nextInt(3));
           default -> List.of(value(0));
         };

@@ -15,6 +15,7 @@ import io.skep.domain.view.field.Operator;
 import io.skep.domain.view.field.Use;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -27,7 +28,8 @@ public record RandomSearch(SplittableRandom random, boolean isWithinInstances) {
       List.of(
           "", "a", "ab", "abc", "A", "a*", "?", "[a]", "]", "a\\", "'; --", "ä", "\uFFFD", "😀b",
           "\0", "a\0", "a\0b", "\1", "\0\2", "\1\2", "\uE000", "\uFFFF", "%", "_", "a\nb", "\"",
-          "1", "1.0", "01", "10", "9", "null", " a", "a ");
+          "1", "1.0", "01", "10", "9", "null", " a", "a ", "Ä", "aÄB", "ς", "Σ", "\u212A", "k", "İ",
+          "𐐀", "𐐨");
 
   /// Values of variables around the length at which they are cut. They are JSON, so they have no
   /// control characters.
@@ -150,6 +152,15 @@ public record RandomSearch(SplittableRandom random, boolean isWithinInstances) {
         if (!isText) return comparison(field);
         values.add(oneOf(PATTERNS));
       }
+      case CONTAINS_IGNORING_CASE -> {
+        if (!isText) return comparison(field);
+        values.add(inOtherCase(random.nextBoolean() ? text() : (String) value(field)));
+      }
+      case IN_IGNORING_CASE -> {
+        if (!isText) return comparison(field);
+        int count = random.nextInt(10) == 0 ? 100 : random.nextInt(4);
+        for (int i = 0; i < count; i++) values.add(inOtherCase((String) value(field)));
+      }
       case IN, NOT_IN -> {
         int count = random.nextInt(10) == 0 ? 100 : random.nextInt(4);
         for (int i = 0; i < count; i++) values.add(value(field));
@@ -157,6 +168,10 @@ public record RandomSearch(SplittableRandom random, boolean isWithinInstances) {
       default -> values.add(value(field));
     }
     return new Condition.Compare(field, operator, values);
+  }
+
+  private String inOtherCase(String text) {
+    return random.nextBoolean() ? text.toUpperCase(Locale.ROOT) : text.toLowerCase(Locale.ROOT);
   }
 
   /// A value of a variable that is JSON, as real ones are.

@@ -18,6 +18,7 @@ import io.skep.domain.view.value.ClusterVariableKind;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Reads the filters of cluster variables that are no plain comparisons of a field.
@@ -85,7 +86,8 @@ final class ClusterVariableFilters {
     if (!said.isObject()) return said;
     ObjectNode operators = JsonNodeFactory.instance.objectNode();
     for (var each : said.properties()) {
-      boolean isOfValues = !each.getKey().equals("$like") && !each.getKey().equals("$exists");
+      boolean isOfValues =
+          !Set.of("$like", "$containsIgnoreCase", "$exists").contains(each.getKey());
       operators.set(each.getKey(), isOfValues ? asJson(each.getValue()) : each.getValue());
     }
     return operators;

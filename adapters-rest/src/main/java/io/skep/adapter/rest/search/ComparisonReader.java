@@ -1,6 +1,9 @@
 package io.skep.adapter.rest.search;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.domain.json.Json;
 import io.skep.domain.search.JsonMembers;
 import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Field;
@@ -17,6 +20,10 @@ import java.util.stream.Collectors;
 /// Reads a filter's condition on one field: a plain value, or an object of operators, all of which
 /// must hold. An empty array means that nothing was said.
 public final class ComparisonReader {
+  /// The search in one value cannot be cancelled, and its time can grow with the length of the
+  /// part.
+  private static final int MOST_PART_CHARS = 1_000;
+
   private static final Map<String, Operator> OPERATORS = new LinkedHashMap<>();
 
   static {
@@ -26,6 +33,8 @@ public final class ComparisonReader {
     OPERATORS.put("$in", Operator.IN);
     OPERATORS.put("$notIn", Operator.NOT_IN);
     OPERATORS.put("$like", Operator.LIKE);
+    OPERATORS.put("$containsIgnoreCase", Operator.CONTAINS_IGNORING_CASE);
+    OPERATORS.put("$inIgnoreCase", Operator.IN_IGNORING_CASE);
     OPERATORS.put("$gt", Operator.GREATER);
     OPERATORS.put("$gte", Operator.GREATER_OR_EQUAL);
     OPERATORS.put("$lt", Operator.LESS);
@@ -94,7 +103,7 @@ public final class ComparisonReader {
   private boolean fits(Operator operator) {
     return switch (operator) {
       case EQUAL, NOT_EQUAL, EXISTS, IN, NOT_IN -> true;
-      case LIKE ->
+      case LIKE, CONTAINS_IGNORING_CASE, IN_IGNORING_CASE ->
           switch (field.type()) {
             case TEXT, TEXTS, CHOICE -> true;
             default -> isVariable;
@@ -115,10 +124,15 @@ public final class ComparisonReader {
     return switch (operator) {
       case EXISTS -> comparison(operator, List.of(ValueReader.flag(value, at)));
       case LIKE -> like(ValueReader.text(value, "a pattern such as order*", at));
-      case IN, NOT_IN -> {
+      case CONTAINS_IGNORING_CASE -> comparison(operator, List.of(part(value, at)));
+      case IN, NOT_IN, IN_IGNORING_CASE -> {
         if (!value.isArray()) throw SearchProblems.property(at, "an array of values", value);
         var values = new ArrayList<Object>();
-        for (JsonNode each : value) values.addAll(values(each, at));
+        // The name of a choice may have any case.
+        boolean isPlain = operator.ignoresCase() && !isVariable;
+        for (JsonNode each : value)
+          values.addAll(
+              isPlain ? List.of(ValueReader.text(each, "a string", at)) : values(each, at));
         yield comparison(operator, values);
       }
       case EQUAL, NOT_EQUAL -> {
@@ -135,6 +149,17 @@ public final class ComparisonReader {
     var compare = new Condition.Compare(field, operator, values);
     boolean isOfJson = isVariable && (operator.isOfOrder() || !path.isEmpty());
     return isOfJson ? new Condition.Member(compare, path) : compare;
+  }
+
+  /// A part of a text. In the value of a variable, it has the escapes of JSON.
+  private String part(JsonNode value, String at) {
+    String text = ValueReader.text(value, "a string", at);
+    if (text.length() > MOST_PART_CHARS)
+      throw SearchProblems.because(
+          at,
+          "expected at most %d characters, but there are %d"
+              .formatted(MOST_PART_CHARS, text.length()));
+    return isVariable ? JsonMembers.content(new String(Json.quote(text), UTF_8)) : text;
   }
 
   private Object bound(JsonNode value, String at) {

@@ -60,6 +60,7 @@ record EmptyParts(boolean ignoresLists, boolean ignoresNulls, boolean isErasure)
       switch (name) {
         case "$or" -> alternatives(said, here);
         case "variables" -> variables(said, here);
+        case "variableValue" -> comparison(said, here, isErasure);
         default -> {
           // The pattern of the incidents that have no message.
           boolean isPattern = name.equals("incidentErrorPattern") && said.isTextual();

@@ -2,9 +2,12 @@ package io.skep.adapter.rest.search;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.domain.limit.Limit;
+import java.util.Set;
 
 /// Counts the conditions and values of a filter of any entity.
 final class FilterLimits {
+  private static final Set<String> LISTS = Set.of("$in", "$notIn", "$inIgnoreCase");
+
   private int conditions;
   private int values;
 
@@ -26,7 +29,7 @@ final class FilterLimits {
     }
     if (said.isArray()) said.forEach(this::count);
     for (var each : said.properties()) {
-      if (each.getKey().equals("$in") || each.getKey().equals("$notIn")) {
+      if (LISTS.contains(each.getKey())) {
         conditions++;
         values += each.getValue().size();
       } else {

@@ -60,7 +60,8 @@ public final class FilterReader {
       String here = at + "." + name;
       RelatedFilter other = RelatedFilter.find(entity, name);
       if (other != null) {
-        Condition said = compare(other.theirs(), false, each.getValue(), here);
+        boolean isVariable = other.theirs().equals(VariableFields.VALUE);
+        Condition said = compare(other.theirs(), isVariable, each.getValue(), here);
         if (asksForAbsence(each.getValue()))
           conditions.add(without(other.relation(), other.isPresent(), said));
         else if (!said.equals(Condition.ALWAYS))

@@ -5,6 +5,7 @@ import io.skep.domain.view.ElementInstanceFields;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.IncidentFields;
 import io.skep.domain.view.ProcessInstanceFields;
+import io.skep.domain.view.VariableFields;
 import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Field;
 import io.skep.domain.view.field.Operator;
@@ -47,6 +48,7 @@ record RelatedFilter(String name, Relation relation, Field theirs) {
   private static final Relation INCIDENT =
       Relation.ofInstance(Entity.INCIDENT, IncidentFields.STATE.equalTo(IncidentState.ACTIVE));
 
+  private static final Relation VARIABLE = Relation.ofInstance(Entity.VARIABLE, Condition.ALWAYS);
   private static final Relation BATCH_ITEM =
       Relation.ofInstance(Entity.BATCH_OPERATION_ITEM, Condition.ALWAYS);
 
@@ -56,6 +58,7 @@ record RelatedFilter(String name, Relation relation, Field theirs) {
           new RelatedFilter("elementInstanceState", ELEMENT, ElementInstanceFields.STATE),
           new RelatedFilter(
               "hasElementInstanceIncident", ELEMENT, ElementInstanceFields.HAS_INCIDENT),
+          new RelatedFilter("variableValue", VARIABLE, VariableFields.VALUE),
           new RelatedFilter("errorMessage", INCIDENT, IncidentFields.ERROR_MESSAGE),
           new RelatedFilter("incidentErrorPattern", INCIDENT, IncidentFields.ERROR_PATTERN),
           new RelatedFilter("incidentElementId", INCIDENT, IncidentFields.ELEMENT_ID),

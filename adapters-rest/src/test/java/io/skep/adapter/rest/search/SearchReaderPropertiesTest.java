@@ -28,17 +28,19 @@ class SearchReaderPropertiesTest {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private static final Map<Operator, String> NAMES =
-      Map.of(
-          Operator.EQUAL, "$eq",
-          Operator.NOT_EQUAL, "$neq",
-          Operator.EXISTS, "$exists",
-          Operator.GREATER, "$gt",
-          Operator.GREATER_OR_EQUAL, "$gte",
-          Operator.LESS, "$lt",
-          Operator.LESS_OR_EQUAL, "$lte",
-          Operator.IN, "$in",
-          Operator.NOT_IN, "$notIn",
-          Operator.LIKE, "$like");
+      Map.ofEntries(
+          Map.entry(Operator.EQUAL, "$eq"),
+          Map.entry(Operator.NOT_EQUAL, "$neq"),
+          Map.entry(Operator.EXISTS, "$exists"),
+          Map.entry(Operator.GREATER, "$gt"),
+          Map.entry(Operator.GREATER_OR_EQUAL, "$gte"),
+          Map.entry(Operator.LESS, "$lt"),
+          Map.entry(Operator.LESS_OR_EQUAL, "$lte"),
+          Map.entry(Operator.IN, "$in"),
+          Map.entry(Operator.NOT_IN, "$notIn"),
+          Map.entry(Operator.LIKE, "$like"),
+          Map.entry(Operator.CONTAINS_IGNORING_CASE, "$containsIgnoreCase"),
+          Map.entry(Operator.IN_IGNORING_CASE, "$inIgnoreCase"));
 
   @Test
   void shouldReadEachComparisonAsItWasMeant() {
@@ -66,7 +68,7 @@ class SearchReaderPropertiesTest {
 
   private static void put(ObjectNode operators, Condition.Compare meant) {
     String name = NAMES.get(meant.operator());
-    boolean isList = meant.operator() == Operator.IN || meant.operator() == Operator.NOT_IN;
+    boolean isList = name.startsWith("$in") || name.equals("$notIn");
     ArrayNode values = isList ? operators.putArray(name) : JSON.createArrayNode();
     for (Object value : meant.values()) {
       boolean isDate = meant.field().type() == FieldType.DATE && value instanceof Long;

@@ -18,7 +18,12 @@ public enum Operator implements Numbered {
   /// The opposite of [#IN]: also holds if there is no value.
   NOT_IN(9),
   /// The whole text fits a pattern, see [Wildcards]. Upper and lower case differ.
-  LIKE(10);
+  LIKE(10),
+  /// The text contains another one, see [io.skep.domain.search.CaseFolding]. There are no
+  /// wildcards.
+  CONTAINS_IGNORING_CASE(11),
+  /// Like [#IN] for texts, see [io.skep.domain.search.CaseFolding]. No index helps.
+  IN_IGNORING_CASE(12);
 
   private final int number;
 
@@ -29,6 +34,11 @@ public enum Operator implements Numbered {
   /// Whether it asks which of two values is greater.
   public boolean isOfOrder() {
     return this == GREATER || this == GREATER_OR_EQUAL || this == LESS || this == LESS_OR_EQUAL;
+  }
+
+  /// Whether upper and lower case are the same to it.
+  public boolean ignoresCase() {
+    return this == CONTAINS_IGNORING_CASE || this == IN_IGNORING_CASE;
   }
 
   @Override
