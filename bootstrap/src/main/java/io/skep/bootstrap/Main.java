@@ -40,6 +40,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -71,8 +72,8 @@ public final class Main {
 
   /// @return the exit code; for a broker or gateway that runs, only after it was stopped
   int run(List<String> arguments) {
-    if (arguments.size() == 2 && arguments.getFirst().equals("help"))
-      return run(List.of(arguments.getLast(), "--help"));
+    if (arguments.size() > 1 && arguments.getFirst().equals("help"))
+      return run(Stream.concat(arguments.stream().skip(1), Stream.of("--help")).toList());
     if (!arguments.isEmpty()
         && CommandNames.has(arguments.getFirst())
         && !CommandLine.isVerification(arguments)) return runClientCommand(arguments);

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.adapter.config.FreePorts;
 import io.skep.bootstrap.command.ExitCodes;
+import io.skep.cli.CommandEntry;
 import io.skep.cli.CommandNames;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -16,7 +17,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,12 +39,24 @@ class MainTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"broker", "gateway", "config", "restore", "user", "bench"})
+  @ValueSource(
+      strings = {
+        "broker",
+        "gateway",
+        "config",
+        "restore",
+        "user",
+        "bench",
+        "instance",
+        "instance list",
+        "instances",
+        "backup verify"
+      })
   void shouldShowTheHelpOfACommand(String command) {
-    assertEquals(ExitCodes.OK, run(Map.of(), command, "--help"));
+    assertEquals(ExitCodes.OK, run(Map.of(), (command + " --help").split(" ")));
     String help = out();
     out.reset();
-    assertEquals(ExitCodes.OK, run(Map.of(), "help", command));
+    assertEquals(ExitCodes.OK, run(Map.of(), ("help " + command).split(" ")));
 
     assertTrue(help.startsWith("Usage: skep " + command + " "), help);
     assertEquals(help, out());
@@ -71,13 +83,26 @@ class MainTest {
 
   @Test
   void shouldListEveryCommandInTheHelp() {
-    var missing = new TreeSet<>(CommandNames.all());
-    missing.addAll(CommandNames.OF_THE_PROGRAM);
-
     assertEquals(ExitCodes.OK, run(Map.of(), "--help"));
 
-    missing.removeIf(name -> out().contains("\n  " + name + " "));
-    assertTrue(missing.isEmpty(), missing.toString());
+    String help = out().replace("\n    ", "");
+    for (String name : CommandNames.OF_THE_PROGRAM) assertTrue(lists(help, name, ""), name);
+    for (CommandEntry each : CommandNames.all())
+      assertTrue(lists(help, each.head(), each.verb()), each::name);
+    assertFalse(help.contains("pause-jobs"), help);
+  }
+
+  private static boolean lists(String help, String word, String verb) {
+    return help.lines()
+        .anyMatch(line -> line.matches("  (\\w+, )?%s[ ,].*%s.*".formatted(word, verb)));
+  }
+
+  @Test
+  void shouldFitTheHelpOnOneScreen() {
+    assertEquals(ExitCodes.OK, run(Map.of(), "--help"));
+
+    assertTrue(out().lines().count() <= 40, this::out);
+    assertEquals(List.of(), out().lines().filter(line -> line.length() > 100).toList());
   }
 
   @Test
@@ -136,7 +161,7 @@ class MainTest {
     // then
     assertEquals(ExitCodes.MISUSED, code);
     assertEquals(
-        List.of("Expected a command, but got 'brokr'. Did you mean 'broker'?", "See skep --help"),
+        List.of("Unknown command 'brokr'. Did you mean 'broker'?", "See skep --help"),
         err().lines().toList());
   }
 

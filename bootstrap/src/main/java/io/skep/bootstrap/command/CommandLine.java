@@ -3,6 +3,8 @@ package io.skep.bootstrap.command;
 import io.skep.adapter.config.Distance;
 import io.skep.adapter.config.Role;
 import io.skep.adapter.config.value.FilePaths;
+import io.skep.cli.CommandEntry;
+import io.skep.cli.CommandHelp;
 import io.skep.cli.CommandNames;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -40,25 +42,21 @@ public record CommandLine(Task task, Role role, List<Path> configFiles, List<Str
 
   private static final String GENERAL_HELP =
       """
-      Usage: skep COMMAND [--config FILE] [--KEY=VALUE ...]
-
-      Server and tools:
-        broker            Runs a broker, with an embedded gateway unless zeebe.broker.gateway.enable=false
-        gateway           Runs a standalone gateway
-        config [ROLE]     Shows the configuration of a broker (default) or gateway, with the source of
-                          each value
-        bench [OPTION..]  Runs a load test against a gateway; see skep bench --help
-        restore --backup=ID | --to-time=TIME [--to=DIRECTORY]
-                          Restores a backup or a point in time into a broker's empty data directory
-        user NAME         Prints an entry for the users file (skep.access.users); see skep user --help
-        version           Shows the version
-        help [COMMAND]    Shows this help, or the help of a command
+      Usage: skep COMMAND [OPTION...], or skep NOUN VERB [OPTION...]
 
       %s
+      Servers and tools:
+        broker, gateway      Runs a broker with an embedded gateway, or a standalone gateway
+        config, restore      Shows the configuration, or restores a backup into an empty data directory
+        user, bench          Prints an entry for the users file, or runs a load test
+        login, logout        Signs in at the identity provider, or signs out
+        version, completion  Shows the version, or prints a completion script for bash and zsh
+        help [NOUN] [VERB]   Shows the verbs of a noun, or the options of a command
 
-      Options of broker, gateway, config and restore:
-      """
-          .formatted(CommandNames.HELP.strip());
+      Options:
+        --config FILE        Configuration of a server. Clients take --address URL and --json instead
+        --help, -h           Show the help of any command
+      """;
 
   private static final String RESTORE_HELP =
       """
@@ -72,7 +70,7 @@ public record CommandLine(Task task, Role role, List<Path> configFiles, List<Str
         --from=TIME       Choose a backup from before this time (default: ZEEBE_RESTORE_FROM_TIMESTAMP)
         --cluster=ID      Use the backups of this cluster, if the store has those of several
         --skip-erasure=NAME
-                          Do not apply this erasure again; see skep backups --erasures. May be repeated
+                          Do not apply this erasure again; see skep backup list-erasures. May be repeated
         --skip-damaged-history
                           Leave out missing and damaged files of the history, and restore the rest
         --to=DIRECTORY    Data directory to restore into (default: zeebe.broker.data.directory)
@@ -80,7 +78,7 @@ public record CommandLine(Task task, Role role, List<Path> configFiles, List<Str
 
   private static final String VERIFY_HELP =
       """
-      Usage: skep backups verify [--backup=ID] [--to-time=TIME] [--to=DIRECTORY] [--config FILE] [--KEY=VALUE ...]
+      Usage: skep backup verify [--backup=ID] [--to-time=TIME] [--to=DIRECTORY] [--config FILE] [--KEY=VALUE ...]
       Rehearses a restore: restores all partitions into a scratch directory, replays their logs, and compares
       the results with the digests that the cluster recorded. It needs a broker's configuration for the backup
       store, but no running cluster, and changes nothing outside the scratch directory.
@@ -113,8 +111,8 @@ public record CommandLine(Task task, Role role, List<Path> configFiles, List<Str
       case "gateway" -> usage.formatted("gateway", "Runs a standalone gateway.");
       case "config" -> usage.formatted("config [broker|gateway]", "Shows the configuration.");
       case "restore" -> RESTORE_HELP + OPTIONS;
-      case "backups" -> VERIFY_HELP + OPTIONS;
-      default -> GENERAL_HELP + OPTIONS;
+      case "backup", "backups" -> VERIFY_HELP + OPTIONS;
+      default -> GENERAL_HELP.formatted(CommandHelp.overview());
     };
   }
 
@@ -130,21 +128,24 @@ public record CommandLine(Task task, Role role, List<Path> configFiles, List<Str
           "--skip-erasure",
           "--max-age");
 
-  private static final List<String> VERIFY = List.of("backups", "verify");
+  /// The noun, and the earlier name of its commands.
+  private static final Set<String> BACKUP = Set.of("backup", "backups");
 
-  /// Whether the arguments begin with `backups verify`, which needs the server's code although
-  /// `backups` is a command of the client.
+  /// Whether the arguments begin with `backup verify`, which needs the server's code although the
+  /// other verbs of `backup` belong to the client.
   public static boolean isVerification(List<String> arguments) {
-    return arguments.size() >= 2 && arguments.subList(0, 2).equals(VERIFY);
+    return arguments.size() >= 2
+        && BACKUP.contains(arguments.getFirst())
+        && arguments.get(1).equals("verify");
   }
 
-  /// The `--KEY=VALUE` arguments of `skep backups`, which configure the store that it reads.
+  /// The `--KEY=VALUE` arguments of `skep backup`, which configure the store that it reads.
   public static List<String> storeSettings(List<String> arguments) {
-    if (!arguments.getFirst().equals("backups")) return List.of();
+    if (!BACKUP.contains(arguments.getFirst())) return List.of();
     return arguments.stream().filter(each -> each.matches("(?s)--\\w+\\.[^=]+=.*")).toList();
   }
 
-  /// Arguments that make no sense. The message says what was expected.
+  /// Arguments that make no sense. The message says how to correct them.
   public static final class UsageException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -178,7 +179,7 @@ public record CommandLine(Task task, Role role, List<Path> configFiles, List<Str
         settings.add(argument.substring(2) + "=" + arguments.get(++i));
       } else if (argument.equals("--config")) {
         if (++i == arguments.size()) {
-          throw new UsageException("Expected a file after --config, but there is nothing");
+          throw new UsageException("Add a file after --config");
         }
         files.add(FilePaths.of(arguments.get(i)));
       } else if (argument.startsWith("--config=")) {
@@ -186,7 +187,8 @@ public record CommandLine(Task task, Role role, List<Path> configFiles, List<Str
       } else if (argument.startsWith("--")) {
         settings.add(argument.substring(2));
       } else if (argument.startsWith("-")) {
-        throw new UsageException("Expected --config, --KEY=VALUE or --help, but got " + argument);
+        throw new UsageException(
+            "Unknown option %s. Use --config, --KEY=VALUE or --help".formatted(argument));
       } else {
         words.add(argument);
       }
@@ -202,14 +204,13 @@ public record CommandLine(Task task, Role role, List<Path> configFiles, List<Str
       if ("true".equalsIgnoreCase(variables.get("ZEEBE_STANDALONE_GATEWAY"))) {
         return new CommandLine(Task.RUN, Role.GATEWAY, files, settings);
       }
-      throw new UsageException("Expected a command, such as broker, deploy, start or instances");
+      throw new UsageException("Add a command, such as broker, deploy, start or instance list");
     }
-    if (words.equals(VERIFY))
+    if (words.size() == 2 && isVerification(words))
       return new CommandLine(Task.VERIFY_BACKUP, Role.BROKER, files, settings);
     if (isVerification(words))
       throw new UsageException(
-          "Expected only options after 'verify', such as --backup=ID, but got '%s'"
-              .formatted(words.get(2)));
+          "Remove '%s'. 'verify' takes only options, such as --backup=ID".formatted(words.get(2)));
     String command = words.getFirst();
     if (!command.equals("train") && !CommandNames.OF_THE_PROGRAM.contains(command))
       throw unknown(words);
@@ -217,8 +218,8 @@ public record CommandLine(Task task, Role role, List<Path> configFiles, List<Str
     boolean isConfig = command.equals("config");
     if (words.size() > (isConfig ? 2 : 1)) {
       throw new UsageException(
-          "Expected nothing more after '%s', but got '%s'"
-              .formatted(words.get(words.size() - 2), words.getLast()));
+          "Remove '%s'. Only options can follow '%s'"
+              .formatted(words.getLast(), words.get(words.size() - 2)));
     }
     return switch (command) {
       case "broker", "gateway" -> new CommandLine(Task.RUN, role(command), files, settings);
@@ -243,21 +244,39 @@ public record CommandLine(Task task, Role role, List<Path> configFiles, List<Str
   private static UsageException unknown(List<String> words) {
     String typed = words.getFirst();
     List<String> names =
-        Stream.concat(CommandNames.OF_THE_PROGRAM.stream(), CommandNames.all().stream().sorted())
+        Stream.of(
+                CommandNames.OF_THE_PROGRAM.stream(),
+                CommandNames.all().stream().map(CommandEntry::head),
+                CommandNames.all().stream().map(CommandEntry::earlierName))
+            .flatMap(each -> each)
+            .filter(name -> !name.isEmpty())
             .toList();
+    Optional<String> later = words.stream().filter(names::contains).findFirst();
+    List<String> nouns =
+        CommandNames.all().stream()
+            .filter(each -> each.verb().equals(typed))
+            .map(CommandEntry::head)
+            .toList();
+    if (!nouns.isEmpty() && !names.contains(typed))
+      return new UsageException(
+          "Put a noun before '%s': %s".formatted(typed, String.join(", ", nouns)));
     Optional<String> nearest =
         names.stream()
             .filter(name -> Distance.between(name, typed) <= 2)
             .min(Comparator.comparingInt(name -> Distance.between(name, typed)));
     if (nearest.isPresent() && !names.contains(typed))
       return new UsageException(
-          "Expected a command, but got '%s'. Did you mean '%s'?".formatted(typed, nearest.get()));
+          "Unknown command '%s'. Did you mean '%s'?".formatted(typed, currentName(nearest.get())));
     return new UsageException(
-        words.stream()
-            .filter(names::contains)
-            .findFirst()
-            .map("Expected '%s' first, and its options after it"::formatted)
-            .orElse("Expected a command, but got '%s'".formatted(typed)));
+        later
+            .map("Put '%s' first, and its options after it"::formatted)
+            .orElse("Unknown command '%s'".formatted(typed)));
+  }
+
+  private static String currentName(String word) {
+    List<CommandEntry> successors = CommandNames.ofEarlierName(word);
+    boolean isCurrent = successors.isEmpty() || !CommandNames.ofNoun(word).isEmpty();
+    return isCurrent ? word : successors.getFirst().name();
   }
 
   private static CommandLine of(Task task) {
@@ -269,7 +288,7 @@ public record CommandLine(Task task, Role role, List<Path> configFiles, List<Str
       case "broker" -> Role.BROKER;
       case "gateway" -> Role.GATEWAY;
       default ->
-          throw new UsageException("Expected broker or gateway, but got '%s'".formatted(name));
+          throw new UsageException("Unknown role '%s'. Use broker or gateway".formatted(name));
     };
   }
 }

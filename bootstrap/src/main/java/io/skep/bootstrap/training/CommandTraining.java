@@ -49,15 +49,17 @@ public final class CommandTraining {
           List.of(
               List.of("deploy", model.toString()),
               List.of("start", "order", "-s", "amount=20", "-v", "{\"by\": \"Ada\"}"),
-              List.of("instances"),
-              List.of("instance", "1"),
+              List.of("instance", "list"),
+              List.of("instance", "show", "1"),
+              List.of("instance", "--help"),
               List.of("instances", "order", "--json"),
               List.of("instances", "--help"),
-              List.of("processes"),
-              List.of("incidents"),
-              List.of("jobs"),
-              List.of("tasks"),
-              List.of("status"))) type(variables, command);
+              List.of("process", "list"),
+              List.of("incident", "list"),
+              List.of("job", "list"),
+              List.of("task", "list"),
+              List.of("operation", "list"),
+              List.of("cluster", "status"))) type(variables, command);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } finally {

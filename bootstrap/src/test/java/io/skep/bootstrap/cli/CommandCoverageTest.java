@@ -2,13 +2,15 @@ package io.skep.bootstrap.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.skep.cli.CommandEntry;
 import io.skep.cli.CommandNames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -20,7 +22,7 @@ class CommandCoverageTest {
 
   /// A call of a `CliFixture` method that requires exit code 0.
   private static final Pattern SUCCESSFUL_RUN =
-      Pattern.compile("skep\\s*\\.(?:ok|json|list|single)\\(\\s*\"([a-z-]+)[ \"]");
+      Pattern.compile("skep\\s*\\.(?:ok|json|list|single)\\(\\s*\"([a-z-]+(?: [a-z-]+)?)[ \"]");
 
   /// The tests of commands that cannot succeed against a `CliFixture`: `recover` needs a cluster
   /// that has lost brokers, and `dev` starts its own broker.
@@ -31,18 +33,28 @@ class CommandCoverageTest {
 
   @Test
   void shouldRunEveryCommandAgainstABroker() throws IOException {
-    var untested = new TreeSet<>(CommandNames.all());
+    var run = new HashSet<String>();
     try (Stream<Path> files = Files.list(TESTS)) {
       for (Path file : files.toList())
         SUCCESSFUL_RUN
             .matcher(Files.readString(file))
             .results()
-            .forEach(run -> untested.remove(run.group(1)));
+            .forEach(each -> run.add(each.group(1) + " "));
     }
     for (var test : OWN_SETUP.entrySet())
       if (Files.readString(test.getValue()).contains("ok(\"" + test.getKey() + " "))
-        untested.remove(test.getKey());
+        run.add(test.getKey() + " ");
 
-    assertEquals(Set.of(), untested, "Expected skep.ok(\"COMMAND ...\") in a test in " + TESTS);
+    // AliasesTest shows that both names of a command do the same.
+    List<String> untested =
+        CommandNames.all().stream()
+            .filter(each -> !isRun(each.name(), run) && !isRun(each.earlierName(), run))
+            .map(CommandEntry::name)
+            .toList();
+    assertEquals(List.of(), untested, "Add skep.ok(\"NOUN VERB ...\") to a test in " + TESTS);
+  }
+
+  private static boolean isRun(String name, Set<String> run) {
+    return run.stream().anyMatch(words -> words.startsWith(name + " "));
   }
 }

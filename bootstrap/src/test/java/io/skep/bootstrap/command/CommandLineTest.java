@@ -27,6 +27,8 @@ class CommandLineTest {
     "help, SHOW_HELP, BROKER",
     "-h, SHOW_HELP, BROKER",
     "broker --help, SHOW_HELP, BROKER",
+    "backup verify, VERIFY_BACKUP, BROKER",
+    "backups verify, VERIFY_BACKUP, BROKER",
   })
   void shouldKnowItsCommands(String line, Task task, Role role) {
     // when
@@ -53,14 +55,16 @@ class CommandLineTest {
 
   @ParameterizedTest
   @CsvSource({
-    "'', 'Expected a command, such as broker, deploy, start or instances'",
-    "launch, 'Expected a command, but got ''launch'''",
-    "deplyo a.bpmn, 'Expected a command, but got ''deplyo''. Did you mean ''deploy''?'",
-    "--address host:8080 status, 'Expected ''status'' first, and its options after it'",
-    "config node, 'Expected broker or gateway, but got ''node'''",
-    "broker gateway, 'Expected nothing more after ''broker'', but got ''gateway'''",
-    "broker --config, 'Expected a file after --config, but there is nothing'",
-    "broker -x, 'Expected --config, --KEY=VALUE or --help, but got -x'",
+    "'', 'Add a command, such as broker, deploy, start or instance list'",
+    "launch, 'Unknown command ''launch'''",
+    "deplyo a.bpmn, 'Unknown command ''deplyo''. Did you mean ''deploy''?'",
+    "pause-job, 'Unknown command ''pause-job''. Did you mean ''job pause''?'",
+    "pause 7, 'Put a noun before ''pause'': operation, job, timer'",
+    "--address host:8080 status, 'Put ''status'' first, and its options after it'",
+    "config node, 'Unknown role ''node''. Use broker or gateway'",
+    "broker gateway, 'Remove ''gateway''. Only options can follow ''broker'''",
+    "broker --config, 'Add a file after --config'",
+    "broker -x, 'Unknown option -x. Use --config, --KEY=VALUE or --help'",
   })
   void shouldSayWhatMakesNoSense(String line, String message) {
     // when

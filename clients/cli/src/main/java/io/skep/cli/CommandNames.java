@@ -1,215 +1,406 @@
 package io.skep.cli;
 
-import static java.util.Map.entry;
+import static io.skep.cli.CommandEntry.command;
 
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 
-/// Lists the commands that [Terminal] runs. The launcher reads this list, so it loads neither the
-/// commands nor the command-line library: a broker's start does not wait for them.
+/// Declares the commands that [Terminal] runs, in the order of the help. `GrammarTest` has the
+/// rules for their names and options.
+///
+/// The launcher reads this table, so it loads neither the commands nor the command-line library: a
+/// broker's start does not wait for them.
 public final class CommandNames {
-  /// The class of each command, relative to this package.
-  private static final Map<String, String> CLASSES =
-      Map.ofEntries(
-          entry("deploy", "definition.Deploy"),
-          entry("convert", "move.Convert"),
-          entry("start", "instance.Start"),
-          entry("instances", "instance.Instances"),
-          entry("instance", "instance.Instance"),
-          entry("set", "instance.SetVariables"),
-          entry("cancel", "instance.Cancel"),
-          entry("business-id", "instance.AssignBusinessId"),
-          entry("suspend", "instance.Suspend"),
-          entry("resume", "instance.Resume"),
-          entry("restart", "instance.Restart"),
-          entry("erase", "instance.Erase"),
-          entry("export", "move.ExportCommand"),
-          entry("import", "move.ImportCommand"),
-          entry("delete", "instance.Delete"),
-          entry("operations", "batch.Operations"),
-          entry("history", "instance.History"),
-          entry("fail", "job.Fail"),
-          entry("evaluate", "definition.Evaluate"),
-          entry("replay", "definition.Replay"),
-          entry("decisions", "definition.Decisions"),
-          entry("migrate", "instance.Migrate"),
-          entry("modify", "instance.Modify"),
-          entry("jobs", "job.Jobs"),
-          entry("workers", "job.Workers"),
-          entry("limit", "job.Limit"),
-          entry("pause-jobs", "job.JobPause$Begin"),
-          entry("resume-jobs", "job.JobPause$End"),
-          entry("messages", "event.Messages"),
-          entry("audit", "access.Audit"),
-          entry("timers", "event.Timers"),
-          entry("fire", "event.Fire"),
-          entry("reschedule", "event.Reschedule"),
-          entry("start-timers", "event.StartTimers"),
-          entry("job", "job.Job"),
-          entry("retry-policy", "job.RetryPolicies"),
-          entry("incidents", "instance.Incidents"),
-          entry("retry", "instance.Retry"),
-          entry("publish", "event.Publish"),
-          entry("broadcast", "event.Broadcast"),
-          entry("tasks", "task.Tasks"),
-          entry("task", "task.Task"),
-          entry("claim", "task.Claim"),
-          entry("assign", "task.Assign"),
-          entry("unassign", "task.Unassign"),
-          entry("complete", "job.Complete"),
-          entry("directory", "access.Directory"),
-          entry("member", "access.Member"),
-          entry("grant", "access.Grant"),
-          entry("revoke", "access.Revoke"),
-          entry("why", "access.Why"),
-          entry("processes", "definition.Processes"),
-          entry("resources", "definition.Resources"),
-          entry("status", "cluster.Status"),
-          entry("cluster", "cluster.Cluster"),
-          entry("durations", "statistics.Durations"),
-          entry("throughput", "statistics.Throughput"),
-          entry("backups", "cluster.ShowBackups"),
-          entry("backup", "cluster.TakeBackup"),
-          entry("scale", "cluster.Scale"),
-          entry("recover", "cluster.Recover"),
-          entry("reset-time", "cluster.ResetTime"),
-          entry("login", "access.Login"),
-          entry("logout", "access.Logout"),
-          entry("completion", "Completion"));
+  private static final List<CommandEntry> ALL =
+      List.of(
+          command(
+              "check",
+              "io.skep.devtools.check.Check",
+              "Checks models for errors and deadlocks, without a broker"),
+          command(
+              "test",
+              "io.skep.devtools.scenario.TestCommand",
+              "Runs test scenarios without a broker, or saves an instance as one"),
+          command(
+              "dev",
+              "io.skep.devtools.dev.Dev",
+              "Starts a temporary broker, and checks, deploys and tests on each save"),
+          command("deploy", "definition.Deploy", "Deploys processes, decisions and forms"),
+          command("start", "instance.Start", "Starts a process instance"),
+          command("evaluate", "definition.Evaluate", "Evaluates a decision or a FEEL expression"),
+          command(
+              "replay",
+              "definition.Replay",
+              "Shows what changed models would have done to ended instances"),
+          command("convert", "move.Convert", "Converts Camunda 7 and Operaton models"),
+          command("process list", "definition.Processes", "Lists deployed processes")
+              .formerly("processes"),
+          command(
+                  "process list-files",
+                  "definition.Resources",
+                  "Lists deployed files with their deployment time and author")
+              .taking("[ID] [--kind] [--limit]")
+              .formerly("resources"),
+          command("process download", "definition.Resources", "Downloads a deployed file")
+              .taking("--download=KEY [--to]")
+              .formerly("resources --download KEY"),
+          command(
+                  "process durations",
+                  "statistics.Durations",
+                  "Shows the durations of instances and elements")
+              .formerly("durations PROCESS"),
+          command(
+                  "process throughput",
+                  "statistics.Throughput",
+                  "Shows the number of instances and incidents over time")
+              .formerly("throughput"),
+          command(
+                  "decision list",
+                  "definition.Decisions",
+                  "Lists decision evaluations with their matched rules, newest first")
+              .taking("[--decision] [--instance] [--tenant] [--failed] [--limit]")
+              .formerly("decisions"),
+          command(
+                  "decision show",
+                  "definition.Decisions",
+                  "Shows an evaluation with its inputs and matched rules")
+              .taking("--evaluation=KEY")
+              .formerly("decisions KEY"),
+          command("instance list", "instance.Instances", "Lists process instances")
+              .formerly("instances"),
+          command(
+                  "instance show",
+                  "instance.Instance",
+                  "Shows an instance with its incidents, wait states and variables")
+              .formerly("instance KEY"),
+          command("instance history", "instance.History", "Shows the timeline of an instance")
+              .formerly("history KEY"),
+          command("instance set", "instance.SetVariables", "Sets variables").formerly("set KEY"),
+          command("instance set-business-id", "instance.AssignBusinessId", "Assigns a business ID")
+              .formerly("business-id KEY ID"),
+          command("instance cancel", "instance.Cancel", "Cancels instances").formerly("cancel KEY"),
+          command("instance suspend", "instance.Suspend", "Suspends instances")
+              .formerly("suspend KEY"),
+          command("instance resume", "instance.Resume", "Resumes suspended instances")
+              .formerly("resume KEY"),
+          command(
+                  "instance migrate",
+                  "instance.Migrate",
+                  "Migrates instances to another version or process")
+              .formerly("migrate KEY"),
+          command(
+                  "instance modify",
+                  "instance.Modify",
+                  "Moves tokens, and activates and terminates elements")
+              .formerly("modify KEY"),
+          command("instance restart", "instance.Restart", "Restarts finished instances")
+              .formerly("restart KEY"),
+          command(
+                  "instance delete",
+                  "instance.Delete",
+                  "Deletes finished instances from the history")
+              .formerly("delete KEY"),
+          command(
+                  "instance erase",
+                  "instance.Erase",
+                  "Erases personal data from the history and from all files, and prints a receipt")
+              .without("--status")
+              .formerly("erase KEY"),
+          command(
+                  "instance show-erasure",
+                  "instance.Erase",
+                  "Shows where values of the last erasure may remain")
+              .taking("[--wait]")
+              .implying("--status")
+              .formerly("erase --status"),
+          command(
+                  "instance export",
+                  "move.ExportCommand",
+                  "Exports running instances and their models to a file")
+              .formerly("export"),
+          command(
+                  "instance import",
+                  "move.ImportCommand",
+                  "Imports instances from a file, Skep, Camunda 8, Camunda 7 or Operaton")
+              .formerly("import LOCATION"),
+          command("incident list", "instance.Incidents", "Lists incidents").formerly("incidents"),
+          command(
+                  "incident retry",
+                  "instance.Retry",
+                  "Resolves incidents and retries the failed steps")
+              .formerly("retry KEY"),
+          command("operation list", "batch.Operations", "Lists batch operations, newest first")
+              .taking("[--limit]")
+              .formerly("operations"),
+          command(
+                  "operation show",
+                  "batch.Operations",
+                  "Shows a batch operation with its failed items")
+              .taking("KEY")
+              .formerly("operations KEY"),
+          command(
+                  "operation wait",
+                  "batch.Operations",
+                  "Waits until a batch operation ends; the exit code is 1 unless all items succeeded")
+              .taking("KEY")
+              .implying("--wait")
+              .formerly("operations KEY --wait"),
+          command("operation pause", "batch.Operations", "Pauses a batch operation")
+              .taking("KEY")
+              .implying("--pause")
+              .formerly("operations KEY --pause"),
+          command("operation resume", "batch.Operations", "Resumes a batch operation")
+              .taking("KEY [--wait]")
+              .implying("--resume")
+              .formerly("operations KEY --resume"),
+          command(
+                  "operation cancel",
+                  "batch.Operations",
+                  "Stops a batch operation permanently; completed items are not undone")
+              .taking("KEY")
+              .implying("--stop")
+              .formerly("operations KEY --stop"),
+          command("job list", "job.Jobs", "Lists jobs").formerly("jobs"),
+          command("job show", "job.Job", "Shows a job with its next retry and previous errors")
+              .taking("KEY")
+              .formerly("job KEY"),
+          command("job complete", "job.Complete", "Completes a job, as a worker would")
+              .without("--as")
+              .formerly("complete KEY"),
+          command("job fail", "job.Fail", "Fails a job, or throws a BPMN error for it")
+              .formerly("fail KEY"),
+          command("job retry", "job.Job", "Ends the backoff of a job, so that it is retried now")
+              .taking("KEY")
+              .implying("--retry-now")
+              .formerly("job KEY --retry-now"),
+          command(
+                  "job pause",
+                  "job.JobPause$Begin",
+                  "Pauses job activation for a job type or a process")
+              .formerly("pause-jobs"),
+          command("job resume", "job.JobPause$End", "Resumes job activation")
+              .formerly("resume-jobs"),
+          command(
+                  "worker list",
+                  "job.Workers",
+                  "Lists job types with their backlog, completion rate, failures and workers")
+              .taking("[--last]")
+              .formerly("workers"),
+          command("worker show", "job.Workers", "Shows a job type with each of its workers")
+              .taking("TYPE [--last]")
+              .formerly("workers TYPE"),
+          command("worker list-limits", "job.Limit", "Lists job limits and pauses")
+              .taking("[TYPE]")
+              .formerly("limit"),
+          command(
+                  "worker set-limit",
+                  "job.Limit",
+                  "Sets or replaces the limit of a job type, for the whole cluster")
+              .taking(
+                  "TYPE (--max-active|--rate|--key|--max-active-per-key|--rate-per-key|--period) [--tenant]")
+              .formerly("limit TYPE --rate N"),
+          command("worker delete-limit", "job.Limit", "Removes the limit of a job type")
+              .taking("TYPE [--tenant]")
+              .implying("--remove")
+              .formerly("limit TYPE --remove"),
+          command("worker list-policies", "job.RetryPolicies", "Lists retry policies")
+              .taking("[TYPE]")
+              .formerly("retry-policy"),
+          command(
+                  "worker set-policy",
+                  "job.RetryPolicies",
+                  "Sets or replaces the retry policy of a job type, which overrides the model's")
+              .taking(
+                  "TYPE (--backoff|--multiplier|--max-backoff|--jitter|--no-retry-on|--max-timeouts) [--tenant]")
+              .formerly("retry-policy TYPE --backoff DURATION"),
+          command(
+                  "worker delete-policy",
+                  "job.RetryPolicies",
+                  "Removes the retry policy of a job type")
+              .taking("TYPE [--tenant]")
+              .implying("--remove")
+              .formerly("retry-policy TYPE --remove"),
+          command("task list", "task.Tasks", "Lists user tasks").formerly("tasks"),
+          command("task show", "task.Task", "Shows a user task with its submitted values")
+              .taking("KEY")
+              .formerly("task KEY"),
+          command("task set", "task.Task", "Changes the dates or the priority of a user task")
+              .taking("KEY (--due|--follow-up|--priority)")
+              .formerly("task KEY --due TIME"),
+          command("task claim", "task.Claim", "Assigns an unassigned user task")
+              .formerly("claim KEY USER"),
+          command(
+                  "task assign",
+                  "task.Assign",
+                  "Assigns a user task, replacing any current assignee")
+              .formerly("assign KEY USER"),
+          command("task unassign", "task.Unassign", "Removes the assignee of a user task")
+              .formerly("unassign KEY"),
+          command("task complete", "job.Complete", "Completes a user task")
+              .without("--override-lease")
+              .formerly("complete KEY"),
+          command("message list", "event.Messages", "Lists published messages, newest first")
+              .taking("[NAME] [--key] [--state] [--tenant] [--limit]")
+              .formerly("messages"),
+          command(
+                  "message list-subscriptions",
+                  "event.Messages",
+                  "Lists open message subscriptions")
+              .taking("[NAME] [--key] [--process] [--instance] [--element] [--tenant] [--limit]")
+              .implying("--subscriptions")
+              .formerly("messages --subscriptions"),
+          command(
+                  "message show",
+                  "event.Messages",
+                  "Shows where a message was correlated, or why it was not")
+              .taking("--why=KEY")
+              .formerly("messages --why KEY"),
+          command("message publish", "event.Publish", "Publishes a message")
+              .formerly("publish MESSAGE"),
+          command("message broadcast", "event.Broadcast", "Broadcasts a signal")
+              .formerly("broadcast SIGNAL"),
+          command("timer list", "event.Timers", "Lists scheduled timers").formerly("timers"),
+          command("timer fire", "event.Fire", "Fires timers now").formerly("fire KEY"),
+          command("timer reschedule", "event.Reschedule", "Changes the due date of timers")
+              .formerly("reschedule KEY"),
+          command(
+                  "timer pause",
+                  "event.StartTimers",
+                  "Pauses the timer start events of all versions of a process")
+              .taking("PROCESS [--in-advance] [--tenant]")
+              .implying("PAUSE")
+              .formerly("start-timers pause PROCESS"),
+          command(
+                  "timer resume",
+                  "event.StartTimers",
+                  "Resumes the timer start events of a process")
+              .taking("PROCESS [--catch-up] [--tenant]")
+              .implying("RESUME")
+              .formerly("start-timers resume PROCESS"),
+          command(
+                  "access list",
+                  "access.Directory",
+                  "Lists users, groups, roles and other identity data")
+              .formerly("directory WHAT"),
+          command("access explain", "access.Why", "Explains an owner's permissions")
+              .formerly("why OWNER"),
+          command("access grant", "access.Grant", "Grants permissions")
+              .formerly("grant OWNER TYPE ID PERMISSION"),
+          command("access revoke", "access.Revoke", "Deletes an authorization")
+              .formerly("revoke KEY"),
+          command("access add-member", "access.Member", "Adds a member to a group, role or tenant")
+              .taking("HOLDER MEMBER")
+              .formerly("member HOLDER MEMBER"),
+          command(
+                  "access remove-member",
+                  "access.Member",
+                  "Removes a member from a group, role or tenant")
+              .taking("HOLDER MEMBER")
+              .implying("--unassign")
+              .formerly("member HOLDER MEMBER --unassign"),
+          command("access audit", "access.Audit", "Lists audit log entries").formerly("audit"),
+          command(
+                  "cluster status",
+                  "cluster.Status",
+                  "Shows brokers and the partitions that they lead")
+              .formerly("status"),
+          command(
+                  "cluster show",
+                  "cluster.Cluster",
+                  "Shows the health of brokers, partitions, exporters and backups")
+              .formerly("cluster"),
+          command(
+                  "cluster scale",
+                  "cluster.Scale",
+                  "Adds and removes brokers, replicas and partitions in a running cluster")
+              .taking("(--add|--remove|--partitions|--replicas) [--dry-run] [--no-wait]")
+              .formerly("scale --partitions N"),
+          command(
+                  "cluster progress",
+                  "cluster.Scale",
+                  "Follows the current scaling, and shows the partitions of each broker")
+              .taking("[--no-wait]")
+              .formerly("scale"),
+          command(
+                  "cluster cancel",
+                  "cluster.Scale",
+                  "Cancels the remaining steps of the current scaling")
+              .taking("[--no-wait]")
+              .implying("--cancel")
+              .formerly("scale --cancel"),
+          command(
+                  "cluster recover",
+                  "cluster.Recover",
+                  "Makes the surviving brokers the cluster after a lost majority")
+              .formerly("recover"),
+          command(
+                  "cluster reset-time",
+                  "cluster.ResetTime",
+                  "Resets partition time after a wrong clock")
+              .formerly("reset-time"),
+          command(
+                  "backup list",
+                  "cluster.ShowBackups",
+                  "Lists backups and the times that can be restored")
+              .taking("[--ranges] [--cluster] [--store] [--config]")
+              .formerly("backups"),
+          command(
+                  "backup list-erasures",
+                  "cluster.ShowBackups",
+                  "Lists the erasures that a restore applies again, from the backup store")
+              .taking("[--cluster] [--store] [--config]")
+              .implying("--erasures")
+              .formerly("backups --erasures"),
+          command("backup show", "cluster.ShowBackups", "Shows a backup with its partitions")
+              .taking("ID [--store] [--config]")
+              .formerly("backups ID"),
+          command("backup create", "cluster.TakeBackup", "Takes a backup").formerly("backup"),
+          command(
+                  "backup check",
+                  "cluster.ShowBackups",
+                  "Reads all files of a backup and verifies their sizes and checksums")
+              .taking("ID [--store] [--config]")
+              .implying("--check")
+              .formerly("backups ID --check"),
+          command("backup verify", "", "Rehearses a restore in a scratch directory")
+              .formerly("backups verify"),
+          command(
+                  "backup delete",
+                  "cluster.ShowBackups",
+                  "Deletes a backup, or all backups of another cluster")
+              .taking("(ID|--cluster) [--yes] [--dry-run] [--store] [--config]")
+              .implying("--delete")
+              .formerly("backups ID --delete"),
+          command("login", "access.Login", "Signs in at the identity provider"),
+          command("logout", "access.Logout", "Signs out"),
+          command("completion", "Completion", "Prints a completion script for bash and zsh"));
 
-  /// The commands of modules that depend on this one, with the full names of their classes. They
-  /// exist only if their module is on the class path.
-  private static final Map<String, String> TOOLS =
-      Map.ofEntries(
-          entry("check", "io.skep.devtools.check.Check"),
-          entry("dev", "io.skep.devtools.dev.Dev"),
-          entry("test", "io.skep.devtools.scenario.TestCommand"));
-
-  /// The part of `skep --help` that describes these commands.
-  public static final String HELP =
-      """
-      Models:
-        check FILE..      Checks models for errors and deadlocks, without a broker
-        test [PATH..]     Runs test scenarios without a broker, or saves an instance as one
-        dev [FOLDER]      Starts a temporary broker, and checks, deploys and tests on each save
-        deploy FILE..     Deploys processes, decisions and forms
-        replay FILE..     Shows what changed models would have done to ended instances
-        processes         Lists deployed processes
-        resources         Lists or downloads deployed files
-        evaluate INPUT    Evaluates a decision or a FEEL expression
-        decisions         Lists decision evaluations
-
-      Process instances:
-        start PROCESS     Starts an instance
-        instances         Lists instances
-        instance KEY      Shows an instance with its incidents, wait states and variables
-        history KEY       Shows the timeline of an instance
-        set KEY           Sets variables
-        business-id KEY ID
-                          Assigns a business ID
-        incidents         Lists incidents
-        retry KEY         Resolves an incident and retries the failed step
-        cancel KEY..      Cancels instances
-        suspend KEY..     Suspends instances
-        resume KEY..      Resumes suspended instances
-        migrate KEY       Migrates an instance to another version or process
-        modify KEY        Moves tokens, and activates and terminates elements
-        restart KEY..     Restarts finished instances
-        delete KEY..      Deletes finished instances from the history
-        erase KEY..       Erases finished instances from the history and from all files
-        operations        Lists and controls batch operations, which use a filter instead of keys
-        durations PROCESS Shows the durations of instances and elements
-        throughput        Shows the number of instances and incidents over time
-
-      Jobs and user tasks:
-        jobs              Lists jobs
-        job KEY           Shows a job, or ends its backoff
-        complete KEY      Completes a job or a user task
-        fail KEY          Fails a job, or throws a BPMN error for it
-        workers           Lists job types with their backlog and workers
-        limit [TYPE]      Lists or sets job limits
-        retry-policy [TYPE]
-                          Lists or sets retry policies
-        pause-jobs        Pauses job activation for a job type or a process
-        resume-jobs       Resumes job activation
-        tasks             Lists user tasks
-        task KEY          Shows a user task, or changes its dates or priority
-        claim KEY USER    Assigns an unassigned user task
-        assign KEY USER   Assigns a user task, replacing any current assignee
-        unassign KEY      Removes the assignee of a user task
-
-      Messages, signals and timers:
-        publish MESSAGE   Publishes a message
-        messages          Lists published messages, or explains why one was not correlated
-        broadcast SIGNAL  Broadcasts a signal
-        timers            Lists scheduled timers
-        fire KEY          Fires a timer now
-        reschedule KEY    Changes the due date of a timer
-        start-timers      Pauses or resumes the timer start events of a process
-
-      Access:
-        login             Signs in at the identity provider
-        logout            Signs out
-        directory         Lists users, groups, roles and other identity data
-        member            Adds a member to a group, role or tenant, or removes one
-        grant             Grants permissions
-        revoke KEY        Deletes an authorization
-        why OWNER         Explains an owner's permissions
-        audit             Lists audit log entries
-
-      Moving between engines:
-        convert FILE..    Converts Camunda 7 and Operaton models
-        export [KEY..]    Exports running instances and their models to a file
-        import FILE       Imports instances from a file, Skep, Camunda 8, Camunda 7 or Operaton
-
-      Cluster:
-        status            Shows brokers and partitions
-        cluster           Shows the health of brokers, partitions, exporters and backups
-        backup [ID]       Takes a backup
-        backups           Lists, checks, verifies or deletes backups
-        scale             Adds and removes brokers, replicas and partitions
-        recover           Makes the surviving brokers the cluster after a lost majority
-        reset-time        Resets partition time after a wrong clock
-
-      Shell:
-        completion        Prints a completion script for bash and zsh
-
-      Client commands use a gateway's REST API (--address URL, default http://127.0.0.1:8080). The commands
-      backup, backups, scale, recover and reset-time use a broker's Monitoring API (--monitoring URL,
-      default http://127.0.0.1:9600). Run 'skep COMMAND --help' for the options of a client command.
-      """;
-
-  /// Those that the program around [Terminal] takes.
+  /// The commands of the launcher.
   public static final List<String> OF_THE_PROGRAM =
       List.of("broker", "gateway", "config", "bench", "restore", "user", "version", "help");
 
   private CommandNames() {}
 
-  /// Whether a word is the name of a command.
+  /// Whether a word is a top-level command, a noun or the earlier name of a command.
   public static boolean has(String word) {
-    return CLASSES.containsKey(word) || isInstalled(word);
-  }
-
-  public static Set<String> all() {
-    var all = new HashSet<>(CLASSES.keySet());
-    for (String name : TOOLS.keySet()) if (isInstalled(name)) all.add(name);
-    return all;
-  }
-
-  private static boolean isInstalled(String name) {
-    String type = TOOLS.get(name);
-    return type != null
-        && CommandNames.class.getResource("/" + type.replace('.', '/') + ".class") != null;
-  }
-
-  static Class<?> type(String name) {
-    try {
-      if (TOOLS.containsKey(name)) return Class.forName(TOOLS.get(name));
-      return Class.forName(CommandNames.class.getPackageName() + "." + CLASSES.get(name));
-    } catch (ClassNotFoundException e) {
-      throw new IllegalArgumentException("Expected a class for the command " + name, e);
+    for (CommandEntry each : ALL) {
+      boolean isNamed = each.head().equals(word) || each.earlierName().equals(word);
+      if (isNamed && !word.isEmpty() && each.isRunnable()) return true;
     }
+    return false;
+  }
+
+  /// Returns all commands, including those that [Terminal] does not run.
+  public static List<CommandEntry> all() {
+    return ALL;
+  }
+
+  /// Returns the commands of a noun; none if the word is not a noun.
+  public static List<CommandEntry> ofNoun(String word) {
+    return ALL.stream().filter(each -> each.head().equals(word) && !each.verb().isEmpty()).toList();
+  }
+
+  /// Returns the commands that an earlier name has become; none if the word is no such name.
+  public static List<CommandEntry> ofEarlierName(String word) {
+    return ALL.stream().filter(each -> !word.isEmpty() && each.earlierName().equals(word)).toList();
   }
 }

@@ -1,24 +1,26 @@
 package io.skep.cli;
 
 import io.skep.api.ClientException;
-import io.skep.cli.batch.Confirmation;
+import io.skep.cli.argument.TimeSpans;
 import io.skep.cli.connection.Monitoring;
 import io.skep.cli.connection.Server;
 import io.skep.cli.names.UnknownNames;
 import io.skep.cli.output.Controls;
+import io.skep.cli.output.EarlierName;
 import io.skep.cli.output.Keyboard;
+import io.skep.cli.output.NearestName;
 import io.skep.cli.output.Problem;
-import io.skep.cli.output.ProgressBar;
+import io.skep.cli.output.Table;
 import java.io.PrintWriter;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
@@ -75,26 +77,75 @@ public final class Terminal {
       Map<String, String> variables,
       List<String> arguments,
       Consumer<Object> wiring) {
-    CommandLine line = line(variables, keyboard, named(arguments));
-    CommandLine named =
-        arguments.isEmpty() ? null : line.getSubcommands().get(arguments.getFirst());
-    if (named != null) wiring.accept(named.getCommand());
-    return execute(line, out, err, arguments);
+    CommandTree tree = tree(variables, keyboard);
+    CommandEntry entry = CommandTree.entryOf(arguments);
+    boolean isEarlier = entry == null && CommandTree.usesEarlierName(arguments);
+    if (entry != null && !entry.isRunnable()) {
+      err.println(
+          "Use the program 'skep' for '%s'. This is only its client".formatted(entry.name()));
+      err.flush();
+      return FAILED;
+    }
+    if (isEarlier) {
+      CommandLine command = tree.addEarlier(arguments.getFirst());
+      String successors = CommandHelp.successors(arguments.getFirst());
+      command
+          .getCommandSpec()
+          .usageMessage()
+          .footerHeading("This is an earlier name of " + successors + ".%n");
+      wiring.accept(command.getCommand());
+    } else if (entry != null && !entry.name().equals("completion"))
+      wiring.accept(tree.add(entry).getCommand());
+    else if (!arguments.isEmpty() && !CommandNames.ofNoun(arguments.getFirst()).isEmpty())
+      return explainNoun(tree, arguments, out, err);
+    else tree.addAll();
+    return EarlierName.run(isEarlier, () -> execute(tree.root(), entry, out, err, arguments));
+  }
+
+  /// Answers a noun that no verb follows.
+  private static int explainNoun(
+      CommandTree tree, List<String> arguments, PrintWriter out, PrintWriter err) {
+    String noun = arguments.getFirst();
+    String next = arguments.size() == 1 ? "" : arguments.get(1);
+    boolean isAsked = CommandTree.isHelp(next);
+    if (isAsked || next.isEmpty()) {
+      String earlierUsage =
+          CommandNames.ofEarlierName(noun).isEmpty()
+              ? ""
+              : "       " + tree.addEarlier(noun).getHelp().synopsis("Usage: ".length());
+      (isAsked ? out : err).print(CommandHelp.ofNoun(noun, earlierUsage));
+    } else {
+      List<String> verbs = CommandHelp.verbsOf(noun);
+      err.println(
+          "'%s' is not a verb of 'skep %s'.%s"
+              .formatted(Table.printable(next), noun, NearestName.hint(next, verbs)));
+      err.println("Put one of these after the noun: " + String.join(", ", verbs));
+    }
+    out.flush();
+    err.flush();
+    return isAsked ? 0 : MISUSED;
   }
 
   /// Returns the descriptions of all commands and their options.
   public static CommandLine describe() {
-    return line(Map.of(), Keyboard.ofProcess(), CommandNames.all());
+    CommandTree tree = tree(Map.of(), Keyboard.ofProcess());
+    tree.addAll();
+    return tree.root();
   }
 
   private static int execute(
-      CommandLine line, PrintWriter out, PrintWriter err, List<String> arguments) {
+      CommandLine line,
+      @Nullable CommandEntry entry,
+      PrintWriter out,
+      PrintWriter err,
+      List<String> arguments) {
     line.setOut(out).setErr(err);
     line.setCaseInsensitiveEnumValuesAllowed(true);
     // @FILE holds variables, and no further arguments.
     line.setExpandAtFiles(false);
     line.registerConverter(long.class, Terminal::number)
-        .registerConverter(Long.class, Terminal::number);
+        .registerConverter(Long.class, Terminal::number)
+        .registerConverter(Duration.class, new TimeSpans.Converter());
     line.setUsageHelpAutoWidth(true);
     line.setExecutionExceptionHandler(
         (failure, _, parsed) -> {
@@ -106,6 +157,12 @@ public final class Terminal {
               : FAILED;
         });
     line.setParameterExceptionHandler(Terminal::explain);
+    line.setExecutionStrategy(
+        parsed -> {
+          if (entry != null && !asksForHelp(parsed))
+            CommandForm.requireOneOfGroup(entry, last(parsed));
+          return new CommandLine.RunLast().execute(parsed);
+        });
     int code = line.execute(arguments.toArray(String[]::new));
     if (code == 0) checkNames(line.getParseResult(), null);
     ((Factory) line.getFactory()).toClose().forEach(Runnable::run);
@@ -115,41 +172,49 @@ public final class Terminal {
   }
 
   private static void checkNames(ParseResult parsed, @Nullable Exception failure) {
-    ParseResult command = parsed.subcommand();
-    if (command != null && !command.isUsageHelpRequested() && !parsed.isUsageHelpRequested())
-      UnknownNames.report(command, failure);
+    if (parsed.hasSubcommand() && !asksForHelp(parsed)) UnknownNames.report(last(parsed), failure);
   }
 
-  /// What is typed names one as a rule: to read the options of all takes longer than most commands.
-  private static Set<String> named(List<String> arguments) {
-    boolean isOne = !arguments.isEmpty() && CommandNames.has(arguments.getFirst());
-    return isOne && !arguments.getFirst().equals("completion")
-        ? Set.of(arguments.getFirst())
-        : CommandNames.all();
+  private static boolean asksForHelp(ParseResult parsed) {
+    return parsed.asCommandLineList().stream().anyMatch(CommandLine::isUsageHelpRequested);
   }
 
-  /// @param names of the commands that it has to know
-  static CommandLine line(Map<String, String> variables, Keyboard keyboard, Set<String> names) {
-    var line = new CommandLine(new Terminal(), new Factory(variables, keyboard, new ArrayList<>()));
-    for (String name : new TreeSet<>(names)) line.addSubcommand(CommandNames.type(name));
-    return line;
+  private static ParseResult last(ParseResult parsed) {
+    return parsed.hasSubcommand() ? last(parsed.subcommand()) : parsed;
+  }
+
+  /// Returns a parser without commands.
+  static CommandTree tree(Map<String, String> variables, Keyboard keyboard) {
+    return new CommandTree(
+        new CommandLine(new Terminal(), new Factory(variables, keyboard, new ArrayList<>())));
   }
 
   private static long number(String text) {
     try {
       return Long.parseLong(text);
     } catch (NumberFormatException _) {
-      throw new CommandLine.TypeConversionException(
-          "expected a whole number, but got '%s'".formatted(text));
+      throw new CommandLine.TypeConversionException("'%s' is not a whole number".formatted(text));
     }
   }
 
   private static int explain(ParameterException problem, String[] arguments) {
     PrintWriter err = problem.getCommandLine().getErr();
-    err.println(Controls.shown(String.valueOf(problem.getMessage())));
+    err.println(Controls.shown(withTypedName(problem, List.of(arguments))));
     CommandLine.UnmatchedArgumentException.printSuggestions(problem, err);
     err.println("See " + problem.getCommandLine().getCommandSpec().qualifiedName() + " --help");
     return MISUSED;
+  }
+
+  /// The library calls an option by its longest name, which the user may never have seen.
+  private static String withTypedName(ParameterException problem, List<String> arguments) {
+    String message = String.valueOf(problem.getMessage());
+    if (!(problem.getArgSpec() instanceof OptionSpec option)) return message;
+    return arguments.stream()
+        .map(argument -> argument.split("=", 2)[0])
+        .filter(List.of(option.names())::contains)
+        .findFirst()
+        .map(typed -> message.replace("'" + option.longestName() + "'", "'" + typed + "'"))
+        .orElse(message);
   }
 
   /// Gives commands the environment.
@@ -166,8 +231,9 @@ public final class Terminal {
         monitoring.use(variables);
         toClose.add(monitoring::close);
       }
-      if (made instanceof Confirmation confirmation) confirmation.use(keyboard);
-      if (made instanceof ProgressBar bar) bar.use(keyboard);
+
+      if (made instanceof Keyboard.User user) user.use(keyboard);
+
       return made;
     }
   }

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.cli.Shell.Result;
-import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -19,24 +18,27 @@ class TerminalTest {
 
   @Test
   void shouldKnowAllCommandsByName() {
-    var line = Terminal.line(Map.of(), shell, CommandNames.all());
-    assertEquals(CommandNames.all(), line.getSubcommands().keySet());
+    for (CommandEntry each : CommandNames.all())
+      if (each.isRunnable()) assertTrue(CommandNames.has(each.head()), each::name);
     assertFalse(CommandNames.has("broker"));
+    assertFalse(CommandNames.has(""));
   }
 
   @ParameterizedTest
   @CsvSource({
-    "start --wait order, 60",
-    "start --wait 5 order, 5",
-    "start order --wait=7, 7",
-    "start order --wait -s a=1, 60"
+    "start --wait order, 1m",
+    "start --wait 5 order, 5s",
+    "start --wait 10s order, 10s",
+    "start order --wait=7, 7s",
+    "start order --wait 1h30m, 1h 30m",
+    "start order --wait -s a=1, 1m"
   })
-  void shouldSayThatAnInstanceHasNotEndedInTime(String line, int seconds) {
+  void shouldSayThatAnInstanceHasNotEndedInTime(String line, String time) {
     server.refuse("POST /v2/process-instances", 504, "Expected broker 0 to answer");
 
     String error = shell.run(line).err();
 
-    assertTrue(error.startsWith("Expected the instance to end within " + seconds + " s"), error);
+    assertTrue(error.startsWith("The instance is still running after " + time + "."), error);
   }
 
   @Test
@@ -64,7 +66,8 @@ class TerminalTest {
   void shouldWriteAScriptForTheShell() {
     String script = shell.run("completion").out();
     assertTrue(script.startsWith("#!/usr/bin/env bash"), script);
-    assertTrue(script.contains("incidents"));
+    assertTrue(script.contains("_picocli_skep_incident_list"));
+    assertFalse(script.contains("pause-jobs"));
     assertTrue(script.contains("_picocli_skep_broker"));
   }
 }

@@ -5,7 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.skep.cli.StubServer.Response;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class TimestampsTest {
   private static final String TEXT = "2026-03-01T09:30:00.250Z";
@@ -13,8 +14,9 @@ class TimestampsTest {
   @AutoClose private final StubServer server = new StubServer();
   private final Shell shell = new Shell(server);
 
-  @Test
-  void shouldShortenTimesButNotUserTextThatLooksLikeOne() {
+  @ParameterizedTest
+  @CsvSource({"message list, ' UTC'", "messages, ''"})
+  void shouldShortenTimesButNotUserTextThatLooksLikeOne(String command, String zone) {
     // given
     String page =
         """
@@ -26,11 +28,18 @@ class TimestampsTest {
     server.on("POST /v2/messages/search", _ -> Response.json(200, page));
 
     // when
-    String row = shell.run("messages").out().lines().toList().get(1);
+    String row = shell.run(command).out().lines().toList().get(1);
 
     // then
     assertEquals(
-        List.of("7", "paid", TEXT, TEXT, "BUFFERED", "2026-04-02 10:00:00", "2026-04-02 11:00:00"),
+        List.of(
+            "7",
+            "paid",
+            TEXT,
+            TEXT,
+            "BUFFERED",
+            "2026-04-02 10:00:00" + zone,
+            "2026-04-02 11:00:00" + zone),
         List.of(row.split(" {2,}")));
   }
 }

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.skep.api.Search;
 import io.skep.api.model.AuditLog;
 import io.skep.api.model.AuditLogPage;
+import io.skep.cli.argument.InstanceFilter;
+import io.skep.cli.argument.ScopeFilter;
 import io.skep.cli.argument.TimeSpans;
 import io.skep.cli.connection.Lookups;
 import io.skep.cli.connection.Server;
@@ -41,6 +43,9 @@ public final class Audit implements Runnable {
       description = "Filter by process ID; 'order*' matches a prefix")
   private @Nullable String process;
 
+  @Option(names = "--process", paramLabel = "ID", description = "The same as PROCESS")
+  private @Nullable String processOption;
+
   @Option(names = "--actor", paramLabel = "NAME", description = "Filter by user or client")
   private @Nullable String actor;
 
@@ -67,7 +72,7 @@ public final class Audit implements Runnable {
 
   @Option(
       names = "--last",
-      paramLabel = "SPAN",
+      paramLabel = "DURATION",
       description = "Show only the most recent period, such as 12h or 7d")
   private @Nullable String last;
 
@@ -84,7 +89,9 @@ public final class Audit implements Runnable {
   public void run() {
     Search search =
         new Search("audit-logs")
-            .where("processDefinitionId", process)
+            .where(
+                "processDefinitionId",
+                InstanceFilter.processOf(process, ScopeFilter.given("--process", processOption)))
             .where("actorId", actor)
             .where("processInstanceKey", instance)
             .where("entityKey", about)

@@ -138,20 +138,17 @@ public final class InstanceFilter {
     if (version != null) filter.put("processDefinitionVersion", version);
     if (state != null && state != State.ALL) filter.put("state", state.apiName());
     if (incidents != null) filter.put("hasIncident", incidents);
-    if (error != null) {
-      String literal = filled("--error", error).replaceAll("[\\\\*?]", "\\\\$0");
-      filter.putObject("errorMessage").put("$like", "*" + literal + "*");
-    }
+    if (error != null) filter.set("errorMessage", containing("--error", error));
     if (element != null)
       filter.put("elementId", filled("--element", element)).put("elementInstanceState", "ACTIVE");
     if (businessId != null) match(filter, "businessId", filled("--business-id", businessId));
     for (String tag : tags) filter.withArrayProperty("tags").add(filled("--tag", tag));
     if (trace != null) filter.put("traceId", filled("--trace", trace));
     if (!variables.isEmpty()) filter.set("variables", variables.read());
-    bound(filter, "startDate", "$gte", startedAfter);
-    bound(filter, "startDate", "$lt", startedBefore);
-    bound(filter, "endDate", "$gte", endedAfter);
-    bound(filter, "endDate", "$lt", endedBefore);
+    bound(filter, "startDate", "$gte", "--started-after", startedAfter);
+    bound(filter, "startDate", "$lt", "--started-before", startedBefore);
+    bound(filter, "endDate", "$gte", "--ended-after", endedAfter);
+    bound(filter, "endDate", "$lt", "--ended-before", endedBefore);
     return filter;
   }
 
@@ -172,9 +169,26 @@ public final class InstanceFilter {
     return tenant;
   }
 
+  /// Returns the process of a command that takes it as a parameter or as `--process`.
+  ///
+  /// @throws Problem.Misuse if both are given
+  public static @Nullable String processOf(@Nullable String parameter, @Nullable String option) {
+    if (parameter != null && option != null)
+      throw new Problem.Misuse("Use either PROCESS or --process, not both");
+    return parameter == null ? option : parameter;
+  }
+
+  /// Returns the condition that a field contains a text.
+  ///
+  /// @throws Problem.Misuse if the text is empty
+  public static ObjectNode containing(String option, String text) {
+    return Json.object()
+        .put("$like", "*" + filled(option, text).replaceAll("[\\\\*?]", "\\\\$0") + "*");
+  }
+
   public static String filled(String option, String value) {
     if (!value.isBlank()) return value;
-    throw new Problem.Misuse("Expected a value for %s, but it is empty".formatted(option));
+    throw new Problem.Misuse("Add a value for %s, which is empty".formatted(option));
   }
 
   private static void match(ObjectNode filter, String field, String pattern) {
@@ -184,9 +198,9 @@ public final class InstanceFilter {
   }
 
   private static void bound(
-      ObjectNode filter, String field, String operator, @Nullable String time) {
+      ObjectNode filter, String field, String operator, String option, @Nullable String time) {
     if (time == null) return;
-    Instant at = TimeArguments.parse(time, Instant.now());
+    Instant at = TimeArguments.past(option, time, Instant.now());
     filter
         .withObjectProperty(field)
         .put(operator, Instant.ofEpochMilli(at.toEpochMilli()).toString());

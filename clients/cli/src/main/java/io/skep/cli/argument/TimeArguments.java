@@ -7,34 +7,42 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /// Reads the times that people type, and writes durations for them.
 public final class TimeArguments {
-  private static final Pattern AGE = Pattern.compile("(\\d{1,6})([smhd])");
 
   private TimeArguments() {}
 
-  /// A date, a time or an age such as `7d`. Without a zone it is UTC, as all that is printed.
+  /// Reads a time in the past: a date, a time, or a duration such as `7d` before now. Without a
+  /// zone it is UTC, as all that is printed.
   ///
   /// @throws Problem.Misuse if it is none of these
-  public static Instant parse(String text, Instant now) {
-    Matcher age = AGE.matcher(text);
-    if (age.matches()) {
-      String form = age.group(2).equals("d") ? "P" : "PT";
-      return now.minus(Duration.parse(form + text));
-    }
-    String iso = text.replace(' ', 'T');
+  public static Instant past(String option, String text, Instant now) {
+    Duration age = TimeSpans.read(text);
+    return age == null ? absolute(option, text, now) : now.minus(age);
+  }
+
+  /// As [#past], but a duration counts forward from now.
+  public static Instant future(String option, String text, Instant now) {
+    Duration delay = TimeSpans.read(text);
+    return delay == null ? absolute(option, text, now) : now.plus(delay);
+  }
+
+  private static Instant absolute(String option, String text, Instant now) {
+    if (text.equals("now")) return now;
+    String iso = text.replaceFirst(" UTC$", "Z").replace(' ', 'T');
     try {
-      if (!iso.contains("T")) return LocalDate.parse(iso).atStartOfDay().toInstant(ZoneOffset.UTC);
-      if (iso.matches(".*T.*[Z+-].*")) return OffsetTimes.parse(iso).toInstant();
-      return LocalDateTime.parse(iso).toInstant(ZoneOffset.UTC);
-    } catch (DateTimeException _) {
+      OffsetDateTime time;
+      if (!iso.contains("T")) time = LocalDate.parse(iso).atStartOfDay().atOffset(ZoneOffset.UTC);
+      else if (iso.matches(".*T.*[Z+-].*")) time = OffsetTimes.parse(iso);
+      else time = LocalDateTime.parse(iso).atOffset(ZoneOffset.UTC);
+      return Instant.ofEpochMilli(time.toInstant().toEpochMilli());
+    } catch (DateTimeException | ArithmeticException _) {
       throw new Problem.Misuse(
-          "Expected a time such as 2026-01-31, 2026-01-31T12:00 or an age such as 30m, 2h, 7d, but got '%s'"
-              .formatted(text));
+          "Invalid value for option '%s': '%s' is not a time. Use 2026-01-31, 2026-01-31T12:00 (UTC), now, or a duration such as 2h"
+              .formatted(option, text));
     }
   }
 

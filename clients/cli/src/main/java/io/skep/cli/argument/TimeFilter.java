@@ -2,18 +2,12 @@ package io.skep.cli.argument;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.api.Json;
-import io.skep.api.OffsetTimes;
 import io.skep.api.Search;
 import io.skep.api.model.ProcessDefinitionPage;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
-import java.time.DateTimeException;
 import java.time.Instant;
-import java.time.LocalDate;
-import java.time.LocalDateTime;
-import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -21,7 +15,7 @@ import picocli.CommandLine.Option;
 public final class TimeFilter {
   @Option(
       names = "--last",
-      paramLabel = "SPAN",
+      paramLabel = "DURATION",
       description = "Length of the period, such as 12h (default: 7d)")
   private @Nullable String last;
 
@@ -60,19 +54,8 @@ public final class TimeFilter {
     return new Period(fromMs, toMs);
   }
 
-  public static long time(String option, String text) {
-    String iso = text.replace(' ', 'T');
-    try {
-      OffsetDateTime time;
-      if (!iso.contains("T")) time = LocalDate.parse(iso).atStartOfDay().atOffset(ZoneOffset.UTC);
-      else if (iso.matches(".*T.*[Z+-].*")) time = OffsetTimes.parse(iso);
-      else time = LocalDateTime.parse(iso).atOffset(ZoneOffset.UTC);
-      return time.toInstant().toEpochMilli();
-    } catch (DateTimeException | ArithmeticException _) {
-      throw new Problem.Misuse(
-          "Expected %s such as 2026-03-01 or 2026-03-01T09:00, but got '%s'"
-              .formatted(option, text));
-    }
+  private static long time(String option, String text) {
+    return TimeArguments.past(option, text, Instant.now()).toEpochMilli();
   }
 
   /// The body of a request.

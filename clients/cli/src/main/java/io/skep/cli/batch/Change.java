@@ -8,6 +8,7 @@ import io.skep.api.model.BatchDryRun;
 import io.skep.api.model.CreatedBatchOperation;
 import io.skep.api.model.DryRun;
 import io.skep.cli.connection.Server;
+import io.skep.cli.output.EarlierName;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
 import java.util.List;
@@ -70,10 +71,12 @@ public final class Change {
     return body.set("filter", filter);
   }
 
-  /// Scripts begin a batch for a whole process without `--yes`, and read its key.
+  /// Under the released names, scripts begin a batch for a whole process without `--yes`, and read
+  /// its key.
   private boolean isScriptForProcess() {
     ObjectNode filter = batch.filter().read();
-    return batch.confirmation().isImpossible()
+    return EarlierName.isUsed()
+        && batch.confirmation().isImpossible()
         && filter.path("processDefinitionId").isTextual()
         && filter
             .without(List.of("processDefinitionId", "processDefinitionVersion", "tenantId"))

@@ -8,7 +8,6 @@ import io.skep.api.model.ChangePreview;
 import io.skep.api.model.CreatedBatchOperation;
 import io.skep.api.model.FoundPage;
 import io.skep.cli.connection.Server;
-import io.skep.cli.output.Controls;
 import io.skep.cli.output.Keyboard;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
@@ -18,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /// The options and steps that all changes by a filter share: count, ask, and follow the operation.
-public final class Confirmation {
+public final class Confirmation implements Keyboard.User {
   @Option(
       names = {"--yes", "-y"},
       description = "Skip the confirmation when using a filter; required without a terminal")
@@ -40,6 +39,7 @@ public final class Confirmation {
 
   private Keyboard keyboard = Keyboard.ofProcess();
 
+  @Override
   public void use(Keyboard keyboard) {
     this.keyboard = keyboard;
   }
@@ -171,12 +171,11 @@ public final class Confirmation {
     String what = yes ? "" : question.get();
     if (isImpossible())
       throw new Problem.Misuse(
-          "%s? Expected --yes, because there is no terminal to confirm on. Nothing was changed\n%s"
+          "%s? Add --yes to confirm. Nothing was changed\n%s"
               .formatted(what, FilterReading.of(conditions))
               .strip());
     FilterReading.print(conditions, output);
-    if (!yes && !keyboard.ask(Controls.shown(what) + "? [y/N] ").strip().matches("(?i)y|yes"))
-      throw new Problem("Nothing was changed");
+    if (!yes) keyboard.confirm(what);
   }
 
   /// Reports that an operation has begun, and follows it unless it is detached.

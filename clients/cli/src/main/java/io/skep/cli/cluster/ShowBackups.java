@@ -7,6 +7,7 @@ import io.skep.api.Json;
 import io.skep.api.model.RuntimeBackupState;
 import io.skep.api.model.StoredBackup;
 import io.skep.cli.connection.Monitoring;
+import io.skep.cli.output.Keyboard;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
 import io.skep.cli.output.Table;
@@ -22,7 +23,7 @@ import picocli.CommandLine.Parameters;
     name = "backups",
     description =
         "Lists the backups of the cluster and the times that can be restored, or shows, checks or deletes a backup. With --store or --config, it needs no running cluster. To rehearse a restore, see 'skep backups verify --help'.")
-public final class ShowBackups implements Runnable {
+public final class ShowBackups implements Runnable, Keyboard.User {
   @Parameters(arity = "0..1", paramLabel = "ID", description = "Backup ID")
   private @Nullable Long id;
 
@@ -42,7 +43,7 @@ public final class ShowBackups implements Runnable {
   @Option(
       names = "--cluster",
       paramLabel = "ID",
-      description = "Show only this cluster's backups. With --delete, delete all of them")
+      description = "Select all backups of this cluster")
   private @Nullable String cluster;
 
   @Option(
@@ -64,8 +65,14 @@ public final class ShowBackups implements Runnable {
 
   @Option(
       names = {"--yes", "-y"},
-      description = "Confirm the deletion of all backups of a cluster")
+      description =
+          "Skip the confirmation when deleting all backups of a cluster; required without a terminal")
   private boolean yes;
+
+  @Option(
+      names = "--dry-run",
+      description = "List what would be deleted, without changing anything")
+  private boolean isDryRun;
 
   @Mixin private Monitoring monitoring;
   @Mixin private Output output;
@@ -77,6 +84,12 @@ public final class ShowBackups implements Runnable {
       };
 
   private @Nullable BackupStoreAccess store;
+  private Keyboard keyboard = Keyboard.ofProcess();
+
+  @Override
+  public void use(Keyboard keyboard) {
+    this.keyboard = keyboard;
+  }
 
   public void use(BackupStoreAccess.Opener stores) {
     opener = stores;
@@ -92,6 +105,7 @@ public final class ShowBackups implements Runnable {
       throw new Problem.Misuse("Expected --erasures without an ID, --ranges, --check or --delete");
     if (cluster != null && id != null)
       throw new Problem.Misuse("Expected either the ID of a backup or --cluster, but got both");
+    if (isDryRun && !delete) throw new Problem.Misuse("Use --dry-run only with --delete");
     if (isDirect || erasures || config != null) store = opener.open(config);
     if (erasures) showErasures(requireNonNull(store));
     else if (ranges) showRanges();
@@ -113,6 +127,10 @@ public final class ShowBackups implements Runnable {
   private void delete() {
     if (id == null)
       throw new Problem.Misuse("Expected the ID of the backup to delete, but got none");
+    if (isDryRun) {
+      preview(List.of(new StoredBackup(send("GET", "/backups/" + id))));
+      return;
+    }
     JsonNode answer = send("DELETE", "/backups/" + id);
     if (!output.tookJson(answer)) output.say("Deleted backup %d", id);
   }
@@ -123,15 +141,27 @@ public final class ShowBackups implements Runnable {
       throw new Problem(
           "Expected another cluster, but %s is the one that answers. Delete its backups by their IDs"
               .formatted(cluster));
-    if (!yes)
+    if (isDryRun) {
+      preview(backups);
+      return;
+    }
+    if (!yes && !keyboard.isAttended())
       throw new Problem.Misuse(
           "This deletes all backups of cluster %s (%d). Add --yes to confirm. Nothing was changed"
               .formatted(cluster, backups.size()));
+    if (!yes)
+      keyboard.confirm("Delete all backups of cluster %s (%d)".formatted(cluster, backups.size()));
     // Newest first: a cluster without an identity is named after its first backup.
     for (var backup : backups.reversed()) send("DELETE", "/backups/" + backup.backupId());
     if (!output.tookJson(Json.array(backups)))
       output.say(
           "Deleted all backups of cluster %s (%d)", backups.getFirst().clusterId(), backups.size());
+  }
+
+  private void preview(List<StoredBackup> backups) {
+    if (output.tookJson(Json.array(backups))) return;
+    output.table(BackupTables.backups(backups, true));
+    output.say("Selected: %,d. Nothing was changed.", backups.size());
   }
 
   private void check() {

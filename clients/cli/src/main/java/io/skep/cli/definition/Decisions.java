@@ -5,12 +5,15 @@ import io.skep.api.Json;
 import io.skep.api.Search;
 import io.skep.api.model.DecisionInstance;
 import io.skep.api.model.DecisionInstancePage;
+import io.skep.cli.argument.ScopeFilter;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
 import io.skep.cli.output.Table;
 import java.util.Comparator;
+import java.util.Objects;
 import java.util.StringJoiner;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -27,6 +30,15 @@ public final class Decisions implements Runnable {
       paramLabel = "DECISION|KEY",
       description = "Decision ID to filter by, or the key of an evaluation to show")
   private @Nullable String which;
+
+  @Option(names = "--decision", paramLabel = "ID", description = "Filter by decision ID")
+  private @Nullable String decision;
+
+  @Option(names = "--evaluation", paramLabel = "KEY", description = "Key of the evaluation to show")
+  private @Nullable String evaluation;
+
+  @Option(names = "--tenant", paramLabel = "ID", description = "Filter by tenant ID")
+  private @Nullable String tenant;
 
   @Option(names = "--instance", paramLabel = "KEY", description = "Filter by process instance key")
   private @Nullable Long instance;
@@ -45,15 +57,29 @@ public final class Decisions implements Runnable {
 
   @Override
   public void run() {
-    // Ids of decisions do not begin with a digit.
-    if (which != null && which.matches("\\d+(-\\d+)?")) show(which);
+    if (Stream.of(which, decision, evaluation).filter(Objects::nonNull).count() > 1)
+      throw new Problem.Misuse("Name only one decision or evaluation");
+    if (evaluation != null && !isKey(evaluation))
+      throw new Problem.Misuse(
+          "'%s' is not the key of an evaluation. 'skep decision list' lists them"
+              .formatted(evaluation));
+    if (evaluation != null) show(evaluation);
+    else if (which != null && isKey(which)) show(which);
     else list();
+  }
+
+  /// IDs of decisions do not begin with a digit.
+  private static boolean isKey(String word) {
+    return word.matches("\\d+(-\\d+)?");
   }
 
   private void list() {
     var answer =
         new Search("decision-instances")
-            .where("decisionDefinitionId", which)
+            .where(
+                "decisionDefinitionId",
+                which == null ? ScopeFilter.given("--decision", decision) : which)
+            .where("tenantId", ScopeFilter.given("--tenant", tenant))
             .where("processInstanceKey", instance == null ? null : instance.toString())
             .where("state", failed ? "FAILED" : null)
             .newestFirst("evaluationDate")

@@ -3,6 +3,7 @@ package io.skep.cli.definition;
 import io.skep.api.Search;
 import io.skep.api.model.ProcessDefinition;
 import io.skep.api.model.ProcessDefinitionPage;
+import io.skep.cli.argument.ScopeFilter;
 import io.skep.cli.connection.Lookups;
 import io.skep.cli.connection.Server;
 import io.skep.cli.job.JobControls;
@@ -12,12 +13,22 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.StringJoiner;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 @Command(name = "processes", description = "Lists the latest version of each deployed process.")
 public final class Processes implements Runnable {
+  @Option(
+      names = "--process",
+      paramLabel = "ID",
+      description = "Filter by process ID; * matches any text")
+  private @Nullable String process;
+
+  @Option(names = "--tenant", paramLabel = "ID", description = "Filter by tenant ID")
+  private @Nullable String tenant;
+
   @Option(names = "--all-versions", description = "Include older versions")
   private boolean allVersions;
 
@@ -33,7 +44,11 @@ public final class Processes implements Runnable {
   @Override
   public void run() {
     var search =
-        new Search("process-definitions").sorted("processDefinitionId", "ASC").limit(limit);
+        new Search("process-definitions")
+            .where("processDefinitionId", ScopeFilter.given("--process", process))
+            .where("tenantId", ScopeFilter.given("--tenant", tenant))
+            .sorted("processDefinitionId", "ASC")
+            .limit(limit);
     if (!allVersions) search.where("isLatestVersion", true);
     var answer = search.ask(server, ProcessDefinitionPage::new);
     var table = new Table("PROCESS", "VERSION", "NAME", "FILE", "KEY");
@@ -45,7 +60,13 @@ public final class Processes implements Runnable {
           item.resourceName(),
           item.processDefinitionKey());
     if (!output.isJson()) table.optionalColumn("STATE", states(answer.items()));
-    output.page(answer, answer.page(), table, "Nothing is deployed. Run 'skep deploy FILE'");
+    output.page(
+        answer,
+        answer.page(),
+        table,
+        process == null && tenant == null
+            ? "Nothing is deployed. Run 'skep deploy FILE'"
+            : "No matching processes");
   }
 
   /// In the console's words; empty for a process that starts and runs as usual.

@@ -152,8 +152,10 @@ public final class Replay implements Runnable {
     if (process != null) request.put("processDefinitionId", process);
     if (version != null) request.put("processDefinitionVersion", version);
     if (tenant != null) request.put("tenantId", tenant);
-    if (since != null) request.put("endedFrom", TimeArguments.parse(since, now).toString());
-    if (until != null) request.put("endedBefore", TimeArguments.parse(until, now).toString());
+    if (since != null)
+      request.put("endedFrom", TimeArguments.past("--since", since, now).toString());
+    if (until != null)
+      request.put("endedBefore", TimeArguments.past("--until", until, now).toString());
     ArrayNode keys = request.putArray("processInstanceKeys");
     instances.forEach(key -> keys.add(key.toString()));
     return request;

@@ -41,10 +41,7 @@ public final class Resources implements Runnable {
       description = "Filter by kind: process, decisions, form or other")
   private @Nullable String kind;
 
-  @Option(
-      names = "--download",
-      paramLabel = "KEY",
-      description = "Download the resource with this key")
+  @Option(names = "--download", paramLabel = "KEY", description = "Key of the file to download")
   private @Nullable Long key;
 
   @Option(

@@ -1,9 +1,9 @@
 package io.skep.cli.event;
 
-import io.skep.api.Search;
 import io.skep.api.model.MessageDiagnosis;
 import io.skep.api.model.MessagePage;
 import io.skep.api.model.MessageSubscriptionPage;
+import io.skep.cli.argument.ScopeFilter;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
@@ -53,7 +53,7 @@ public final class Messages implements Runnable {
   @Option(
       names = "--why",
       paramLabel = "MESSAGE",
-      description = "Show where the message with this key was correlated, or why it was not")
+      description = "Key of the message whose correlation to explain")
   private @Nullable Long why;
 
   @Option(
@@ -62,16 +62,24 @@ public final class Messages implements Runnable {
       description = "Maximum number of results (default: 50)")
   private int limit = 50;
 
+  @Mixin private ScopeFilter scope;
   @Mixin private Server server;
   @Mixin private Output output;
 
   @Override
   public void run() {
-    if (why != null && (name != null || correlationKey != null || state != null || subscriptions))
+    if (why != null
+        && (name != null
+            || correlationKey != null
+            || state != null
+            || subscriptions
+            || !scope.search("messages").filter().isEmpty()))
       throw new Problem.Misuse("Expected either --why or a filter, but got both");
     if (subscriptions && state != null)
       throw new Problem.Misuse(
           "Expected either --state or --subscriptions, but got both. --state applies only to messages");
+    if (!subscriptions && scope.namesPlace())
+      throw new Problem.Misuse("Use --process, --instance and --element only with --subscriptions");
     if (why != null) explain(new MessageDiagnosis(server.get("/messages/" + why + "/diagnosis")));
     else if (subscriptions) listSubscriptions();
     else listMessages();
@@ -79,7 +87,8 @@ public final class Messages implements Runnable {
 
   private void listMessages() {
     var answer =
-        new Search("messages")
+        scope
+            .search("messages")
             .where("name", name)
             .where("correlationKey", correlationKey)
             .where("state", state == null ? null : state.apiName())
@@ -103,7 +112,8 @@ public final class Messages implements Runnable {
 
   private void listSubscriptions() {
     var answer =
-        new Search("message-subscriptions")
+        scope
+            .search("message-subscriptions")
             .where("messageName", name)
             .where("correlationKey", correlationKey)
             .where("isOpen", true)

@@ -3,9 +3,11 @@ package io.skep.cli.event;
 import io.skep.api.Json;
 import io.skep.api.model.PublishedMessage;
 import io.skep.cli.argument.Tenant;
+import io.skep.cli.argument.TimeSpans;
 import io.skep.cli.argument.Values;
 import io.skep.cli.connection.ChangingServer;
 import io.skep.cli.output.Output;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -24,10 +26,11 @@ public final class Publish implements Runnable {
   private String correlationKey = "";
 
   @Option(
-      names = {"--keep", "--ttl"},
-      paramLabel = "SECONDS",
-      description = "Time to live: how long the message is buffered (default: 0)")
-  private long keepSeconds;
+      names = {"--ttl", "--keep"},
+      paramLabel = "DURATION",
+      converter = TimeSpans.OrSeconds.class,
+      description = "Time to live: how long the message is buffered, such as 1h (default: 0s)")
+  private Duration timeToLive = Duration.ZERO;
 
   @Option(
       names = {"--id", "--message-id"},
@@ -51,7 +54,7 @@ public final class Publish implements Runnable {
   public void run() {
     var body = Json.object();
     body.put("name", name).put("correlationKey", correlationKey);
-    body.put("timeToLive", keepSeconds * 1000);
+    body.put("timeToLive", timeToLive.toMillis());
     if (id != null) body.put("messageId", id);
     if (businessId != null) body.put("businessId", businessId);
     body.put("tenantId", tenant.id());

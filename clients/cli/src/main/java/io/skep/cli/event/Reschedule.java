@@ -21,12 +21,12 @@ public final class Reschedule implements Runnable {
   @Option(
       names = "--to",
       paramLabel = "TIME",
-      description = "New due date in UTC, such as 2026-03-01T09:00")
+      description = "New due date in UTC, such as 2026-03-01T09:00, or 2h from now")
   private @Nullable String to;
 
   @Option(
       names = "--by",
-      paramLabel = "SPAN",
+      paramLabel = "DURATION",
       description = "Shift the due date: later, such as 2d, or earlier, such as -30m")
   private @Nullable String by;
 

@@ -29,14 +29,12 @@ public final class StartTimers implements Runnable {
   @Parameters(index = "1", paramLabel = "PROCESS", description = "Process ID")
   private String process = "";
 
-  @Option(
-      names = "--in-advance",
-      description = "With pause: allow a process that is not deployed yet")
+  @Option(names = "--in-advance", description = "Pause even if the process is not deployed yet")
   private boolean inAdvance;
 
   @Option(
       names = "--catch-up",
-      description = "With resume: fire a timer once if it missed due dates (default: skip them)")
+      description = "On resuming, fire a timer once if it missed due dates (default: skip them)")
   private boolean catchUp;
 
   @Mixin private Tenant tenant;

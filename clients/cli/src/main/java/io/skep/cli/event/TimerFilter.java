@@ -3,13 +3,21 @@ package io.skep.cli.event;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.api.Search;
 import io.skep.cli.argument.InstanceFilter;
-import io.skep.cli.argument.TimeFilter;
+import io.skep.cli.argument.ScopeFilter;
+import io.skep.cli.argument.TimeArguments;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /// Options that narrow timers down, alike for listing and for changing them.
 final class TimerFilter {
+  @Option(
+      names = "--process",
+      paramLabel = "ID",
+      description = "Filter by process ID; * matches any text")
+  private @Nullable String process;
+
   @Option(names = "--instance", paramLabel = "KEY", description = "Filter by process instance key")
   private @Nullable String instance;
 
@@ -31,7 +39,7 @@ final class TimerFilter {
   @Option(
       names = "--due-from",
       paramLabel = "TIME",
-      description = "Due at or after this time in UTC, such as 2026-03-01T09:00")
+      description = "Due at or after this time in UTC, such as 2026-03-01T09:00, or 2h from now")
   private @Nullable String from;
 
   @Option(names = "--due-before", paramLabel = "TIME", description = "Due before this time")
@@ -39,16 +47,18 @@ final class TimerFilter {
 
   /// The filter as the API has it.
   ///
-  /// @param process `null` for all
+  /// @param named the process that a parameter names, or `null`
   /// @throws Problem.Misuse if a value is empty or not understood
-  ObjectNode read(@Nullable String process) {
+  ObjectNode read(@Nullable String named) {
     ObjectNode filter =
         new Search("timers")
-            .where("processDefinitionId", filled("--process", process))
-            .where("processInstanceKey", filled("--instance", instance))
+            .where(
+                "processDefinitionId",
+                ScopeFilter.given("--process", InstanceFilter.processOf(named, process)))
+            .where("processInstanceKey", ScopeFilter.given("--instance", instance))
             .where("type", type == null ? null : type.name())
-            .where("elementId", filled("--element", element))
-            .where("tenantId", filled("--tenant", tenant))
+            .where("elementId", ScopeFilter.given("--element", element))
+            .where("tenantId", ScopeFilter.given("--tenant", tenant))
             .filter();
     if (from != null) filter.withObjectProperty("dueDate").put("$gte", time("--due-from", from));
     if (before != null)
@@ -56,11 +66,9 @@ final class TimerFilter {
     return filter;
   }
 
-  private static @Nullable String filled(String option, @Nullable String value) {
-    return value == null ? null : InstanceFilter.filled(option, value);
-  }
-
   static String time(String option, String text) {
-    return Instant.ofEpochMilli(TimeFilter.time(option, text)).toString();
+    return TimeArguments.future(option, text, Instant.now())
+        .truncatedTo(ChronoUnit.MILLIS)
+        .toString();
   }
 }

@@ -21,12 +21,6 @@ public final class TimerSelection {
       description = "Timer key, as listed by 'skep timers'; omit it to use a filter")
   private @Nullable Long key;
 
-  @Option(
-      names = "--process",
-      paramLabel = "ID",
-      description = "Filter by process ID; 'order*' matches a prefix")
-  private @Nullable String process;
-
   @Mixin private TimerFilter filter;
 
   @Option(names = "--all", description = "Select all timers, instead of a key or a filter")
@@ -41,7 +35,7 @@ public final class TimerSelection {
   /// @return the response for a single timer, if the caller still has to print it; otherwise `null`
   @Nullable JsonNode apply(
       String call, ObjectNode body, String verb, Server server, Output output) {
-    ObjectNode conditions = filter.read(process);
+    ObjectNode conditions = filter.read(null);
     boolean hasFilter = all || !conditions.isEmpty();
     Confirmation.check("timers", key != null, hasFilter, !all && FilterReading.isOpen(conditions));
     if (key != null) {

@@ -215,13 +215,13 @@ public final class Erase implements Runnable {
     }
     if (files.isEmpty()) {
       output.say(
-          "Values erased up to %s UTC have been removed from all broker files",
-          Output.time(left.erasedAt()));
+          "Values erased up to %s have been removed from all broker files",
+          Output.zonedTime(left.erasedAt()));
     } else {
       if (left.hasFilesGoneBy())
         output.say(
-            "The values will be removed from all log, state and record files by %s UTC, if all brokers are running and exporters keep up",
-            Output.time(left.filesGoneBy()));
+            "The values will be removed from all log, state and record files by %s, if all brokers are running and exporters keep up",
+            Output.zonedTime(left.filesGoneBy()));
       if (status || waits) tellFiles(files);
       else output.say("Run 'skep erase --status' to see what remains");
     }
@@ -243,8 +243,8 @@ public final class Erase implements Runnable {
     else if (ids.isEmpty()) output.say("No backup contains them");
     else if (left.hasBackupsGoneBy())
       output.say(
-          "Backups that may still contain them: %s. The backup schedule deletes the last of them by %s UTC",
-          ids, Output.time(left.backupsGoneBy()));
+          "Backups that may still contain them: %s. The backup schedule deletes the last of them by %s",
+          ids, Output.zonedTime(left.backupsGoneBy()));
     else
       output.say(
           "Backups that may still contain them: %s. These are not scheduled for deletion: take a new backup, then delete them. Check with 'skep backups' that none is of another cluster that needs it",

@@ -1,22 +1,17 @@
 package io.skep.cli.instance;
 
-import io.skep.api.Search;
 import io.skep.api.model.IncidentPage;
+import io.skep.cli.argument.ScopeFilter;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Table;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 @Command(name = "incidents", description = "Lists open incidents.")
 public final class Incidents implements Runnable {
-  @Option(names = "--process", paramLabel = "ID", description = "Filter by process ID")
-  private @Nullable String process;
-
-  @Option(names = "--instance", paramLabel = "KEY", description = "Filter by process instance key")
-  private @Nullable String instance;
+  @Mixin private ScopeFilter scope;
 
   @Option(names = "--all", description = "Include resolved incidents")
   private boolean all;
@@ -33,9 +28,8 @@ public final class Incidents implements Runnable {
   @Override
   public void run() {
     var answer =
-        new Search("incidents")
-            .where("processDefinitionId", process)
-            .where("processInstanceKey", instance)
+        scope
+            .search("incidents")
             .where("state", all ? null : "ACTIVE")
             .newestFirst("creationTime")
             .limit(limit)

@@ -35,7 +35,11 @@ public final class Instance implements Runnable {
   /// More would push the incidents off the screen.
   private static final int SHOWN_ROWS = 30;
 
-  @Parameters(paramLabel = "KEY", description = "Process instance key")
+  @Parameters(
+      paramLabel = "KEY",
+      description = "Process instance key, or the business ID of one instance")
+  private String keyOrBusinessId;
+
   private long key;
 
   @Option(
@@ -55,7 +59,8 @@ public final class Instance implements Runnable {
 
   @Override
   public void run() {
-    var instance = new ProcessInstance(server.get("/process-instances/" + key));
+    ProcessInstance instance = InstanceLookup.find(keyOrBusinessId, server);
+    key = Long.parseLong(instance.processInstanceKey());
     var active =
         of("element-instances")
             .where("state", "ACTIVE")

@@ -7,10 +7,12 @@ import io.skep.api.FrozenTexts;
 import io.skep.api.ProblemCode;
 import io.skep.api.Search;
 import io.skep.api.model.Incident;
+import io.skep.cli.argument.TimeSpans;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
 import io.skep.cli.output.Table;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -33,15 +35,15 @@ final class InstanceWait {
   private final Server server;
   private final Output output;
   private final String process;
-  private final int seconds;
+  private final Duration limit;
   private final CompletableFuture<JsonNode> outcome = new CompletableFuture<>();
   private volatile @Nullable String foundKey;
 
-  InstanceWait(Server server, Output output, String process, int seconds) {
+  InstanceWait(Server server, Output output, String process, Duration limit) {
     this.server = server;
     this.output = output;
     this.process = process;
-    this.seconds = seconds;
+    this.limit = limit;
   }
 
   /// Sends the request, and returns its response.
@@ -98,8 +100,11 @@ final class InstanceWait {
     boolean isNamed = named != null;
     String key = isNamed ? named : foundKey;
     String message =
-        "Expected the instance to end within %d s, but it is still running. %s%s"
-            .formatted(seconds, see(key), isNamed ? "" : ". The server says: " + reason);
+        "The instance is still running after %s. %s%s"
+            .formatted(
+                TimeSpans.text(limit.toMillis()),
+                see(key),
+                isNamed ? "" : ". The server says: " + reason);
     try {
       String incident = key == null ? null : incidentOf(key);
       if (incident != null) message += System.lineSeparator() + incident;
@@ -114,7 +119,8 @@ final class InstanceWait {
   }
 
   private String see(@Nullable String key) {
-    return "See 'skep %s'".formatted(key == null ? "instances " + process : "instance " + key);
+    return "See 'skep %s'"
+        .formatted(key == null ? "instance list --process " + process : "instance show " + key);
   }
 
   private void watch(Search instances, CountDownLatch prepared) {

@@ -46,8 +46,7 @@ public final class Instances implements Runnable {
 
   @Override
   public void run() {
-    if (process != null && filter.process() != null)
-      throw new Problem.Misuse("Expected either PROCESS or --process, but got both");
+    InstanceFilter.processOf(process, filter.process());
     if (process != null && process.matches(".*[=<>].*"))
       throw new Problem.Misuse(
           "Expected a process ID, but got '%s'. To filter by variable, use --where"

@@ -12,6 +12,7 @@ import io.skep.api.model.IncidentPage;
 import io.skep.api.model.Job;
 import io.skep.api.model.ProcessInstancePage;
 import io.skep.cli.argument.TimeArguments;
+import io.skep.cli.argument.TimeSpans;
 import io.skep.cli.batch.Action;
 import io.skep.cli.batch.Batch;
 import io.skep.cli.batch.Confirmation;
@@ -20,6 +21,7 @@ import io.skep.cli.connection.ChangingServer;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
 import io.skep.cli.output.Table;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.StringJoiner;
@@ -54,9 +56,11 @@ public final class Retry implements Runnable {
 
   @Option(
       names = "--wait",
-      paramLabel = "SECONDS",
-      description = "With a KEY: how long to wait for the job to complete or fail again")
-  private @Nullable Integer waitSeconds;
+      paramLabel = "DURATION",
+      converter = TimeSpans.OrSeconds.class,
+      description =
+          "With a KEY: how long to wait for the job to complete or fail again, such as 30s")
+  private @Nullable Duration waitTime;
 
   @Option(
       names = "--current-inputs",
@@ -75,8 +79,8 @@ public final class Retry implements Runnable {
   }
 
   private void retryAll() {
-    if (retries != null || waitSeconds != null)
-      throw new Problem.Misuse("Expected --retries and --wait with a KEY, but got a filter");
+    if (retries != null || waitTime != null)
+      throw new Problem.Misuse("Use --retries and --wait with a KEY, not with a filter");
     new StaleInputs(server, output).warnOfRetry(someIncidents(), withCurrentInputs);
     String operation = batch.run(Action.RETRY, resolution(), server, output);
     if (operation == null) return;
@@ -92,7 +96,7 @@ public final class Retry implements Runnable {
     long count = again.limit(1).ask(server, ProcessInstancePage::new).page().totalItems();
     if (count > 0)
       throw new Problem(
-          "The retry failed in %s: see 'skep incidents'"
+          "The retry failed in %s: see 'skep incident list'"
               .formatted(Operation.counted(count, "instance")));
     warnOfRemainingIncidents();
   }
@@ -138,7 +142,7 @@ public final class Retry implements Runnable {
     var incidents = incidentsOf(key);
     new StaleInputs(server, output).warnOfRetry(incidents, withCurrentInputs);
     for (var incident : incidents) resolve(incident);
-    Instant deadline = Instant.now().plusSeconds(waitSeconds == null ? 0 : waitSeconds);
+    Instant deadline = Instant.now().plus(waitTime == null ? Duration.ZERO : waitTime);
     var problems = new StringJoiner("\n");
     for (var incident : incidents) {
       String problem = outcome(incident, deadline);
@@ -160,7 +164,8 @@ public final class Retry implements Runnable {
     }
     if (!found.isEmpty()) return found;
     throw new Problem(
-        "Expected the key of an incident or of an instance that has one, but got " + key);
+        "%d is not the key of an incident, or of an instance that has one. 'skep incident list' lists them"
+            .formatted(key));
   }
 
   private void resolve(Incident incident) {
@@ -197,7 +202,7 @@ public final class Retry implements Runnable {
     String job = resolved.jobKey();
     for (int looks = 1; ; looks++) {
       // Asked first, so that an incident which follows the job's end is seen.
-      boolean isAwaited = waitSeconds != null && !job.isEmpty() && isOpen(job);
+      boolean isAwaited = waitTime != null && !job.isEmpty() && isOpen(job);
       var atElement =
           active("incidents").where("elementInstanceKey", resolved.elementInstanceKey());
       for (var incident : atElement.ask(server, IncidentPage::new).items())
@@ -206,8 +211,8 @@ public final class Retry implements Runnable {
               .formatted(incident.incidentKey(), incident.errorMessage());
       if (!isAwaited) return null;
       if (!Instant.now().isBefore(deadline))
-        return "Expected a worker to complete job %s within %d s, but it is still open"
-            .formatted(job, waitSeconds);
+        return "No worker has completed job %s within %s. It is still open"
+            .formatted(job, TimeSpans.text(requireNonNull(waitTime).toMillis()));
       TimeArguments.pause(looks);
     }
   }

@@ -6,10 +6,12 @@ import io.skep.api.Json;
 import io.skep.api.Search;
 import io.skep.api.model.CreatedProcessInstance;
 import io.skep.cli.argument.Tenant;
+import io.skep.cli.argument.TimeSpans;
 import io.skep.cli.argument.Values;
 import io.skep.cli.connection.ChangingServer;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Stack;
@@ -42,13 +44,14 @@ public final class Start implements Runnable {
 
   @Option(
       names = "--wait",
-      paramLabel = "SECONDS",
+      paramLabel = "DURATION",
+      converter = TimeSpans.OrSeconds.class,
       arity = "0..1",
-      fallbackValue = "60",
-      preprocessor = OnlyNumbers.class,
+      fallbackValue = "60s",
+      preprocessor = OnlyDurations.class,
       description =
-          "Wait for the instance to complete and show its variables, or stop at its first incident; 60 seconds if no value is given")
-  private @Nullable Integer waitSeconds;
+          "Wait for the instance to complete and show its variables, or stop at its first incident; 60s if no duration is given")
+  private @Nullable Duration waitTime;
 
   @Option(
       names = {"--business-id", "-b"},
@@ -84,32 +87,32 @@ public final class Start implements Runnable {
     if (output.tookJson(answer)) return;
     output.say(
         "%s %s of %s, version %d",
-        waitSeconds == null ? "Started" : "Ended",
+        waitTime == null ? "Started" : "Ended",
         answer.processInstanceKey(),
         process,
         answer.processDefinitionVersion());
-    if (waitSeconds != null) output.say("%s", answer.variables().toPrettyString());
+    if (waitTime != null) output.say("%s", answer.variables().toPrettyString());
   }
 
-  /// In `--wait order` the word is the process.
-  static final class OnlyNumbers implements IParameterPreprocessor {
+  /// In `--wait order` the word is the process, whose ID cannot begin with a digit.
+  static final class OnlyDurations implements IParameterPreprocessor {
     @Override
     public boolean preprocess(
         Stack<String> words, CommandSpec command, ArgSpec option, Map<String, Object> info) {
       boolean isAttached = "=".equals(info.get("separator"));
-      if (!isAttached && !words.isEmpty() && !words.peek().matches("-?\\d+"))
+      if (!isAttached && !words.isEmpty() && !words.peek().matches("-?\\d.*"))
         words.push(((OptionSpec) option).fallbackValue());
       return false;
     }
   }
 
   private JsonNode create(ObjectNode body) {
-    if (waitSeconds == null) return server.post("/process-instances", body);
+    if (waitTime == null) return server.post("/process-instances", body);
     body.put("awaitCompletion", true);
-    body.put("requestTimeout", waitSeconds * 1000L);
+    body.put("requestTimeout", waitTime.toMillis());
     // A repeat creates no instance, so a new one would be another caller's.
     Search instances = server.hasIdempotencyKey() ? null : similarInstances();
-    return new InstanceWait(server, output, process, waitSeconds)
+    return new InstanceWait(server, output, process, waitTime)
         .await(() -> server.post("/process-instances", body), instances);
   }
 

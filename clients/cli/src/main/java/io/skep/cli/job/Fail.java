@@ -5,11 +5,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.api.Json;
 import io.skep.api.Search;
 import io.skep.api.model.IncidentPage;
+import io.skep.cli.argument.TimeSpans;
 import io.skep.cli.argument.Values;
 import io.skep.cli.connection.ChangingServer;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
 import io.skep.cli.output.Table;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -37,9 +39,10 @@ public final class Fail implements Runnable {
 
   @Option(
       names = "--backoff",
-      paramLabel = "SECONDS",
-      description = "With --retries: the delay before the job can be activated again")
-  private @Nullable Integer backoffSeconds;
+      paramLabel = "DURATION",
+      converter = TimeSpans.OrSeconds.class,
+      description = "With --retries: the delay before the job can be activated again, such as 30s")
+  private @Nullable Duration backoff;
 
   @Option(names = "--error", paramLabel = "CODE", description = "Throw a BPMN error with this code")
   private @Nullable String errorCode;
@@ -68,7 +71,7 @@ public final class Fail implements Runnable {
     ObjectNode body = Json.object().put("errorMessage", message);
     body.set("variables", variables.read());
     if (errorCode != null) {
-      if (retries != null || backoffSeconds != null)
+      if (retries != null || backoff != null)
         throw new Problem.Misuse(
             "Expected either --error or --retries and --backoff, but got both: an error is not retried");
       return body.put("errorCode", errorCode);
@@ -76,12 +79,10 @@ public final class Fail implements Runnable {
     if (retriesLeft() < 0)
       throw new Problem.Misuse("Expected retries of 0 or more, but got " + retries);
     body.put("retries", retriesLeft());
-    if (backoffSeconds == null) return body;
-    if (retriesLeft() == 0 || backoffSeconds < 0)
-      throw new Problem.Misuse(
-          "Expected a backoff of 0 s or more and --retries 1 or more, but got %d s and %d retries"
-              .formatted(backoffSeconds, retriesLeft()));
-    return body.put("retryBackOff", backoffSeconds * 1000L);
+    if (backoff == null) return body;
+    if (backoff.isNegative()) throw new Problem.Misuse("Use a --backoff of 0s or more");
+    if (retriesLeft() == 0) throw new Problem.Misuse("Add --retries 1 or more to use --backoff");
+    return body.put("retryBackOff", backoff.toMillis());
   }
 
   private JsonNode send(ObjectNode body) {

@@ -1,7 +1,8 @@
 package io.skep.cli.job;
 
-import io.skep.api.Search;
 import io.skep.api.model.JobPage;
+import io.skep.cli.argument.InstanceFilter;
+import io.skep.cli.argument.ScopeFilter;
 import io.skep.cli.connection.Lookups;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
@@ -26,8 +27,13 @@ public final class Jobs implements Runnable {
           "Filter by state, such as CREATED, FAILED, TIMED_OUT, ERROR_THROWN or COMPLETED")
   private @Nullable String state;
 
-  @Option(names = "--instance", paramLabel = "KEY", description = "Filter by process instance key")
-  private @Nullable String instance;
+  @Option(
+      names = "--error",
+      paramLabel = "TEXT",
+      description = "Filter by text in the error message")
+  private @Nullable String error;
+
+  @Mixin private ScopeFilter scope;
 
   @Option(
       names = "--limit",
@@ -40,11 +46,12 @@ public final class Jobs implements Runnable {
 
   @Override
   public void run() {
+    var search = scope.search("jobs");
+    if (error != null) search.matching("errorMessage", InstanceFilter.containing("--error", error));
     var answer =
-        new Search("jobs")
+        search
             .where("type", type)
             .where("state", state == null ? null : state.toUpperCase(Locale.ROOT))
-            .where("processInstanceKey", instance)
             .newestFirst("jobKey")
             .limit(limit)
             .ask(server, JobPage::new);

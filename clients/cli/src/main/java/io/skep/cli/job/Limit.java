@@ -40,7 +40,7 @@ public final class Limit implements Runnable {
 
   @Option(
       names = "--period",
-      paramLabel = "SPAN",
+      paramLabel = "DURATION",
       description = "Period for the rates, such as 1m (default: 1s)")
   private @Nullable String period;
 

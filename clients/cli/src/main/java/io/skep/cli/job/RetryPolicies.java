@@ -32,7 +32,7 @@ public final class RetryPolicies implements Runnable {
 
   @Option(
       names = "--backoff",
-      paramLabel = "SPAN",
+      paramLabel = "DURATION",
       split = ",",
       description =
           "Delay after the first failure, such as 10s, or after each failure in turn: 1m,5m,1h")
@@ -44,7 +44,7 @@ public final class RetryPolicies implements Runnable {
       description = "Factor by which the last backoff grows with each further failure (default: 1)")
   private @Nullable BigDecimal multiplier;
 
-  @Option(names = "--max-backoff", paramLabel = "SPAN", description = "Maximum backoff")
+  @Option(names = "--max-backoff", paramLabel = "DURATION", description = "Maximum backoff")
   private @Nullable String maxBackoff;
 
   @Option(

@@ -5,6 +5,7 @@ import io.skep.api.model.JobTypeWorkers;
 import io.skep.api.model.Poller;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
+import io.skep.cli.output.Problem;
 import io.skep.cli.output.Table;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -29,14 +30,18 @@ public final class Workers implements Runnable {
   @Parameters(
       arity = "0..1",
       paramLabel = "TYPE",
-      description = "Show only this job type, with each of its workers")
+      description = "Job type to show with each of its workers")
   private @Nullable String type;
 
   @Option(
-      names = "--minutes",
-      paramLabel = "N",
-      description = "Period in which completed and failed jobs are counted (default: 15)")
-  private int minutes = 15;
+      names = "--last",
+      paramLabel = "DURATION",
+      description =
+          "Period in which completed and failed jobs are counted, in whole minutes (default: 15m)")
+  private @Nullable Duration last;
+
+  @Option(names = "--minutes", paramLabel = "N", description = "The same as --last, in minutes")
+  private @Nullable Integer lastMinutes;
 
   @Mixin private Server server;
   @Mixin private Output output;
@@ -44,7 +49,7 @@ public final class Workers implements Runnable {
   @Override
   public void run() {
     String only = type == null ? "" : "&jobType=" + URLEncoder.encode(type, StandardCharsets.UTF_8);
-    var answer = new io.skep.api.model.Workers(server.get("/workers?minutes=" + minutes + only));
+    var answer = new io.skep.api.model.Workers(server.get("/workers?minutes=" + minutes() + only));
     if (output.tookJson(answer)) return;
     var items = answer.items();
     var controls = new JobControls(server);
@@ -91,6 +96,14 @@ public final class Workers implements Runnable {
       if (lacksWorker(item)) output.say("No worker for '%s'%s", name(item), nearest(item));
   }
 
+  private long minutes() {
+    if (last == null) return lastMinutes == null ? 15 : lastMinutes;
+    if (lastMinutes != null) throw new Problem.Misuse("Use either --last or --minutes, not both");
+    if (last.isZero() || !last.equals(Duration.ofMinutes(last.toMinutes())))
+      throw new Problem.Misuse("Use whole minutes for --last, such as 5m or 1h");
+    return last.toMinutes();
+  }
+
   /// A type can be paused or limited before it has jobs or workers.
   private List<JobTypeSetting> controlledWithoutJobs(
       List<JobTypeWorkers> listed, JobControls controls) {
@@ -127,7 +140,7 @@ public final class Workers implements Runnable {
         age(item.oldestCreationTime()),
         item.active(),
         item.incidents(),
-        String.format(Locale.ROOT, "%.1f", (double) item.completed() / minutes),
+        String.format(Locale.ROOT, "%.1f", (double) item.completed() / minutes()),
         item.failed(),
         String.join(", ", workers),
         item.pollers().isEmpty() ? "" : Output.time(item.pollers().getFirst().lastSeen()));

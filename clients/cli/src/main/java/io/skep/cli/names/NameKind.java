@@ -42,6 +42,7 @@ enum NameKind {
           Map.entry("messages NAME", MESSAGE),
           Map.entry("SIGNAL", SIGNAL),
           Map.entry("DECISION|KEY", DECISION),
+          Map.entry("--decision", DECISION),
           Map.entry("DECISION|=EXPRESSION", DECISION),
           Map.entry("resources ID", RESOURCE),
           Map.entry("--tenant", TENANT),

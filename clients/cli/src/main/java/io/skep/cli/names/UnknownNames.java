@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -70,10 +71,10 @@ public final class UnknownNames {
     Server server = mixin(command, Server.class);
     Output output = mixin(command, Output.class);
     // The names of an import are those of its source.
-    if (server == null || output == null || command.name().equals("import")) return;
+    if (server == null || output == null || nameOfClass(command).equals("import")) return;
     boolean isSuspect =
         failure == null
-            ? output.hasMatchedNothing() || ALWAYS_CHECKED.contains(command.name())
+            ? output.hasMatchedNothing() || ALWAYS_CHECKED.contains(nameOfClass(command))
             : mayComeFromAName(failure);
     if (!isSuspect) return;
     Set<Name> names = namesIn(parsed);
@@ -106,6 +107,12 @@ public final class UnknownNames {
                 hint));
   }
 
+  /// The name in the annotation, which is the same for all verbs and names of the class.
+  private static String nameOfClass(CommandSpec command) {
+    Command annotation = command.userObject().getClass().getAnnotation(Command.class);
+    return annotation == null ? "" : annotation.name();
+  }
+
   private static boolean mayComeFromAName(Exception failure) {
     if (failure instanceof Problem.Refusal refusal)
       return !refusal.isForbidden() && !refusal.isPassing() && !refusal.isUnauthenticated();
@@ -118,7 +125,7 @@ public final class UnknownNames {
   private static Set<Name> namesIn(ParseResult parsed) {
     var names = new LinkedHashSet<Name>();
     for (ArgSpec argument : parsed.matchedArgs()) {
-      NameKind kind = NameKind.of(parsed.commandSpec().name(), argument);
+      NameKind kind = NameKind.of(nameOfClass(parsed.commandSpec()), argument);
       for (String value : argument.originalStringValues()) {
         if (kind != null) parts(kind, value).forEach(text -> names.add(new Name(kind, text)));
         String[] owner = value.split(":", 2);

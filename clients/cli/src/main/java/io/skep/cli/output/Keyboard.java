@@ -6,11 +6,24 @@ import java.io.Console;
 
 /// Asks questions of the user who typed the command.
 public interface Keyboard {
+  /// A command or a group of options that gets the keyboard before it runs.
+  interface User {
+    void use(Keyboard keyboard);
+  }
+
   /// Whether a user can answer, which means that input and output are a terminal.
   boolean isAttended();
 
   /// The line that is typed in answer; empty at the end of input.
   String ask(String question);
+
+  /// Asks a question, which has no question mark yet.
+  ///
+  /// @throws Problem unless the answer is yes
+  default void confirm(String question) {
+    if (!ask(Controls.shown(question) + "? [y/N] ").strip().matches("(?i)y|yes"))
+      throw new Problem("Nothing was changed");
+  }
 
   /// Returns the keyboard of this process.
   static Keyboard ofProcess() {

@@ -8,7 +8,7 @@ import picocli.CommandLine.Spec;
 
 /// Shows the progress of long work on standard error: on a terminal as one line that is redrawn,
 /// otherwise as a new line every ten seconds.
-public final class ProgressBar {
+public final class ProgressBar implements Keyboard.User {
   private static final int BAR_WIDTH = 20;
   private static final int MAX_WIDTH = 79;
   private static final Duration AT_A_TERMINAL = Duration.ofMillis(100);
@@ -29,6 +29,7 @@ public final class ProgressBar {
   private long doneBefore;
   private int drawn;
 
+  @Override
   public void use(Keyboard keyboard) {
     this.keyboard = keyboard;
   }

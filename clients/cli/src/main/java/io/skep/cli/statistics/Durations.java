@@ -9,6 +9,7 @@ import io.skep.cli.argument.TimeSpans;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Table;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -36,7 +37,10 @@ public final class Durations implements Runnable {
         new io.skep.api.model.Durations(
             server.post("/process-definitions/statistics/durations", request));
     if (output.tookJson(answer)) return;
-    output.say("From %s to %s UTC", Output.time(period.fromMs()), Output.time(period.toMs()));
+    output.say(
+        "From %s to %s",
+        Output.time(period.fromMs()),
+        Output.zonedTime(Instant.ofEpochMilli(period.toMs()).toString()));
     TimeFilter.tellCoverage(answer.isIncomplete(), answer.oldestEndDate(), period, output);
     output.say("");
     output.table(versions(answer.versions(), answer.instances()));

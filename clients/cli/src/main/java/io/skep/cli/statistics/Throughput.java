@@ -27,7 +27,7 @@ public final class Throughput implements Runnable {
 
   @Option(
       names = "--every",
-      paramLabel = "SPAN",
+      paramLabel = "DURATION",
       description = "Interval per row, such as 15m (default: an interval that gives about 30 rows)")
   private @Nullable String every;
 

@@ -1,7 +1,6 @@
 package io.skep.cli.task;
 
 import io.skep.cli.argument.TimeArguments;
-import io.skep.cli.argument.TimeSpans;
 import io.skep.cli.output.Problem;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,15 +21,14 @@ final class TaskTime {
       return time(option, text).truncatedTo(ChronoUnit.SECONDS).toString();
     } catch (Problem.Misuse _) {
       throw new Problem.Misuse(
-          "Expected %s to be a time, but got '%s'. Use %s".formatted(option, text, FORMS));
+          "Invalid value for option '%s': '%s' is not a time. Use %s"
+              .formatted(option, text, FORMS));
     }
   }
 
   private static Instant time(String option, String text) {
-    Instant now = Instant.now();
-    if (text.equals("now")) return now;
-    if (!text.contains("-")) return now.plusMillis(TimeSpans.parse(option, text));
-    Instant start = TimeArguments.parse(text, now);
-    return text.contains(":") ? start : start.plus(Duration.ofDays(1)).minusSeconds(1);
+    Instant time = TimeArguments.future(option, text, Instant.now());
+    boolean isDate = text.contains("-") && !text.contains(":");
+    return isDate ? time.plus(Duration.ofDays(1)).minusSeconds(1) : time;
   }
 }

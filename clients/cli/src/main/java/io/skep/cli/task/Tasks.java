@@ -7,6 +7,7 @@ import io.skep.api.Json;
 import io.skep.api.Search;
 import io.skep.api.model.TaskPage;
 import io.skep.api.model.TaskVariables;
+import io.skep.cli.argument.ScopeFilter;
 import io.skep.cli.argument.VariableFilter;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
@@ -37,11 +38,10 @@ public final class Tasks implements Runnable {
   @Option(names = "--group", paramLabel = "GROUP", description = "Filter by candidate group")
   private @Nullable String group;
 
-  @Option(names = "--process", paramLabel = "ID", description = "Filter by process ID")
-  private @Nullable String process;
+  @Mixin private ScopeFilter scope;
 
   @Option(
-      names = "--business-id",
+      names = {"--business-id", "-b"},
       paramLabel = "ID",
       description = "Filter by the instance's business ID; * matches any text")
   private @Nullable String businessId;
@@ -101,13 +101,13 @@ public final class Tasks implements Runnable {
 
   private Search search() {
     if (unassigned && assignee != null)
-      throw new Problem.Misuse("Expected either --assignee or --unassigned, but got both");
+      throw new Problem.Misuse("Use either --assignee or --unassigned, not both");
     var search =
-        new Search("tasks")
+        scope
+            .search("tasks")
             .where("state", completed ? "COMPLETED" : "CREATED")
             .where("assignee", assignee)
             .where("candidateGroup", group)
-            .where("processDefinitionId", process)
             .where("businessId", businessId)
             .limit(limit);
     if (unassigned) search.without("assignee");

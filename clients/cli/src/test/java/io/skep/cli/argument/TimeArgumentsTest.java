@@ -13,12 +13,16 @@ class TimeArgumentsTest {
   @ParameterizedTest
   @CsvSource({
     "2d, 2026-01-08T00:00:00Z",
+    "1h30m, 2026-01-09T22:30:00Z",
+    "PT2H, 2026-01-09T22:00:00Z",
+    "now, 2026-01-10T00:00:00Z",
+    "2026-01-02 03:04:05 UTC, 2026-01-02T03:04:05Z",
     "30m, 2026-01-09T23:30:00Z",
     "2026-01-02 03:04:05, 2026-01-02T03:04:05Z",
     "2026-01-02T03:04-01:00, 2026-01-02T04:04:00Z"
   })
   void shouldReadTimesAndAges(String typed, Instant meant) {
-    assertEquals(meant, TimeArguments.parse(typed, Instant.parse("2026-01-10T00:00:00Z")));
+    assertEquals(meant, TimeArguments.past("--from", typed, Instant.parse("2026-01-10T00:00:00Z")));
   }
 
   @Test
@@ -37,7 +41,9 @@ class TimeArgumentsTest {
   void shouldReadAnOffsetWithoutAColon() {
     Instant expected = Instant.parse("2026-12-27T08:31:25.381Z");
 
-    assertEquals(expected, TimeArguments.parse("2026-12-27T09:31:25.381+0100", Instant.EPOCH));
-    assertEquals(expected.toEpochMilli(), TimeFilter.time("--to", "2026-12-27T09:31:25.381+0100"));
+    assertEquals(
+        expected, TimeArguments.past("--from", "2026-12-27T09:31:25.381+0100", Instant.EPOCH));
+    assertEquals(
+        expected, TimeArguments.future("--to", "2026-12-27T09:31:25.381+0100", Instant.EPOCH));
   }
 }

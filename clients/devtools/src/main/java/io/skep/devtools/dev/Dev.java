@@ -10,8 +10,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Stack;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.IParameterPreprocessor;
+import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -20,6 +23,7 @@ import picocli.CommandLine.Spec;
 /// The command `skep dev`. It runs until the process ends or its thread is interrupted.
 @Command(
     name = "dev",
+    preprocessor = Dev.BrokerKeys.class,
     description = {
       "Starts a temporary broker with the console. Whenever you save a file, checks and deploys the models and runs the scenarios.",
       "The broker listens on 127.0.0.1 only, and its data is deleted when you stop it."
@@ -48,13 +52,25 @@ public final class Dev implements Runnable, ModelCommand {
   @Option(
       names = "--setting",
       paramLabel = "KEY=VALUE",
-      description = "A configuration value for the broker, such as skep.connectors.enabled=true")
+      description =
+          "A configuration value for the broker, such as skep.connectors.enabled=true. --KEY=VALUE works too, as for skep broker")
   private Map<String, String> settings = Map.of();
 
   @Spec private CommandSpec command;
 
   private @Nullable ProcessReader reader;
   private DevBroker.@Nullable Launcher launcher;
+
+  /// Reads `--a.b=c` as `--setting=a.b=c`. Only configuration keys have a dot.
+  static final class BrokerKeys implements IParameterPreprocessor {
+    @Override
+    public boolean preprocess(
+        Stack<String> words, CommandSpec command, ArgSpec argument, Map<String, Object> parsing) {
+      words.replaceAll(
+          word -> word.matches("(?s)--\\w+\\.[^=]+=.*") ? "--setting=" + word.substring(2) : word);
+      return false;
+    }
+  }
 
   @Override
   public void use(ProcessReader given) {
@@ -98,7 +114,7 @@ public final class Dev implements Runnable, ModelCommand {
     } catch (IllegalStateException e) {
       throw new Problem(
           e.getMessage()
-              + "\nSet ports with --port and --grpc-port, and other values with --setting.",
+              + "\nSet ports with --port and --grpc-port, and other values with --KEY=VALUE.",
           e);
     }
   }

@@ -1,0 +1,78 @@
+package io.skep.cli.instance;
+
+import io.skep.api.Json;
+import io.skep.api.Search;
+import io.skep.api.model.ProcessInstance;
+import io.skep.api.model.ProcessInstancePage;
+import io.skep.cli.connection.Server;
+import io.skep.cli.output.EarlierName;
+import io.skep.cli.output.Output;
+import io.skep.cli.output.Problem;
+import io.skep.cli.output.Table;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Finds the instance that a key or a business ID names.
+final class InstanceLookup {
+  private static final int MAX_LISTED = 10;
+
+  private InstanceLookup() {}
+
+  /// A number is tried as a key first. The earlier name of the command takes only keys.
+  ///
+  /// @throws Problem if there is no such instance, or the business ID belongs to several
+  static ProcessInstance find(String word, Server server) {
+    Problem notFound = null;
+    Long key = keyOf(word);
+    if (key != null) {
+      try {
+        return new ProcessInstance(server.get("/process-instances/" + key));
+      } catch (Problem.Refusal e) {
+        if (EarlierName.isUsed() || !(e.isNotFound() || e.isInvalid())) throw e;
+        notFound = e;
+      }
+    } else if (EarlierName.isUsed() || word.isBlank())
+      throw new Problem.Misuse(
+          "'%s' is not a key. For a business ID, use 'skep instance show ID'".formatted(word));
+    List<ProcessInstance> found = withBusinessId(word, server);
+    if (found.size() == 1) return found.getFirst();
+    if (!found.isEmpty()) throw ambiguous(word, found);
+    if (notFound != null) throw notFound;
+    throw new Problem("No instance has the business ID '%s'".formatted(word));
+  }
+
+  private static @Nullable Long keyOf(String word) {
+    try {
+      return Long.valueOf(word);
+    } catch (NumberFormatException _) {
+      return null;
+    }
+  }
+
+  /// Leaves out called instances, which inherit the ID.
+  private static List<ProcessInstance> withBusinessId(String id, Server server) {
+    return new Search("process-instances")
+        .matching("businessId", Json.object().put("$eq", id))
+        .without("parentProcessInstanceKey")
+        .newestFirst("startDate")
+        .limit(MAX_LISTED)
+        .ask(server, ProcessInstancePage::new)
+        .items();
+  }
+
+  private static Problem ambiguous(String id, List<ProcessInstance> found) {
+    var text =
+        new StringBuilder(
+            "Several instances have the business ID '%s'. Use a key instead, such as:"
+                .formatted(id));
+    for (ProcessInstance each : found)
+      text.append(
+          "\n  %s  %s, %s, started %s"
+              .formatted(
+                  each.processInstanceKey(),
+                  Table.printable(each.processDefinitionId()),
+                  Output.words(each.state()),
+                  Output.time(each.startDate())));
+    return new Problem(text.toString());
+  }
+}
