@@ -59,8 +59,8 @@ export function Bar({ isIn }: { isIn: boolean }) {
       <div class="bar-end">
         {isIn && may(READ_CLUSTER) && <ClockControl />}
         {isIn && user().name && (
-          <span class="bar-user wide-only" title={t.shell.roles(user().roles.join(', '))}>
-            {user().name}
+          <span class="bar-user wide-only" title={`${user().name}\n${t.shell.roles(user().roles.join(', '))}`}>
+            {user().displayName}
           </span>
         )}
         <Button kind="plain" onClick={() => show(<Settings />)}>

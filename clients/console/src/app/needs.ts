@@ -61,3 +61,4 @@ export const COMPLETE_TASKS = [
   onProcess('work', 'COMPLETE_USER_TASK', 'UPDATE_USER_TASK'),
   need('work', 'USER_TASK', 'COMPLETE'),
 ];
+export const UPDATE_TASKS = [onProcess('work', 'UPDATE_USER_TASK'), need('work', 'USER_TASK', 'UPDATE')];

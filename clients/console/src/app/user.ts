@@ -8,6 +8,7 @@ import { store } from './store';
 export interface User {
   /** Null if authentication is disabled. */
   name: string | null;
+  displayName?: string;
   /** Skep's four, and those of the directory. */
   roles: string[];
   groups: string[];
@@ -31,7 +32,9 @@ export async function userOf(me: CurrentUser): Promise<User> {
   const authorizations = roles.includes('administer')
     ? []
     : await unlessForbidden(searchAll<Authorization>('authentication/me/authorizations', {}, Infinity), []);
-  return { name: username ?? clientId ?? '', roles, groups, tenants, components: authorizedComponents, authorizations };
+  const name = username ?? clientId ?? '';
+  const displayName = me.displayName ?? name;
+  return { name, displayName, roles, groups, tenants, components: authorizedComponents, authorizations };
 }
 
 const INCLUDED_IN: Record<Role, string[]> = {

@@ -41,7 +41,7 @@ export function RecentEntries({ source, filter, all }: Props) {
               {entry.result === 'FAIL' && <Outcome entry={entry} />}
             </span>
             <span class="quiet user-text">
-              <Actor entry={entry} />, <Time iso={entry.timestamp} /> <OperationLink entry={entry} />
+              <Actor entry={entry} isNamed />, <Time iso={entry.timestamp} /> <OperationLink entry={entry} />
             </span>
           </li>
         ))}

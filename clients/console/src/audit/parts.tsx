@@ -3,11 +3,14 @@ import type { AuditLog } from '../api/types';
 import { to } from '../app/address';
 import { counted } from '../ui/format';
 import { PageLink } from '../ui/PageLink';
+import { UserName } from '../ui/UserName';
 import { outcome } from './wording';
 
-export const Actor = ({ entry }: { entry: AuditLog }) => (
+/** @param isNamed whether to show the display name of a user */
+export const Actor = ({ entry, isNamed }: { entry: AuditLog; isNamed?: boolean }) => (
   <>
-    {entry.actorId ?? <span class="quiet">Unknown</span>}
+    {!entry.actorId && <span class="quiet">Unknown</span>}
+    {entry.actorId && (isNamed && entry.actorType !== 'CLIENT' ? <UserName id={entry.actorId} /> : entry.actorId)}
     {entry.actorType === 'CLIENT' && <span class="quiet"> (client)</span>}
   </>
 );

@@ -51,6 +51,7 @@ final class ElementRecordMapper {
           ElementEvent.DetailsGiven _,
           ElementEvent.TraceGiven _,
           ElementEvent.SourceNamed _,
+          ElementEvent.TaskSummarized _,
           ElementEvent.ProcessCalled _ ->
           null;
     };

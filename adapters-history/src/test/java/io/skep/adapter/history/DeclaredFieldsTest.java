@@ -34,6 +34,7 @@ import io.skep.domain.engine.process.job.JobResult;
 import io.skep.domain.engine.process.message.MessageCommand;
 import io.skep.domain.engine.process.usertask.UserTaskCommand.AssignUserTask;
 import io.skep.domain.engine.process.usertask.UserTaskCommand.CompleteUserTask;
+import io.skep.domain.expression.Expression;
 import io.skep.domain.expression.FakeExpression;
 import io.skep.domain.expression.ProcessReader.Document;
 import io.skep.domain.expression.StaticText;
@@ -167,6 +168,8 @@ class DeclaredFieldsTest {
 
   private static Assignment assignment(String form, Binding binding) {
     var date = StaticText.string("2030-01-02T03:04:05+02:00");
+    Expression summary =
+        binding == null ? FakeExpression.failing("no") : FakeExpression.variable("id");
     return new Assignment(
         StaticText.string("ada"),
         FakeExpression.variable("groups"),
@@ -174,7 +177,8 @@ class DeclaredFieldsTest {
         date,
         date,
         null,
-        new Assignment.Form(StaticText.string(form), binding));
+        new Assignment.Form(StaticText.string(form), binding),
+        summary);
   }
 
   /// Returns the key of the instance, which still runs.

@@ -17,13 +17,17 @@ import io.skep.domain.engine.ModelBuilder;
 import io.skep.domain.engine.Partitions;
 import io.skep.domain.engine.admin.history.HistoryCommand;
 import io.skep.domain.engine.operation.batch.BatchType;
+import io.skep.domain.engine.process.element.task.Assignment;
 import io.skep.domain.engine.process.element.task.UserJobTask;
+import io.skep.domain.expression.FakeExpression;
 import io.skep.domain.search.Tally;
 import io.skep.domain.view.ElementInstanceFields;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.ProcessInstanceFields;
+import io.skep.domain.view.TaskFields;
 import io.skep.domain.view.VariableFields;
 import io.skep.domain.view.field.Condition;
+import io.skep.domain.view.field.Field;
 import io.skep.domain.view.field.Operator;
 import io.skep.harness.FileText;
 import java.nio.file.Files;
@@ -146,6 +150,42 @@ class PackingTest {
 
     assertEquals(0, number("SELECT count(*) FROM task"));
     assertEquals(2, fixture.segmented.all(Entity.TASK).size());
+    fixture.assertSameItems(fixture.history());
+  }
+
+  @Test
+  void shouldFindPackedTasksByTheirSummariesAndTheVariablesOfThose() throws Exception {
+    // given
+    for (String name : List.of("supplier", "iban")) {
+      var assignment =
+          new Assignment(null, null, null, null, null, null, null, FakeExpression.variable(name));
+      fixture.engine.deploy(
+          ModelBuilder.process(name).start("start").userTask("check", assignment));
+      fixture.engine.cancel(fixture.engine.create(name, "{\"%s\":\"Acme %1$s\"}".formatted(name)));
+    }
+    Field key = TaskFields.USER_TASK_KEY;
+    var readsIban =
+        new Condition.Related(
+            Entity.TASK,
+            key,
+            key,
+            Condition.compare(TaskFields.SUMMARY_VARIABLES, Operator.LIKE, "ib*"));
+    Condition hasAcme = TaskFields.SUMMARY.compare(Operator.CONTAINS_IGNORING_CASE, "acme");
+
+    // when
+    fixture.pack();
+
+    // then
+    assertEquals(0, number("SELECT count(*) FROM task"));
+    assertEquals(2, fixture.segmented.all(Entity.TASK, hasAcme).size());
+    assertEquals(
+        List.of("Acme supplier"),
+        fixture
+            .segmented
+            .all(Entity.TASK, Condition.all(hasAcme, new Condition.Unrelated(readsIban)))
+            .stream()
+            .map(task -> task.get("summary"))
+            .toList());
     fixture.assertSameItems(fixture.history());
   }
 

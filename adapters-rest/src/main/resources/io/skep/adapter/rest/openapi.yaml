@@ -1122,6 +1122,17 @@ paths:
       responses:
         '200': {description: The processes., content: {application/json: {schema: {$ref: '#/components/schemas/TaskProcesses'}}}}
         default: {$ref: '#/components/responses/Problem'}
+  /v2/task-assignees:
+    get:
+      tags: [tasks]
+      operationId: taskAssignees
+      summary: Find users to whom the caller can assign tasks
+      description: Returns up to 50 stored users who share a tenant with the caller.
+      parameters:
+        - {name: text, in: query, schema: {type: string}, description: 'A part of the username or display name, in any case.'}
+      responses:
+        '200': {description: The users., content: {application/json: {schema: {$ref: '#/components/schemas/TaskAssignees'}}}}
+        default: {$ref: '#/components/responses/Problem'}
   /v2/startable-processes:
     get:
       tags: [search]
@@ -1197,6 +1208,18 @@ paths:
       operationId: completeAnyTask
       summary: Complete a task, including a job-based one, and record who completed it; 409 if it is assigned to another user
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/CompleteAnyTaskRequest'}}}}
+      responses:
+        '204': {description: The request succeeded.}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/tasks/{key}/follow-up-date:
+    parameters:
+      - {name: key, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
+    put:
+      tags: [tasks]
+      operationId: setFollowUpDate
+      summary: Postpone a task, or take that back
+      description: Unless the caller may update the task, it must be assigned to the caller. Returns 409 for a job-based task.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/SetFollowUpDateRequest'}}}}
       responses:
         '204': {description: The request succeeded.}
         default: {$ref: '#/components/responses/Problem'}
@@ -5513,6 +5536,23 @@ components:
       required: [items]
       properties:
         items: {type: array, items: {$ref: '#/components/schemas/TaskProcess'}}
+    TaskAssignee:
+      type: object
+      required: [username, name]
+      properties:
+        username: {type: string}
+        name: {type: [string, 'null']}
+    TaskAssignees:
+      type: object
+      required: [items, hasMore]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/TaskAssignee'}}
+        hasMore: {type: boolean, description: Whether a longer text may find other users}
+    SetFollowUpDateRequest:
+      type: object
+      required: [followUpDate]
+      properties:
+        followUpDate: {type: [string, 'null'], format: date-time, description: Null removes the date}
     StartableProcess:
       type: object
       required: [processDefinitionKey, processDefinitionId, name, tenantId]
@@ -6312,7 +6352,7 @@ components:
         $or: {type: array, items: {$ref: '#/components/schemas/UserTaskFilter'}}
     Task:
       type: object
-      required: [userTaskKey, name, state, assignee, candidateGroups, candidateUsers, priority, creationDate, completionDate, followUpDate, dueDate, externalFormReference, formKey, customHeaders, elementId, elementInstanceKey, processName, processDefinitionId, processDefinitionVersion, processDefinitionKey, processInstanceKey, rootProcessInstanceKey, tags, tenantId, implementation, businessId, completedBy, permittedActions, hasUnknownCandidates, hasUnknownAssignee, isSuspended]
+      required: [userTaskKey, name, state, assignee, candidateGroups, candidateUsers, priority, creationDate, completionDate, followUpDate, dueDate, externalFormReference, formKey, customHeaders, elementId, elementInstanceKey, processName, processDefinitionId, processDefinitionVersion, processDefinitionKey, processInstanceKey, rootProcessInstanceKey, tags, tenantId, implementation, businessId, completedBy, summary, summaryError, permittedActions, hasUnknownCandidates, hasUnknownAssignee, isSuspended, isPostponed, userNames]
       properties:
         userTaskKey: {type: string, pattern: '^-?[0-9]+$'}
         name: {type: [string, 'null']}
@@ -6342,10 +6382,14 @@ components:
         businessId: {type: [string, 'null']}
         completedBy: {type: [string, 'null']}
         completionVariables: {type: [object, 'null'], additionalProperties: true}
+        summary: {type: [string, 'null']}
+        summaryError: {type: [string, 'null']}
         permittedActions: {type: array, items: {$ref: '#/components/schemas/TaskAction'}}
         hasUnknownCandidates: {type: boolean}
         hasUnknownAssignee: {type: boolean, description: Whether the task is open and its assignee is known not to be a user}
         isSuspended: {type: boolean, description: Whether the task is open and its process instance is suspended}
+        isPostponed: {type: boolean, description: Whether the task is open and its follow-up date is in the future}
+        userNames: {type: object, additionalProperties: {type: string}, description: 'The display names of its assignee, candidate users and completer, by username'}
     TaskPage:
       type: object
       required: [items, page]
@@ -6389,11 +6433,14 @@ components:
         implementation: {$ref: '#/components/schemas/Comparison'}
         businessId: {$ref: '#/components/schemas/Comparison'}
         completedBy: {$ref: '#/components/schemas/Comparison'}
+        summary: {$ref: '#/components/schemas/Comparison'}
+        summaryError: {$ref: '#/components/schemas/Comparison'}
         processInstanceVariables: {type: array, items: {$ref: '#/components/schemas/VariableComparison'}}
         localVariables: {type: array, items: {$ref: '#/components/schemas/VariableComparison'}}
         variables: {type: array, items: {$ref: '#/components/schemas/VariableComparison'}}
         isForMe: {type: boolean, description: 'Tasks assigned to the caller, and unassigned tasks for which the caller is a candidate'}
         hasUnknownAssignee: {type: boolean}
+        isPostponed: {type: boolean}
         $or: {type: array, items: {$ref: '#/components/schemas/TaskFilter'}}
     ProcessDefinition:
       type: object

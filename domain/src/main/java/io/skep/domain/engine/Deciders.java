@@ -123,6 +123,7 @@ final class Deciders {
     else if (command.rules().refusesForSize(command, turn)) return;
     else decideByConcept(command, turn);
     if (!turn.conditions().isEmpty()) Conditions.check(turn);
+    if (!turn.summaries().isEmpty()) turn.summaries().refresh(turn);
   }
 
   private static void decideByConcept(Command command, Turn turn) {

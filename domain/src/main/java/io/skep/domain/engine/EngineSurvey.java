@@ -28,6 +28,7 @@ import io.skep.domain.engine.process.timer.StartTimerEvent;
 import io.skep.domain.engine.process.timer.Timer;
 import io.skep.domain.engine.process.timer.TimerEvent;
 import io.skep.domain.engine.process.usertask.TaskDraftSaved;
+import io.skep.domain.engine.process.usertask.TaskSummary;
 import io.skep.domain.engine.process.usertask.UserTask;
 import io.skep.domain.engine.process.usertask.UserTaskEvent;
 import io.skep.domain.engine.process.usertask.UserTaskEvent.Step;
@@ -155,6 +156,8 @@ public final class EngineSurvey {
     if (instance.trace() != null) events.accept(new ElementEvent.TraceGiven(key, instance.trace()));
     if (instance.source() != null)
       events.accept(new ElementEvent.SourceNamed(key, instance.source(), instance.sourceId()));
+    if (!instance.taskSummary().equals(TaskSummary.NONE))
+      events.accept(new ElementEvent.TaskSummarized(key, instance.taskSummary()));
     if (instance.startedBy() != null)
       events.accept(new ElementEvent.StarterNamed(key, instance.startedBy()));
     if (instance.scopeKey() == 0 && instance.isSuspended())

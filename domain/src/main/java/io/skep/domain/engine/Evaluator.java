@@ -9,6 +9,7 @@ import io.skep.domain.expression.Expression;
 import io.skep.domain.expression.ExpressionObserver;
 import io.skep.domain.json.JsonObject;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
@@ -44,6 +45,19 @@ public final class Evaluator {
       return evaluate(expression, scopeKey);
     } finally {
       context.add(Turn.nothing());
+    }
+  }
+
+  /// Evaluates an expression whose result is only shown to people. An observer is not told of it,
+  /// and it takes none of the random numbers that the process would get.
+  ///
+  /// @param read receives the names of the variables that it reads, whether or not they exist
+  public Evaluation evaluateForDisplay(Expression expression, long scopeKey, Set<String> read) {
+    context.display(read);
+    try {
+      return expression.evaluate(context.of(expression, scopeKey));
+    } finally {
+      context.display(null);
     }
   }
 

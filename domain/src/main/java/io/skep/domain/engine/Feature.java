@@ -473,6 +473,8 @@ public enum Feature {
 
   /// The outcome of a command has the [TurnCause]s, from which the history records causes.
   RECORDED_CAUSES(17),
+  /// A user task has the summary that its element defines.
+  TASK_SUMMARIES(17),
 
   /// An interrupting subscription also ends with a message that its home has lost in a forced
   /// recovery.

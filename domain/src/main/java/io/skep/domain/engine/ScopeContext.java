@@ -14,6 +14,7 @@ import io.skep.domain.expression.ValueCache;
 import io.skep.domain.json.Json;
 import io.skep.domain.json.JsonObject;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -53,6 +54,11 @@ final class ScopeContext implements EvaluationContext {
   private String clientTenantId;
 
   private Predicate<String> isSeen;
+
+  /// The variables that an evaluation for display has read; `null` during other evaluations.
+  private Set<String> displayed;
+
+  private SplittableRandom displayRandom;
 
   ScopeContext(State state, TurnCauses inputs) {
     this.state = state;
@@ -125,6 +131,12 @@ final class ScopeContext implements EvaluationContext {
     more = variables;
   }
 
+  /// Begins an evaluation for display, or ends it if `read` is `null`.
+  void display(Set<String> read) {
+    displayed = read;
+    displayRandom = null;
+  }
+
   /// Hides variables of the innermost scope, until it is called again.
   void hideLocal(List<String> names) {
     hiddenLocal = names;
@@ -193,7 +205,8 @@ final class ScopeContext implements EvaluationContext {
     byte[] value = own(name);
     if (value == null && name.equals(ABOUT)) value = about(processInstanceKey());
     ExpressionObserver observer = state.observer();
-    if (observer != null) observer.onVariable(name, value);
+    if (displayed != null) displayed.add(name);
+    else if (observer != null) observer.onVariable(name, value);
     return value;
   }
 
@@ -255,6 +268,10 @@ final class ScopeContext implements EvaluationContext {
   @Override
   public long nextRandom() {
 
+    if (displayed != null) {
+      if (displayRandom == null) displayRandom = new SplittableRandom(seed ^ scopeKey);
+      return displayRandom.nextLong();
+    }
     if (random == null) random = new SplittableRandom(seed);
     inputs.randomDrawn(processInstanceKey());
     long drawn = random.nextLong();

@@ -20,6 +20,7 @@ import io.skep.domain.engine.process.job.JobEvent;
 import io.skep.domain.engine.process.job.quota.QuotaEvent;
 import io.skep.domain.engine.process.trace.EndedSpan;
 import io.skep.domain.engine.process.trace.Spans;
+import io.skep.domain.engine.process.usertask.TaskSummaries;
 import io.skep.domain.engine.process.variable.VariableEvent;
 import io.skep.domain.expression.Evaluation;
 import io.skep.domain.expression.Expression;
@@ -53,6 +54,7 @@ public final class Turn {
   private final Evaluator evaluator;
   private final AvailableJobs availableJobs;
   private final ConditionWatch conditions;
+  private final TaskSummaries summaries = new TaskSummaries();
   private final TurnCauses inputs;
   private final Sender sender = new Sender();
   private final Deque<Command> followUps = new ArrayDeque<>();
@@ -115,6 +117,7 @@ public final class Turn {
     bytesShared = 0;
     context.begin(nowMs, seed);
     conditions.clear();
+    summaries.clear();
     followUps.clear();
     causes.clear();
     contexts.beginTurn();
@@ -437,7 +440,10 @@ public final class Turn {
       case ElementEvent.ElementMigrated migrated -> migrated.jobKeys().forEach(availableJobs::note);
       case ElementEvent.CatchUpEnded ended -> ended.jobKeys().forEach(availableJobs::note);
       case OutboxEvent.MessageSent _ -> outcome.hasMail = true;
-      case VariableEvent.Assignment change -> conditions.note(change);
+      case VariableEvent.Assignment change -> {
+        conditions.note(change);
+        summaries.note(change, this);
+      }
       case ConditionCreated condition -> conditions.note(condition);
       default -> {}
     }
@@ -459,6 +465,11 @@ public final class Turn {
   /// What this step has changed that conditions may depend on.
   public ConditionWatch conditions() {
     return conditions;
+  }
+
+  /// What this step has changed that the summaries of user tasks may depend on.
+  TaskSummaries summaries() {
+    return summaries;
   }
 
   /// Gives the turn something more to do, after all that it has to do already.

@@ -88,6 +88,7 @@ public record Changed(Entity entity, long processInstanceKey, @Nullable String t
           ElementEvent.DetailsGiven _,
           ElementEvent.TraceGiven _,
           ElementEvent.SourceNamed _,
+          ElementEvent.TaskSummarized _,
           ElementEvent.ProcessCalled _,
           InstanceEvent _,
           ModificationEvent _,

@@ -9,6 +9,7 @@ import io.skep.domain.view.field.FieldList;
 import io.skep.domain.view.field.TypedField;
 import io.skep.domain.view.value.BpmnElementType;
 import io.skep.domain.view.value.ElementInstanceState;
+import java.util.List;
 
 /// The fields of [io.skep.domain.view.Entity#ELEMENT_INSTANCE].
 public final class ElementInstanceFields {
@@ -41,6 +42,16 @@ public final class ElementInstanceFields {
 
   /// The event number of its end, which orders that among causes and former values.
   public static final TypedField<Long> END_NUMBER = FIELDS.key("endNumber");
+
+  /// See [TaskFields#SUMMARY]. Both kinds of user tasks store it here, and only tasks show it.
+  public static final TypedField<String> TASK_SUMMARY = FIELDS.text("taskSummary");
+
+  /// See [TaskFields#SUMMARY_ERROR].
+  public static final TypedField<String> TASK_SUMMARY_ERROR = FIELDS.text("taskSummaryError");
+
+  /// See [TaskFields#SUMMARY_VARIABLES].
+  public static final TypedField<List<String>> TASK_SUMMARY_VARIABLES =
+      FIELDS.texts("taskSummaryVariables");
 
   private ElementInstanceFields() {}
 }

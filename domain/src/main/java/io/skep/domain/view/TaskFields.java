@@ -77,6 +77,15 @@ public final class TaskFields {
   /// none. Absent whenever [#COMPLETION_NUMBER] is.
   public static final TypedField<Long> LAST_VARIABLE_KEY = FIELDS.key("lastVariableKey");
 
+  /// What the task is about, if its element defines that.
+  public static final TypedField<String> SUMMARY = FIELDS.text("summary", FILTER, SHOW);
+
+  /// Why [#SUMMARY] is missing or out of date.
+  public static final TypedField<String> SUMMARY_ERROR = FIELDS.text("summaryError", FILTER, SHOW);
+
+  /// The names of the variables from which [#SUMMARY] was evaluated. Masks apply to it by these.
+  public static final TypedField<List<String>> SUMMARY_VARIABLES = FIELDS.texts("summaryVariables");
+
   private TaskFields() {}
 
   /// The keys of the scopes whose variables a list of tasks is filtered by and shows, the innermost

@@ -62,9 +62,15 @@ final class StateReads {
 
   /// The entities that all brokers can search. Release 0.4 does not know causes.
   List<Entity> searchableEntities() {
+    // Element instances are searched only for the summaries of tasks, and there are none before.
+    boolean hasSummaries =
+        Feature.TASK_SUMMARIES.isIn(membership.commonLogicVersion(Engine.LOGIC_VERSION));
     boolean hasCauses =
         Feature.RECORDED_CAUSES.isIn(membership.commonLogicVersion(Engine.LOGIC_VERSION));
-    return Stream.of(Entity.values()).filter(each -> hasCauses || each != Entity.CAUSE).toList();
+    return Stream.of(Entity.values())
+        .filter(each -> hasSummaries || each != Entity.ELEMENT_INSTANCE)
+        .filter(each -> hasCauses || each != Entity.CAUSE)
+        .toList();
   }
 
   /// Begins to watch for slot moves.

@@ -12,6 +12,7 @@ import io.skep.domain.view.CorrelatedMessageSubscriptionFields;
 import io.skep.domain.view.DecisionInstanceFields;
 import io.skep.domain.view.DecisionRequirementsFields;
 import io.skep.domain.view.DeployedFileFields;
+import io.skep.domain.view.ElementInstanceFields;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.EventSubscriptionFields;
 import io.skep.domain.view.FormFields;
@@ -89,6 +90,8 @@ record ValueFields(List<Field> erasing, List<Field> reported, Reason reason) {
                   TaskFields.CANDIDATE_GROUPS,
                   TaskFields.COMPLETED_BY,
                   TaskFields.CUSTOM_HEADERS);
+      case ELEMENT_INSTANCE ->
+          erasing(ElementInstanceFields.TASK_SUMMARY, ElementInstanceFields.TASK_SUMMARY_ERROR);
       case TASK_ENTRY -> erasing(TaskEntryFields.VARIABLES).andUsers(TaskEntryFields.USERNAME);
       // An import repeats the instance's other items, with the names of users. Like cluster
       // variables, it does not select the instance.
@@ -146,7 +149,7 @@ record ValueFields(List<Field> erasing, List<Field> reported, Reason reason) {
       // These show parts of other entities.
       case USER_TASK, WAIT_STATE -> NONE;
       // These have only text from deployed files, and timer expressions.
-      case ELEMENT_INSTANCE, SEQUENCE_FLOW, DECISION_DEFINITION, MESSAGE_START, TIMER -> NONE;
+      case SEQUENCE_FLOW, DECISION_DEFINITION, MESSAGE_START, TIMER -> NONE;
     };
   }
 

@@ -20,6 +20,7 @@ import io.skep.domain.view.field.Hit;
 import io.skep.domain.view.field.Operator;
 import io.skep.domain.view.field.TypedField;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -28,6 +29,7 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Hides the values of personal variables from a caller. Hits contain a mask instead of the value,
 /// and no filter or sort order reveals anything about it.
@@ -100,24 +102,35 @@ record Masking(MaskedVariables masked) {
             VariableFields.VALUE,
             VariableFields.IS_TRUNCATED,
             VariableValueFields.VALUE,
-            VariableValueFields.IS_TRUNCATED)
+            VariableValueFields.IS_TRUNCATED,
+            TaskFields.SUMMARY,
+            TaskFields.SUMMARY_ERROR)
         .contains(field);
   }
 
-  /// Holds for the items of a value's entity whose variable is not masked.
+  /// Holds for the items of a value's entity whose variables are not masked.
   private Condition isShown(Field value) {
+    if (Entity.TASK.has(value)) {
+      Field key = TaskFields.USER_TASK_KEY;
+      return new Condition.Unrelated(
+          new Condition.Related(
+              Entity.TASK, key, key, hasMaskedName(TaskFields.SUMMARY_VARIABLES)));
+    }
     Field variableKey =
         Entity.VARIABLE.has(value) ? VariableFields.VARIABLE_KEY : VariableValueFields.VARIABLE_KEY;
     return new Condition.Unrelated(
         new Condition.Related(
-            Entity.VARIABLE, VariableFields.VARIABLE_KEY, variableKey, hasMaskedName()));
+            Entity.VARIABLE,
+            VariableFields.VARIABLE_KEY,
+            variableKey,
+            hasMaskedName(VariableFields.NAME)));
   }
 
-  private Condition hasMaskedName() {
+  private Condition hasMaskedName(Field name) {
     return new Condition.Any(
         masked.patterns().stream()
             .flatMap(pattern -> Stream.of(pattern, Camunda7Rules.LOCAL + pattern))
-            .map(pattern -> VariableFields.NAME.compare(Operator.LIKE, pattern))
+            .<Condition>map(pattern -> Condition.compare(name, Operator.LIKE, pattern))
             .toList());
   }
 
@@ -129,7 +142,9 @@ record Masking(MaskedVariables masked) {
     return switch (entity) {
       case VARIABLE -> completedFuture(each(page, this::maskVariable));
       case VARIABLE_VALUE -> maskFormerValues(page, variables);
-      case TASK -> completedFuture(each(page, maskObject(TaskFields.COMPLETION_VARIABLES)));
+      case TASK ->
+          completedFuture(
+              each(each(page, maskObject(TaskFields.COMPLETION_VARIABLES)), this::maskSummary));
       case TASK_ENTRY -> completedFuture(each(page, maskObject(TaskEntryFields.VARIABLES)));
       case CAUSE -> completedFuture(each(page, hit -> CauseMasking.mask(hit, masked)));
       default -> completedFuture(page);
@@ -158,6 +173,16 @@ record Masking(MaskedVariables masked) {
         ? with(
             variable, Map.of(VariableFields.VALUE, MASK_JSON, VariableFields.IS_TRUNCATED, false))
         : variable;
+  }
+
+  /// Even whether the evaluation has failed can depend on a masked value.
+  private Hit maskSummary(Hit task) {
+    List<String> read = TaskFields.SUMMARY_VARIABLES.of(task);
+    if (read == null || read.stream().noneMatch(masked::has)) return task;
+    var changes = new HashMap<Field, @Nullable Object>();
+    changes.put(TaskFields.SUMMARY, MaskedVariables.MASK);
+    changes.put(TaskFields.SUMMARY_ERROR, null);
+    return with(task, changes);
   }
 
   /// A former value does not have its variable's name. One whose variable is not found is masked.

@@ -7,6 +7,7 @@ import io.skep.port.in.query.Inbox;
 import io.skep.port.in.query.StartableProcesses;
 import io.skep.port.in.query.Tasks;
 import io.skep.port.in.query.Worklist;
+import io.skep.port.in.task.FollowUps;
 
 /// Binds the ports for user tasks.
 @Module
@@ -16,6 +17,9 @@ public interface TasksModule {
 
   @Binds
   Inbox inbox(InboxUseCase useCase);
+
+  @Binds
+  FollowUps followUps(FollowUpsUseCase useCase);
 
   @Binds
   StartableProcesses startableProcesses(StartableProcessesUseCase useCase);

@@ -27,6 +27,11 @@ class ValueFieldsTest {
           "process-definitions.name",
           "tasks.name",
           "tasks.tags",
+          "tasks.summary",
+          "tasks.summaryError",
+          // Names from the model.
+          "tasks.summaryVariables",
+          "element-instances.taskSummaryVariables",
           "tasks.businessId",
           "jobs.businessId",
           "message-subscriptions.businessId",

@@ -84,6 +84,10 @@ public final class BpmnFile {
     if (!camunda7.isEmpty())
       objections.add(
           new Objection(Feature.CAMUNDA7_VARIABLES.sinceLogic(), camunda7.text(content)));
+    var summaries = new Problems();
+    for (var outline : outlines) SummaryReader.check(outline, summaries);
+    if (!summaries.isEmpty())
+      objections.add(new Objection(Feature.TASK_SUMMARIES.sinceLogic(), summaries.text(content)));
     if (outlines.stream().anyMatch(ProcessOutline::hasFlowsOutsideTheirScope))
       return new Readable(processes, objections, Feature.FLOWS_OUTSIDE_THEIR_SCOPE.sinceLogic());
     if (outlines.stream().anyMatch(ProcessOutline::hasBoundaryEventsWithoutFlows))

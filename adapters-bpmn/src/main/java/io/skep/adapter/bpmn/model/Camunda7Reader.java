@@ -5,7 +5,6 @@ import static io.skep.domain.engine.process.camunda7.Camunda7Rules.LOCAL;
 import static io.skep.domain.engine.process.camunda7.Camunda7Rules.PROPERTY;
 import static io.skep.domain.engine.process.camunda7.Camunda7Rules.VALUE;
 
-import io.camunda.zeebe.model.bpmn.instance.BaseElement;
 import io.camunda.zeebe.model.bpmn.instance.FlowNode;
 import io.camunda.zeebe.model.bpmn.instance.zeebe.ZeebeCalledElement;
 import io.skep.adapter.bpmn.model.ProcessOutline.Placed;
@@ -16,8 +15,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import org.camunda.bpm.model.xml.instance.DomElement;
 import org.jspecify.annotations.Nullable;
 
 /// Reads the `zeebe:property` elements of a process that follows Camunda 7's rules for variables.
@@ -31,12 +28,12 @@ final class Camunda7Reader {
     this.problems = problems;
     this.node = node;
     expressions = new Expressions(problems);
-    properties = propertiesOf(node);
+    properties = Extensions.properties(node);
   }
 
   /// `null` for a process without the property, or with another value, which is reported.
   static @Nullable Camunda7Rules read(ProcessOutline outline, Problems problems) {
-    String rules = valueOf(propertiesOf(outline.process()), PROPERTY).strip();
+    String rules = valueOf(Extensions.properties(outline.process()), PROPERTY).strip();
     if (!rules.equals(VALUE)) {
       if (!rules.isEmpty())
         problems.add(
@@ -94,19 +91,5 @@ final class Camunda7Reader {
   private static String valueOf(List<Map.Entry<String, String>> properties, String name) {
     for (var each : properties) if (each.getKey().equals(name)) return each.getValue();
     return "";
-  }
-
-  private static List<Map.Entry<String, String>> propertiesOf(BaseElement element) {
-    var found = new ArrayList<Map.Entry<String, String>>();
-    for (DomElement extension : Extensions.of(element)) {
-      if (!extension.getLocalName().equals("properties")) continue;
-      for (DomElement property : extension.getChildElements())
-        found.add(Map.entry(attribute(property, "name").strip(), attribute(property, "value")));
-    }
-    return found;
-  }
-
-  private static String attribute(DomElement element, String name) {
-    return Objects.requireNonNullElse(element.getAttribute(name), "");
   }
 }

@@ -12,8 +12,11 @@ import io.camunda.zeebe.model.bpmn.instance.ThrowEvent;
 import io.camunda.zeebe.model.bpmn.instance.UserTask;
 import io.camunda.zeebe.model.bpmn.instance.zeebe.ZeebeExecutionListeners;
 import io.camunda.zeebe.model.bpmn.instance.zeebe.ZeebeTaskHeaders;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.camunda.bpm.model.xml.instance.DomElement;
@@ -150,6 +153,21 @@ final class Extensions {
     return extensions.getDomElement().getChildElements().stream()
         .filter(extension -> NAMESPACE.equals(extension.getNamespaceURI()))
         .toList();
+  }
+
+  /// The names and values of an element's `zeebe:property` elements, in document order.
+  static List<Map.Entry<String, String>> properties(BaseElement element) {
+    var found = new ArrayList<Map.Entry<String, String>>();
+    for (DomElement extension : of(element)) {
+      if (!extension.getLocalName().equals("properties")) continue;
+      for (DomElement property : extension.getChildElements())
+        found.add(Map.entry(attribute(property, "name").strip(), attribute(property, "value")));
+    }
+    return found;
+  }
+
+  private static String attribute(DomElement element, String name) {
+    return Objects.requireNonNullElse(element.getAttribute(name), "");
   }
 
   private static void checkHeaders(ZeebeTaskHeaders headers, Problems problems) {

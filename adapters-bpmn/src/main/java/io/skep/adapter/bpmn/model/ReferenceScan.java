@@ -7,6 +7,7 @@ import io.skep.adapter.bpmn.feel.FunctionNames;
 import io.skep.adapter.bpmn.feel.VariableNames;
 import io.skep.adapter.bpmn.feel.syntax.FeelSyntaxException;
 import io.skep.adapter.bpmn.model.xml.BpmnXml;
+import io.skep.domain.engine.process.usertask.TaskSummary;
 import io.skep.domain.expression.Expression;
 import io.skep.domain.expression.ModelReference;
 import io.skep.domain.expression.ModelReference.Kind;
@@ -142,7 +143,7 @@ public final class ReferenceScan extends DefaultHandler {
       Collections.addAll(owners.getLast().mapped, target.strip().split("\\.", -1));
   }
 
-  /// The engine evaluates the properties that [Camunda7Reader] reads.
+  /// The engine evaluates the properties that [Camunda7Reader] and [SummaryReader] read.
   private void readProperty(@Nullable String name, @Nullable String value) {
     if (name == null || value == null) return;
     if (name.equals("skep.codeVariable") || name.equals("skep.messageVariable")) addTarget(value);
@@ -150,6 +151,7 @@ public final class ReferenceScan extends DefaultHandler {
     if (name.startsWith(OUT)) addTarget(name.substring(OUT.length()).replace(LOCAL, ""));
     if (name.startsWith("skep.in.") || name.equals("skep.errorMessage"))
       addExpression(value, false);
+    if (name.strip().equals(TaskSummary.PROPERTY)) addExpression(value.strip(), false);
   }
 
   private void addTarget(@Nullable String path) {

@@ -36,7 +36,8 @@ record UserTaskReader(Expressions expressions) {
             schedule == null ? null : text(schedule.getDueDate(), schedule),
             schedule == null ? null : text(schedule.getFollowUpDate(), schedule),
             priority == null ? null : number(priority.getPriority(), priority),
-            form == null ? null : form(form));
+            form == null ? null : form(form),
+            SummaryReader.of(task));
     return Extensions.first(task, ZeebeUserTask.class) == null
         ? new UserJobTask(node, headers, assignment)
         : new NativeUserTask(

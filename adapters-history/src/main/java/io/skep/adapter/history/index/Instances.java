@@ -8,6 +8,7 @@ import io.skep.domain.engine.process.element.InstanceDetails;
 import io.skep.domain.engine.process.element.Place;
 import io.skep.domain.engine.process.element.model.Flow;
 import io.skep.domain.engine.process.instance.InstanceEvent.InstanceRestarted;
+import io.skep.domain.engine.process.usertask.TaskSummary;
 import io.skep.domain.view.ElementInstanceFields;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.ProcessInstanceFields;
@@ -46,6 +47,12 @@ final class Instances {
               .change(Entity.PROCESS_INSTANCE, key)
               .set(ProcessInstanceFields.IMPORT_SOURCE, source)
               .set(ProcessInstanceFields.IMPORT_ID, id.isEmpty() ? null : id);
+      case ElementEvent.TaskSummarized(long key, TaskSummary(var text, var error, var variables)) ->
+          batch
+              .change(Entity.ELEMENT_INSTANCE, key)
+              .set(ElementInstanceFields.TASK_SUMMARY, text.isEmpty() ? null : text)
+              .set(ElementInstanceFields.TASK_SUMMARY_ERROR, error.isEmpty() ? null : error)
+              .set(ElementInstanceFields.TASK_SUMMARY_VARIABLES, variables);
       case ElementEvent.InstanceResumed(Place place) ->
           become(place, ProcessInstanceState.ACTIVE).clear(ProcessInstanceFields.SUSPENDED_DATE);
       case ElementEvent.ProcessCalled call -> {

@@ -323,13 +323,11 @@ record PackedField(Values values, InGroup inGroup, boolean isFiltered) {
   }
 
   private static void addTasks(Map<Field, PackedField> all) {
-    all.put(
-        TaskFields.FLOW_SCOPE_KEY,
-        computed(
-            lookUp(
-                TaskFields.ELEMENT_INSTANCE_KEY,
-                Entity.ELEMENT_INSTANCE,
-                ElementInstanceFields.ELEMENT_INSTANCE_SCOPE_KEY)));
+    FieldSource.TASK_FIELDS_OF_ELEMENT.forEach(
+        (field, its) ->
+            all.put(
+                field,
+                computed(lookUp(TaskFields.ELEMENT_INSTANCE_KEY, Entity.ELEMENT_INSTANCE, its))));
     Map.<Field, Field>of(
             TaskFields.COMPLETED_BY,
             TaskEntryFields.USERNAME,

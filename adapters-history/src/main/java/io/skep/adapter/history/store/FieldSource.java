@@ -89,6 +89,14 @@ public final class FieldSource {
           WaitStateFields.BPMN_PROCESS_ID, "processDefinitionId",
           WaitStateFields.ELEMENT_TYPE, "elementType");
 
+  /// The fields of a task that are stored with its element instance, and their fields there.
+  public static final Map<Field, Field> TASK_FIELDS_OF_ELEMENT =
+      Map.of(
+          TaskFields.FLOW_SCOPE_KEY, ElementInstanceFields.ELEMENT_INSTANCE_SCOPE_KEY,
+          TaskFields.SUMMARY, ElementInstanceFields.TASK_SUMMARY,
+          TaskFields.SUMMARY_ERROR, ElementInstanceFields.TASK_SUMMARY_ERROR,
+          TaskFields.SUMMARY_VARIABLES, ElementInstanceFields.TASK_SUMMARY_VARIABLES);
+
   private static final Map<Field, String> COMPUTED = computed();
 
   /// For a boolean field, a fast condition that all items with the value `true` meet.
@@ -207,9 +215,8 @@ public final class FieldSource {
     all.put(TaskFields.TAGS, ofInstance("o.tags"));
 
     all.put(TaskFields.CUSTOM_HEADERS, "coalesce(@.customHeaders, '{}')");
-    all.put(
-        TaskFields.FLOW_SCOPE_KEY,
-        "(SELECT o.elementInstanceScopeKey FROM element_instance o WHERE o.id = @.elementInstanceKey)");
+    String element = "(SELECT o.%s FROM element_instance o WHERE o.id = @.elementInstanceKey)";
+    TASK_FIELDS_OF_ELEMENT.forEach((field, its) -> all.put(field, element.formatted(its.name())));
     String entry =
         "(SELECT o.%s FROM task_entry o WHERE o.id = @.id AND @.state = "
             + UserTaskState.COMPLETED.number()

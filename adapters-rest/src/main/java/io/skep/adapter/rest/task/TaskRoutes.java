@@ -20,6 +20,7 @@ import io.skep.port.in.CommandGateway;
 import io.skep.port.in.access.Operation;
 import io.skep.port.in.query.Inbox;
 import io.skep.port.in.query.Tasks;
+import io.skep.port.in.task.FollowUps;
 import io.skep.port.out.Reply;
 import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
@@ -39,10 +40,12 @@ public final class TaskRoutes implements RouteTable.Source {
 
   private final Inbox inbox;
   private final Tasks tasks;
+  private final FollowUps followUps;
   private final CommandGateway commands;
 
   @Inject
-  TaskRoutes(Inbox inbox, Tasks tasks, CommandGateway commands) {
+  TaskRoutes(Inbox inbox, Tasks tasks, FollowUps followUps, CommandGateway commands) {
+    this.followUps = followUps;
     this.inbox = inbox;
     this.tasks = tasks;
     this.commands = commands;
@@ -60,7 +63,8 @@ public final class TaskRoutes implements RouteTable.Source {
         .post("/v2/tasks/variables", ReadCall.of(this::variablesOfMany))
         .get("/v2/task-processes", ReadCall.of(this::processes))
         .requiring(Operation.COMPLETE_TASK)
-        .post(TASK + "/completion", ReadCall.of(this::complete));
+        .post(TASK + "/completion", ReadCall.of(this::complete))
+        .put(TASK + "/follow-up-date", ReadCall.of(this::postpone));
   }
 
   private CompletionStage<Response> form(Request request) {
@@ -177,6 +181,17 @@ public final class TaskRoutes implements RouteTable.Source {
     body.refuseRest();
     return tasks
         .completion(request.tenants(), key, variables, members, username, allowOverride)
+        .thenApply(request.caller()::attribute)
+        .thenCompose(this::send);
+  }
+
+  private CompletionStage<Response> postpone(Request request) {
+    JsonBody body = request.body();
+    if (!body.names().contains("followUpDate")) throw body.missing("followUpDate");
+    String date = body.text("followUpDate", "");
+    body.refuseRest();
+    return followUps
+        .change(request.tenants(), request.caller().name(), request.key("key"), date)
         .thenApply(request.caller()::attribute)
         .thenCompose(this::send);
   }

@@ -11,18 +11,25 @@ import io.skep.adapter.rest.search.SearchReader;
 import io.skep.adapter.rest.search.ValueReader;
 import io.skep.domain.search.Search;
 import io.skep.domain.view.Entity;
+import io.skep.domain.view.TaskFields;
 import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Hit;
+import io.skep.http.JsonWriter;
 import io.skep.http.Problem;
 import io.skep.http.Response;
 import io.skep.port.in.access.Operation;
+import io.skep.port.in.directory.UserNames;
 import io.skep.port.in.query.Inbox;
 import io.skep.port.in.query.Queries;
+import io.skep.port.in.task.FollowUps;
 import jakarta.inject.Inject;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Routes that find tasks of both implementations, with what depends on who asks.
@@ -30,11 +37,17 @@ public final class TaskSearchRoutes implements RouteTable.Source {
   private static final String IS_FOR_ME = "isForMe";
   private static final String HAS_UNKNOWN_ASSIGNEE = "hasUnknownAssignee";
 
+  private static final String IS_POSTPONED = "isPostponed";
+
   private final Queries queries;
   private final Inbox inbox;
+  private final FollowUps followUps;
+  private final UserNames userNames;
 
   @Inject
-  public TaskSearchRoutes(Queries queries, Inbox inbox) {
+  public TaskSearchRoutes(Queries queries, Inbox inbox, FollowUps followUps, UserNames userNames) {
+    this.followUps = followUps;
+    this.userNames = userNames;
     this.queries = queries;
     this.inbox = inbox;
   }
@@ -45,7 +58,9 @@ public final class TaskSearchRoutes implements RouteTable.Source {
         .requiring(Operation.SEARCH_TASKS)
         .post("/v2/tasks/search", ReadCall.of(this::search))
         .requiring(Operation.READ_TASK)
-        .get("/v2/tasks/{key}", ReadCall.of(this::get));
+        .get("/v2/tasks/{key}", ReadCall.of(this::get))
+        .requiring(Operation.UPDATE_TASK)
+        .get("/v2/task-assignees", ReadCall.of(this::assignees));
   }
 
   private CompletionStage<Response> search(Request request) {
@@ -53,17 +68,36 @@ public final class TaskSearchRoutes implements RouteTable.Source {
     // `false` is as good as leaving it out.
     boolean isForMe = Boolean.TRUE.equals(takeFlag(body, IS_FOR_ME));
     Boolean hasUnknownAssignee = takeFlag(body, HAS_UNKNOWN_ASSIGNEE);
+    Boolean isPostponed = takeFlag(body, IS_POSTPONED);
     Search said = SearchReader.read(Entity.TASK, body, ReadCall.wantsWhole(request));
     if (isForMe && request.caller().name() == null) {
       throw Problem.invalid(
           "Expected a signed-in caller for filter.isForMe, but authentication is off: filter by assignee, candidateUser or candidateGroup");
     }
-    Search search =
-        isForMe ? said.with(Condition.all(inbox.isFor(request.caller()), said.condition())) : said;
-    if (hasUnknownAssignee == null) return page(request, search);
-    return inbox
-        .withUnknownAssignee(request.tenants(), hasUnknownAssignee)
-        .thenCompose(its -> page(request, search.with(Condition.all(its, search.condition()))));
+    Search search = isForMe ? and(said, inbox.isFor(request.caller())) : said;
+    CompletionStage<Search> narrowed = CompletableFuture.completedStage(search);
+    if (hasUnknownAssignee != null)
+      narrowed =
+          narrowed.thenCombine(
+              inbox.withUnknownAssignee(request.tenants(), hasUnknownAssignee),
+              TaskSearchRoutes::and);
+    if (isPostponed != null)
+      narrowed = narrowed.thenCombine(followUps.postponed(isPostponed), TaskSearchRoutes::and);
+    return narrowed.thenCompose(all -> page(request, all));
+  }
+
+  private static Search and(Search search, Condition condition) {
+    return search.with(Condition.all(condition, search.condition()));
+  }
+
+  private CompletionStage<Response> assignees(Request request) {
+    String text = Objects.requireNonNullElse(request.query("text"), "").strip();
+    UserNames.Found found = userNames.find(request.caller(), request.tenants(), text);
+    var out = new JsonWriter().open().openArray("items");
+    for (UserNames.Named user : found.users())
+      out.open().text("username", user.username()).textOrNull("name", user.name()).close();
+    return CompletableFuture.completedStage(
+        Response.json(out.closeArray().bool("hasMore", found.hasMore()).close()));
   }
 
   private CompletionStage<Response> page(Request request, Search search) {
@@ -100,26 +134,44 @@ public final class TaskSearchRoutes implements RouteTable.Source {
 
   private CompletionStage<ItemWriter> items(
       Request request, List<Hit> tasks, boolean withDetails, Predicate<Hit> hasUnknownAssignee) {
+    Map<String, String> names =
+        userNames.of(
+            request.caller(),
+            request.tenants(),
+            tasks.stream().flatMap(TaskSearchRoutes::usersOf).toList());
     return inbox
         .suspendedAmong(request.tenants(), tasks)
-        .thenApply(suspended -> writer(request, suspended, withDetails, hasUnknownAssignee));
+        .thenCombine(
+            followUps.postponedAmong(tasks),
+            (suspended, postponed) ->
+                ItemWriter.of(Entity.TASK, withDetails)
+                    .and(
+                        (task, out) -> {
+                          out.texts("permittedActions", permittedActions(request, task))
+                              .bool("hasUnknownCandidates", inbox.hasUnknownCandidates(task))
+                              .bool(HAS_UNKNOWN_ASSIGNEE, hasUnknownAssignee.test(task))
+                              .bool("isSuspended", suspended.contains(task.id()))
+                              .bool(IS_POSTPONED, postponed.contains(task.id()))
+                              .open("userNames");
+                          usersOf(task)
+                              .filter(names::containsKey)
+                              .forEach(user -> out.text(user, names.get(user)));
+                          out.close();
+                        }));
   }
 
-  private ItemWriter writer(
-      Request request,
-      Set<Long> suspended,
-      boolean withDetails,
-      Predicate<Hit> hasUnknownAssignee) {
-    return ItemWriter.of(Entity.TASK, withDetails)
-        .and(
-            (task, out) ->
-                out.texts(
-                        "permittedActions",
-                        inbox.permittedActions(request.caller(), task).stream()
-                            .map(Inbox.Action::name)
-                            .toList())
-                    .bool("hasUnknownCandidates", inbox.hasUnknownCandidates(task))
-                    .bool(HAS_UNKNOWN_ASSIGNEE, hasUnknownAssignee.test(task))
-                    .bool("isSuspended", suspended.contains(task.id())));
+  private List<String> permittedActions(Request request, Hit task) {
+    return inbox.permittedActions(request.caller(), task).stream().map(Inbox.Action::name).toList();
+  }
+
+  private static Stream<String> usersOf(Hit task) {
+    List<String> candidates =
+        Objects.requireNonNullElse(TaskFields.CANDIDATE_USERS.of(task), List.of());
+    return Stream.concat(
+            Stream.of(TaskFields.ASSIGNEE, TaskFields.COMPLETED_BY)
+                .map(field -> field.of(task))
+                .filter(Objects::nonNull),
+            candidates.stream())
+        .distinct();
   }
 }

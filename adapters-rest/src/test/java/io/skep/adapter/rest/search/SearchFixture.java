@@ -24,7 +24,9 @@ import io.skep.domain.access.caller.Caller;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.expression.ProcessReader;
 import io.skep.domain.view.Entity;
+import io.skep.gateway.directory.UserNameUseCases;
 import io.skep.gateway.query.QueryFixture;
+import io.skep.gateway.task.TaskUseCases;
 import io.skep.http.Client;
 import io.skep.http.Problem;
 import io.skep.http.RequestHead;
@@ -63,7 +65,11 @@ public final class SearchFixture {
     for (RouteTable.Source source :
         List.of(
             new SearchRoutes(cluster.queries),
-            new TaskSearchRoutes(cluster.queries, cluster.inbox),
+            new TaskSearchRoutes(
+                cluster.queries,
+                cluster.inbox,
+                TaskUseCases.followUps(cluster.queries),
+                UserNameUseCases.withoutAuthentication()),
             new DefinitionRoutes(
                 cluster.queries,
                 cluster.files,

@@ -97,6 +97,12 @@ final class SearchSchemas {
       required.add("isSuspended");
       properties.add(
           "isSuspended: {type: boolean, description: Whether the task is open and its process instance is suspended}");
+      required.add("isPostponed");
+      properties.add(
+          "isPostponed: {type: boolean, description: Whether the task is open and its follow-up date is in the future}");
+      required.add("userNames");
+      properties.add(
+          "userNames: {type: object, additionalProperties: {type: string}, description: 'The display names of its assignee, candidate users and completer, by username'}");
     }
     return "%s:\n  type: object\n  required: %s\n  properties:\n%s"
         .formatted(name(entity), required, String.join("\n", properties).indent(4));
@@ -168,7 +174,8 @@ final class SearchSchemas {
           ofTasks
               + filters(Stream.of("variables"), variables)
               + "isForMe: {type: boolean, description: 'Tasks assigned to the caller, and unassigned tasks for which the caller is a candidate'}\n"
-              + "hasUnknownAssignee: {type: boolean}\n";
+              + "hasUnknownAssignee: {type: boolean}\n"
+              + "isPostponed: {type: boolean}\n";
       default -> "";
     };
   }

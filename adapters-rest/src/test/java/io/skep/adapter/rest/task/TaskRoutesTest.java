@@ -15,6 +15,7 @@ import io.skep.domain.engine.admin.envelope.RestrictedCommand;
 import io.skep.domain.engine.process.job.JobCommand.CompleteJob;
 import io.skep.domain.engine.process.usertask.UserTaskCommand.CompleteUserTask;
 import io.skep.domain.view.Entity;
+import io.skep.gateway.task.TaskUseCases;
 import io.skep.http.Problem;
 import io.skep.port.in.CommandGateway;
 import io.skep.port.out.Reply;
@@ -38,7 +39,12 @@ class TaskRoutesTest {
           sent.add(command);
           listener.onReply(new Reply.Answered(new Answer.Done(0)));
         };
-    new TaskRoutes(api.cluster.inbox, api.cluster.tasks, commands).addTo(api.table);
+    new TaskRoutes(
+            api.cluster.inbox,
+            api.cluster.tasks,
+            TaskUseCases.followUps(api.cluster.queries),
+            commands)
+        .addTo(api.table);
     task(TASK, "USER_TASK", SUB_PROCESS);
     task(JOB, "JOB", INSTANCE);
     variable(K + 31, INSTANCE, "a", "1");

@@ -34,6 +34,12 @@ public final class PermissionBypass {
     return scope.granting(Grants.ALL);
   }
 
+  /// Allows the command that sets the follow-up date of a task. The use case must have checked that
+  /// the task is assigned to the caller, who may complete it.
+  public static TenantScope toPostponeOwnTask(TenantScope scope) {
+    return scope.granting(Grants.ALL);
+  }
+
   /// Allows reading the names and versions of the processes whose instances the caller may read,
   /// which the instances show anyway. The scope finds only definitions.
   public static TenantScope toNameProcesses(TenantScope scope) {

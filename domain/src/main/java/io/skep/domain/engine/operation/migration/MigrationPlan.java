@@ -36,6 +36,7 @@ import io.skep.domain.engine.process.instance.Children;
 import io.skep.domain.engine.process.job.Jobs;
 import io.skep.domain.engine.process.message.MigratedMessages;
 import io.skep.domain.engine.process.message.ProcessSubscription;
+import io.skep.domain.engine.process.usertask.TaskSummaries;
 import io.skep.domain.engine.process.usertask.UserTasks;
 import io.skep.domain.problem.ProblemCode;
 import java.util.ArrayList;
@@ -372,6 +373,7 @@ final class MigrationPlan {
       turn.append(new IncidentMigrated(incident, of.type(), of.message(), key, of.jobKey(), place));
     }
     if (move.converted() != null) UserTasks.create(instance(key), move.converted().details(), turn);
+    TaskSummaries.updateIfOpen(instance(key), turn);
     subscribe(move);
   }
 

@@ -25,6 +25,7 @@ import io.skep.domain.engine.process.element.model.ElementType;
 import io.skep.domain.engine.process.element.multiinstance.MultiInstances;
 import io.skep.domain.engine.process.element.task.CallActivity;
 import io.skep.domain.engine.process.job.secret.Secrets;
+import io.skep.domain.engine.process.usertask.TaskSummaries;
 import io.skep.domain.engine.process.variable.Variables;
 import io.skep.domain.expression.Evaluation;
 import io.skep.domain.expression.Expression;
@@ -106,6 +107,7 @@ final class ElementImport {
     readEndings(it);
     tasks.install(it);
     jobs.install(it);
+    TaskSummaries.updateIfOpen(it.self(), turn);
     incidents.install(it, events.install(it));
     goOn(it);
   }

@@ -103,6 +103,9 @@ final class Attachments implements Cloneable {
   /// nearly all.
   JsonObject keptVariables;
 
+  /// The summary of a user task, as stored; `null` if it has none.
+  byte[] taskSummary;
+
   /// Its parts but for the first, in the order in which they came.
   private long[] partKeys = NO_KEYS;
 

@@ -8,6 +8,7 @@ import io.skep.domain.engine.process.element.limits.StepUsage;
 import io.skep.domain.engine.process.element.model.Flow;
 import io.skep.domain.engine.process.job.secret.SecretPlaces;
 import io.skep.domain.engine.process.message.HeldMessage;
+import io.skep.domain.engine.process.usertask.TaskSummary;
 import io.skep.domain.json.JsonObject;
 import java.util.List;
 
@@ -162,6 +163,11 @@ public sealed interface ElementEvent extends Event {
   /// @param source the system that it comes from
   /// @param id what that calls it; empty if it has not said
   record SourceNamed(long key, String source, String id) implements ElementEvent {}
+
+  /// A user task has this summary from now on. It makes no record, which could not mask it.
+  ///
+  /// @param key of the task's element instance
+  record TaskSummarized(long key, TaskSummary summary) implements ElementEvent {}
 
   /// A multi-instance body or an ad-hoc sub-process was imported with this progress.
   record LoopImported(long key, Iterations progress) implements Internal {}

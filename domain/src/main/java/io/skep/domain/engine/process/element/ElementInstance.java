@@ -15,6 +15,7 @@ import io.skep.domain.engine.process.element.limits.StepUsage;
 import io.skep.domain.engine.process.element.model.Element;
 import io.skep.domain.engine.process.element.model.Flow;
 import io.skep.domain.engine.process.element.multiinstance.MultiInstance;
+import io.skep.domain.engine.process.usertask.TaskSummary;
 import io.skep.domain.json.JsonObject;
 import java.util.Arrays;
 import java.util.List;
@@ -81,6 +82,8 @@ public final class ElementInstance extends Row implements Stored {
       attach().catchUp = CATCH_UP.read(new StateReader(catchUp));
     JsonObject kept = fields.object(123, attachments.keptVariables);
     if (kept != null && attachments.keptVariables == null) attach().keptVariables = kept;
+    byte[] summary = fields.bytes(130, attachments.taskSummary);
+    if (summary != null && attachments.taskSummary == null) attach().taskSummary = summary;
   }
 
   /// What else it has, for reading.
@@ -97,6 +100,13 @@ public final class ElementInstance extends Row implements Stored {
   /// Whether the modification that terminates it has passed this variable.
   public boolean keepsVariable(String name) {
     return attachments.keptVariables != null && attachments.keptVariables.indexOf(name) >= 0;
+  }
+
+  /// The summary of its user task; [TaskSummary#NONE] for other elements.
+  public TaskSummary taskSummary() {
+    return attachments.taskSummary == null
+        ? TaskSummary.NONE
+        : TaskSummary.of(attachments.taskSummary);
   }
 
   /// It goes on by another definition.

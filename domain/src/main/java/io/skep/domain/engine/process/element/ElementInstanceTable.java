@@ -23,6 +23,7 @@ import io.skep.domain.engine.process.element.lifecycle.DeferredEvents;
 import io.skep.domain.engine.process.element.limits.StepUsage;
 import io.skep.domain.engine.process.element.model.Element;
 import io.skep.domain.engine.process.element.model.Flow;
+import io.skep.domain.engine.process.usertask.TaskSummary;
 import io.skep.domain.json.JsonObject;
 import java.util.EnumMap;
 import java.util.List;
@@ -187,6 +188,9 @@ public final class ElementInstanceTable implements IndexedTable {
         root.source = source;
         root.sourceId = id;
       }
+      case ElementEvent.TaskSummarized(long key, TaskSummary summary) ->
+          rows.edit(key).attach().taskSummary =
+              summary.equals(TaskSummary.NONE) ? null : summary.toBytes();
       case ElementEvent.LoopImported(long key, Iterations progress) ->
           rows.edit(key).attach().loop = progress;
       case ElementEvent.IterationImported(long key, int index) ->

@@ -5,10 +5,14 @@ import io.skep.domain.engine.process.element.event.BoundaryEvent;
 import io.skep.domain.engine.process.element.event.SubscribedStartEvent;
 import io.skep.domain.engine.process.element.event.definition.CompensationDefinition;
 import io.skep.domain.engine.process.element.lifecycle.InclusiveJoin;
+import io.skep.domain.engine.process.element.task.Assignment;
 import io.skep.domain.engine.process.job.RetryPolicy;
+import io.skep.domain.expression.Expression;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// An executable process as it was deployed. The first element is the process itself.
@@ -24,6 +28,7 @@ public final class ProcessModel {
   private final List<ConnectorElement> connectors;
   private final Map<String, RetryPolicy> retryPolicies;
   private final @Nullable Camunda7Rules camunda7;
+  private final Set<String> summaryVariables;
 
   /// A process without connectors.
   public ProcessModel(
@@ -62,6 +67,21 @@ public final class ProcessModel {
     this.elements = elements;
     this.flows = flows;
     this.inclusiveJoins = InclusiveJoin.allOf(elements);
+    this.summaryVariables = summaryVariablesOf(elements);
+  }
+
+  private static Set<String> summaryVariablesOf(List<Element> elements) {
+    var names = new HashSet<String>();
+    for (Element element : elements) {
+      Expression summary = Assignment.summaryOf(element);
+      if (summary != null) summary.paths().forEach(path -> names.add(path.getFirst()));
+    }
+    return Set.copyOf(names);
+  }
+
+  /// The variables that the summaries of its user tasks name, in no order.
+  public Set<String> summaryVariables() {
+    return summaryVariables;
   }
 
   public String bpmnProcessId() {

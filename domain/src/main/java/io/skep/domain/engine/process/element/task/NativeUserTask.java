@@ -9,6 +9,7 @@ import io.skep.domain.engine.process.element.model.Listener;
 import io.skep.domain.engine.process.element.model.Node;
 import io.skep.domain.engine.process.job.JobKind;
 import io.skep.domain.engine.process.usertask.TaskListeners;
+import io.skep.domain.engine.process.usertask.TaskSummaries;
 import io.skep.domain.engine.process.usertask.UserTaskDetails;
 import io.skep.domain.engine.process.usertask.UserTasks;
 import io.skep.domain.json.JsonObject;
@@ -32,6 +33,7 @@ public record NativeUserTask(
   public void enter(ElementInstance self, Turn turn) {
     UserTaskDetails details = new Assignments(self, turn).details(assignment);
     if (details == null || !Subscriptions.open(self, turn)) return;
+    TaskSummaries.update(self, turn);
     UserTasks.create(self, details, turn);
     Elements.activated(self, turn);
   }

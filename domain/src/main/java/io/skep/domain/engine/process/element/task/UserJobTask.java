@@ -11,6 +11,7 @@ import io.skep.domain.engine.process.element.model.Node;
 import io.skep.domain.engine.process.job.JobKind;
 import io.skep.domain.engine.process.job.JobOrigin;
 import io.skep.domain.engine.process.job.Jobs;
+import io.skep.domain.engine.process.usertask.TaskSummaries;
 import io.skep.domain.engine.process.usertask.UserTaskDetails;
 import io.skep.domain.json.Json;
 import io.skep.domain.json.JsonArray;
@@ -32,6 +33,7 @@ public record UserJobTask(Node node, JsonObject headers, Assignment assignment) 
   public void enter(ElementInstance self, Turn turn) {
     JsonObject all = headers(self, turn);
     if (all == null || !Subscriptions.open(self, turn)) return;
+    TaskSummaries.update(self, turn);
     var details = new JobOrigin.Details(JobKind.BPMN_ELEMENT, all);
     Jobs.create(self, new Jobs.Offer(JOB_TYPE, RETRIES, details), turn);
     Elements.activated(self, turn);

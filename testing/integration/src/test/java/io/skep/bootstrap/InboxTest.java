@@ -1,0 +1,255 @@
+package io.skep.bootstrap;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.bootstrap.BrokerWithCallers.Answer;
+import io.skep.harness.Await;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The summaries, user names and follow-up dates of tasks, for clerks with the role `task-worker`.
+@Tag("slow")
+@Tag("access")
+class InboxTest {
+  private static final String NATIVE = "<zeebe:userTask/>";
+
+  @TempDir static Path directory;
+  private static BrokerWithPasswords broker;
+
+  @BeforeAll
+  static void start() {
+    broker =
+        new BrokerWithPasswords(
+            directory, "skep.personalData.variables=iban*", "zeebe.clock.controlled=true");
+    run("POST /v2/tenants", "{'tenantId':'other','name':'Other'}");
+    run("POST /v2/groups", "{'groupId':'clerks','name':'Clerks'}");
+    createUser("kim", "Kim Lee", "task-worker", "%3Cdefault%3E");
+    createUser("lea", "Lea Kimmel", "work", "%3Cdefault%3E");
+    createUser("joakim", "Joakim Berg", "task-worker", "other");
+    run("PUT /v2/groups/clerks/users/kim", "");
+  }
+
+  @AfterAll
+  static void stop() {
+    if (broker != null) broker.close();
+  }
+
+  private static void run(String call, String body) {
+    Answer answer = broker.send("root", call, body);
+    assertEquals(2, answer.status() / 100, answer::toString);
+  }
+
+  private static void createUser(String username, String name, String role, String tenant) {
+    run(
+        "POST /v2/users",
+        "{'username':'%s','name':'%s','password':'%s'}"
+            .formatted(username, name, BrokerWithPasswords.PASSWORD));
+    run("PUT /v2/roles/%s/users/%s".formatted(role, username), "");
+    run("PUT /v2/tenants/%s/users/%s".formatted(tenant, username), "");
+  }
+
+  private static void deploy(String processId, String kind, String summary) {
+    String task =
+        "<userTask id='task'><extensionElements>%s<zeebe:assignmentDefinition candidateGroups='clerks' candidateUsers='lea,joakim'/><zeebe:properties><zeebe:property name='skep.summary' value='%s'/></zeebe:properties></extensionElements></userTask>";
+    broker.deploy("root", "<default>", processId, task.formatted(kind, summary)).json();
+  }
+
+  /// Returns the new instance's task, as `root` sees it.
+  private static JsonNode start(String processId, String variables) {
+    String body =
+        "{'processDefinitionId':'%s','tenantId':'<default>','variables':%s}"
+            .formatted(processId, variables);
+    String key =
+        broker
+            .send("root", "POST /v2/process-instances", body)
+            .json()
+            .get("processInstanceKey")
+            .asText();
+    return search("root", processId, "'processInstanceKey':'%s'".formatted(key)).getFirst();
+  }
+
+  private static List<JsonNode> search(String user, String processId, String filter) {
+    String body = "{'filter':{'processDefinitionId':'%s',%s}}".formatted(processId, filter);
+    return broker.send(user, "POST /v2/tasks/search", body).items();
+  }
+
+  private static List<String> summaries(String user, String processId, String filter) {
+    return search(user, processId, filter).stream()
+        .map(task -> task.get("summary").asText())
+        .toList();
+  }
+
+  private static String path(JsonNode task) {
+    return "/v2/tasks/" + task.get("userTaskKey").asText();
+  }
+
+  @Test
+  void shouldFindTasksOfBothKindsByTheirCurrentSummaries() {
+    for (String kind : List.of(NATIVE, "")) {
+      // given
+      String process = kind.isEmpty() ? "job" : "native";
+      deploy(process, kind, "=supplier");
+      JsonNode task = start(process, "{'supplier':'Acme'}");
+      start(process, "{'supplier':'Globex'}");
+      assertEquals(
+          List.of("Acme"), summaries("kim", process, "'summary':{'$containsIgnoreCase':'acm'}"));
+
+      // when
+      run(
+          "PUT /v2/element-instances/%s/variables"
+              .formatted(task.get("processInstanceKey").asText()),
+          "{'variables':{'supplier':'Initech'}}");
+      run("POST " + path(task) + "/completion", "{'variables':{'supplier':'Entered'}}");
+
+      // then
+      assertEquals(List.of("Initech"), summaries("kim", process, "'state':'COMPLETED'"));
+    }
+  }
+
+  @Test
+  void shouldNeitherShowNorFindAMaskedValueThroughASummary() {
+    // given
+    deploy("pay", NATIVE, "=if isPrivate then ibanOfPayee + suffix else payee");
+    JsonNode hidden = start("pay", "{'isPrivate':true,'ibanOfPayee':'DE02','suffix':''}");
+    JsonNode failed = start("pay", "{'isPrivate':true,'ibanOfPayee':'DE02','suffix':1}");
+    start("pay", "{'isPrivate':false,'ibanOfPayee':'DE02','payee':'Dedalus'}");
+    assertEquals("DE02", hidden.get("summary").asText());
+    assertTrue(failed.get("summaryError").asText().contains("DE02"), failed::toString);
+
+    // then
+    for (JsonNode task : List.of(hidden, failed)) {
+      JsonNode seen = broker.send("kim", "GET " + path(task), "").json();
+      assertEquals("[masked]", seen.get("summary").asText());
+      assertTrue(seen.get("summaryError").isNull(), seen::toString);
+    }
+    for (String filter :
+        List.of(
+            "'summary':{'$containsIgnoreCase':'de'}",
+            "'summary':{'$neq':'DE02'}",
+            "'summaryError':{'$exists':false}",
+            "'$or':[{'summary':{'$like':'D*'}},{'summaryError':{'$like':'*DE02*'}}]"))
+      assertEquals(List.of("Dedalus"), summaries("kim", "pay", filter), filter);
+    assertEquals(2, search("root", "pay", "'summary':{'$containsIgnoreCase':'de'}").size());
+    for (String other : List.of("user-tasks", "element-instances", "jobs", "audit-logs")) {
+      String body = broker.send("root", "POST /v2/%s/search".formatted(other), "{}").body();
+      assertFalse(body.contains("DE02"), body);
+    }
+  }
+
+  @Test
+  void shouldGiveAnImportedTaskItsSummary() {
+    // given
+    deploy("moved", "", "=supplier");
+    String instance = start("moved", "{'supplier':'Acme'}").get("processInstanceKey").asText();
+    String file =
+        broker
+            .send("root", "GET /v2/process-instances/%s/export".formatted(instance), "")
+            .json()
+            .toString();
+
+    // when
+    Answer imported =
+        broker.send(
+            "root", "POST /v2/process-instances/import", "{'instances':[%s]}".formatted(file));
+
+    // then
+    assertEquals(
+        List.of("Acme", "Acme"),
+        summaries("kim", "moved", "'state':'CREATED'"),
+        imported::toString);
+  }
+
+  @Test
+  void shouldEraseAnInstanceByAValueThatOnlyItsSummaryHas() throws Exception {
+    // given
+    deploy("hire", NATIVE, "=first + last");
+    run("POST " + path(start("hire", "{'first':'Ada ','last':'Lovelace'}")) + "/completion", "{}");
+
+    // when
+    JsonNode erasure =
+        broker
+            .send("root", "POST /v2/process-instances/erasure", "{'values':['Ada Lovelace']}")
+            .json();
+
+    // then
+    assertEquals(1, erasure.get("erasedInstances").asInt(), erasure::toString);
+    Await.within(Duration.ofMinutes(2))
+        .every(100)
+        .until("the erasure", () -> search("root", "hire", "'state':'COMPLETED'").isEmpty());
+  }
+
+  @Test
+  void shouldNameOnlyTheUsersThatACallerNeeds() {
+    // given
+    deploy("named", NATIVE, "Named");
+
+    // when
+    JsonNode task = broker.send("kim", "GET " + path(start("named", "{}")), "").json();
+
+    // then: joakim is a candidate too, but of another tenant
+    assertEquals("{\"lea\":\"Lea Kimmel\"}", task.get("userNames").toString());
+    assertEquals(403, broker.send("kim", "GET /v2/task-assignees", "").status());
+    assertEquals(
+        List.of("Kim Lee", "Lea Kimmel"),
+        broker.send("lea", "GET /v2/task-assignees?text=KIM", "").json().findValuesAsText("name"));
+  }
+
+  @Test
+  void shouldLetAClerkPostponeTheirOwnTaskUntilTheEnginesClockReachesTheDate() {
+    // given
+    deploy("later", NATIVE, "Later");
+    JsonNode task = start("later", "{}");
+    String call = "PUT " + path(task) + "/follow-up-date";
+    long nowMs = broker.send("root", "GET /v2/clock", "").json().get("timestamp").asLong();
+    String tomorrow =
+        "{'followUpDate':'%s'}".formatted(Instant.ofEpochMilli(nowMs).plus(Duration.ofDays(1)));
+    assertEquals(403, broker.send("kim", call, tomorrow).status());
+    run(
+        "POST /v2/user-tasks/%s/assignment".formatted(task.get("userTaskKey").asText()),
+        "{'assignee':'kim'}");
+    assertEquals(400, broker.send("kim", call, "{'followUpDate':'soon'}").status());
+    assertEquals(400, broker.send("kim", call, "{}").status());
+
+    // when
+    assertEquals(204, broker.send("kim", call, tomorrow).status());
+
+    // then
+    assertPostponed(true);
+    assertEquals(204, broker.send("kim", call, "{'followUpDate':null}").status());
+    assertPostponed(false);
+    assertEquals(204, broker.send("lea", call, tomorrow).status());
+    assertPostponed(true);
+    run("POST /v2/clock/advance", "{'duration':%d}".formatted(Duration.ofDays(1).toMillis()));
+    assertPostponed(false);
+  }
+
+  private static void assertPostponed(boolean is) {
+    assertEquals(
+        is, search("kim", "later", "'state':'CREATED'").getFirst().get("isPostponed").asBoolean());
+    assertEquals(1, search("kim", "later", "'isPostponed':" + is).size());
+    assertEquals(0, search("kim", "later", "'isPostponed':" + !is).size());
+  }
+
+  @Test
+  void shouldRefuseToPostponeAJobBasedTask() {
+    deploy("fixed", "", "Fixed");
+
+    Answer answer =
+        broker.send(
+            "root",
+            "PUT " + path(start("fixed", "{}")) + "/follow-up-date",
+            "{'followUpDate':null}");
+
+    assertEquals(409, answer.status(), answer::toString);
+  }
+}
