@@ -73,6 +73,7 @@ export default [
       'src/pages/tasks/**/*.{ts,tsx}',
       'src/app/{App,Bar,Closed,Navigation,SignIn}.tsx',
       'src/app/search/*.tsx',
+      'src/search/{Choice,FilterBar,FindForm,MoreFilters,PeriodChoice,ProcessChoice,TextField}.tsx',
       'src/diagram/{DiagramFrame,ResizeHandle}.tsx',
       'src/form/{Documents,FormView,fields,entry-fields,masked-fields}.tsx',
       'src/ui/{Dialog,Empty,SaveButton,Table}.tsx',

@@ -7,6 +7,7 @@ const LABELS: Record<string, string> = {
   processDefinitionKey: 'process definition key',
   tenantId: 'tenant',
   errorMessage: 'error message',
+  variableValue: 'any variable',
   elementId: 'element',
   elementInstanceState: 'state of the element',
   businessId: 'business id',
@@ -50,6 +51,8 @@ export function describeFilter(filter: object): string[] {
 
 function describeOperator(operator: string, operand: unknown) {
   if (operator === '$like') return `matches the pattern "${String(operand)}"`;
+  if (operator === '$containsIgnoreCase') return `contains ${JSON.stringify(operand)}, ignoring case`;
+  if (operator === '$eq') return `is ${JSON.stringify(operand)}`;
   if (TIME_ORDERS[operator]) return `is ${TIME_ORDERS[operator]} ${String(operand)}`;
   if (!['$in', '$notIn'].includes(operator) || !Array.isArray(operand)) return `${operator} ${JSON.stringify(operand)}`;
   const more = operand.length - MOST_LISTED;

@@ -16,6 +16,7 @@ const PATHS = {
   access: 'M5 11h14v10H5zM8 11V7a4 4 0 0 1 8 0v4',
   erasure: 'M9 20l-5-5L15 4l6 6-10 10zM9 10l6 6M9 20h11',
   search: 'M11 4a7 7 0 1 0 0 14 7 7 0 0 0 0-14zM16 16l5 5',
+  calendar: 'M4 6h16v14H4zM4 11h16M8 3v4M16 3v4',
   menu: 'M4 6h16M4 12h16M4 18h16',
   sidebar: 'M3 4h18v16H3zM9 4v16',
   maximize: 'M4 9V4h5M15 4h5v5M20 15v5h-5M9 20H4v-5',

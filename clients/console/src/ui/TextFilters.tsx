@@ -4,11 +4,8 @@ import { Button } from './Button';
 import { Field } from './Field';
 import './text-filters.css';
 
-const DAY = { type: 'date' } as const;
-const TEXT = { type: 'search' } as const;
-
-/** `fields` has the labels by their names in the query; those named in `dates` take a day. */
-export function TextFilters({ fields, dates = [] }: { fields: Record<string, string>; dates?: string[] }) {
+/** `fields` has the labels by their names in the query. */
+export function TextFilters({ fields }: { fields: Record<string, string> }) {
   const address = useAddress();
   function find(event: SubmitEvent) {
     event.preventDefault();
@@ -19,12 +16,7 @@ export function TextFilters({ fields, dates = [] }: { fields: Record<string, str
     <form class="text-filters" role="search" onSubmit={find}>
       {Object.entries(fields).map(([name, label]) => (
         <Field key={`${name}=${address.query.get(name)}`} label={label}>
-          <input
-            {...(dates.includes(name) ? DAY : TEXT)}
-            name={name}
-            defaultValue={address.query.get(name) ?? ''}
-            autocomplete="off"
-          />
+          <input type="search" name={name} defaultValue={address.query.get(name) ?? ''} autocomplete="off" />
         </Field>
       ))}
       <Button type="submit">Find</Button>
@@ -33,7 +25,7 @@ export function TextFilters({ fields, dates = [] }: { fields: Record<string, str
 }
 
 /** The filter for what was typed, in which `*` is any text; undefined for nothing. */
-export function typedFilter(text: string | null) {
+export function typedFilter(text: string | null | undefined) {
   if (!text) return undefined;
   return text.includes('*') ? { $like: text.replace(/[\\?]/g, '\\$&') } : text;
 }

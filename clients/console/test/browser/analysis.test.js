@@ -146,10 +146,14 @@ test('should count only the chosen period, and say what it does not understand',
   await page.getByText('The history has no instance that ended before').waitFor();
   await page.getByLabel('Period').selectOption('Custom range');
   await expectHeat(page, ['10 min', '2 min']);
-  await page.getByLabel('First day').fill('2020-01-02');
-  await page.getByLabel('Last day').fill('2020-01-02');
+  async function enter(label, text) {
+    await page.getByLabel(label, { exact: true }).fill(text);
+    await page.keyboard.press('Enter');
+  }
+  await enter('From', '2020-01-02');
+  await enter('Until', '2020-01-02');
   await page.getByText('No instances are running or ended in this period').waitFor();
-  await page.getByLabel('Last day').fill('2020-01-01');
+  await enter('Until', '2020-01-01');
   await page.getByText('Invalid period').waitFor();
 
   await page.goto(`${skep.broker.url}#/analysis?process=parcel&version=7`);

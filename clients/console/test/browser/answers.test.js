@@ -50,7 +50,7 @@ test('should list timers of all partitions, and filter them', async () => {
 
   await page.getByLabel('Instance key').fill('order');
   await page.getByRole('button', { name: 'Find' }).click();
-  await page.getByText('Expected an instance key').waitFor();
+  await page.getByText('“order” is not a key').waitFor();
   await page.getByLabel('Instance key').fill(instances[1]);
   await page.getByRole('button', { name: 'Find' }).click();
   await expectRows(page, 'Timers', 1);

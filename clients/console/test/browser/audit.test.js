@@ -63,8 +63,10 @@ test('should list who did what, newest first, and filter and save it', async () 
   await page.getByRole('link', { name: 'All', exact: true }).click();
   await page.getByLabel('Actor', { exact: true }).fill('adm*');
   await page.getByLabel('Instance key').fill(instance);
-  await page.getByLabel('From').fill('2020-01-01');
   await page.getByRole('button', { name: 'Find' }).click();
+  await page.getByLabel('Period').selectOption('Custom range');
+  await page.getByLabel('From').fill('2020-01-01');
+  await page.keyboard.press('Enter');
   await shows(page, ['Assign task', 'Create variable', 'Start instance']);
 
   const download = page.waitForEvent('download');
@@ -73,8 +75,8 @@ test('should list who did what, newest first, and filter and save it', async () 
   assert.equal(rows.length, 4);
   assert.match(rows[1], /admin,USER,ASSIGN,USER_TASK/);
 
-  await page.getByLabel('To', { exact: true }).fill('2020-01-02');
-  await page.getByRole('button', { name: 'Find' }).click();
+  await page.getByLabel('Until').fill('2020-01-02');
+  await page.keyboard.press('Enter');
   await page.getByText('No matching entries').waitFor();
   await page.getByLabel('Instance key').fill('x');
   await page.getByRole('button', { name: 'Find' }).click();

@@ -43,7 +43,8 @@ test('should list evaluations as they come, filter them and save them', async ()
   await page.goto(`${skep.broker.url}#/decisions?instance=${processInstanceKey}`);
   await until(async () => (await rows.getByRole('link', { name: processInstanceKey }).count()) === 2);
   assert.equal(await rows.count(), 2);
-  await page.getByRole('link', { name: 'Show evaluations of all instances' }).click();
+  await page.getByLabel('Instance key').fill('');
+  await page.keyboard.press('Enter');
   await until(async () => (await rows.count()) === 4);
 });
 

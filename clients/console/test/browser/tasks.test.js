@@ -135,7 +135,8 @@ describe('without accounts', () => {
     await page.getByLabel('Variables as columns').fill('customer, amount');
     await expectAccessible(page);
     await screenshots(page, 'tasks-filters');
-    await confirm(page, 'Apply');
+    await button(page, 'Apply').click();
+    await button(page, 'Filters and columns').click();
     await expectColumn(page, 'customer', ['<b>Linus</b>', 'Grace', 'Ada']);
     await page.getByLabel('Order', { exact: true }).selectOption('-priority');
     await expectIds('C-1', 'C-2', 'C-3');
@@ -163,10 +164,10 @@ describe('without accounts', () => {
     await page.getByRole('link', { name: 'Remove amount>1000' }).click();
     await page.getByLabel('Process').selectOption('claims');
     await expectIds('C-2', 'C-1');
-    await button(page, 'Filters and columns').click();
+    await page.getByLabel('Period').selectOption('Custom range');
     await page.getByLabel('From').fill('2031-05-06');
     await page.getByLabel('Until').fill('2031-05-06');
-    await confirm(page, 'Apply');
+    await page.keyboard.press('Enter');
     await expectIds('C-2');
   });
 

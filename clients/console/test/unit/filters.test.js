@@ -10,7 +10,7 @@ test('should make a search of what the address says', () => {
     processDefinitionVersion: 2,
     state: 'ACTIVE',
     hasIncident: true,
-    errorMessage: { $like: '*time\\*out*' },
+    errorMessage: { $containsIgnoreCase: 'time*out' },
   });
   assert.deepEqual(filterOf('root=-5&batch=7&parent=8&tag=a&tag=b&business=A*'), {
     incidentErrorHashCode: -5,
@@ -26,6 +26,18 @@ test('should keep all digits of a key', () => {
   assert.deepEqual(filterOf('key=1,2'), { processInstanceKey: { $in: ['1', '2'] } });
 });
 
+test('should search for a list of keys and business IDs', () => {
+  assert.deepEqual(filterOf('id=1&id=A%2C+B&id=2').$or, [
+    { processInstanceKey: { $in: ['1', '2'] } },
+    { businessId: { $in: ['1', 'A, B', '2'] } },
+  ]);
+});
+
+test('should apply both filters by business ID', () => {
+  assert.deepEqual(filterOf('business=A*&part=b').businessId, { $like: 'A*', $containsIgnoreCase: 'b' });
+  assert.deepEqual(filterOf('business=A&part=b').businessId, { $eq: 'A', $containsIgnoreCase: 'b' });
+});
+
 test('should search within a time', () => {
   assert.deepEqual(filterOf('from=2026-01-01T00:00Z&to=2026-02-01T00:00Z').startDate, {
     $gte: '2026-01-01T00:00:00.000Z',
@@ -34,13 +46,15 @@ test('should search within a time', () => {
 });
 
 test('should say what is wrong with a filter', () => {
-  assert.throws(() => filterOf('incident=true'), /yes or no/);
-  assert.throws(() => filterOf('process=a&process=b'), /one value for 'process'/);
-  assert.throws(() => filterOf('version=two'), /whole number as version, but got 'two'/);
-  assert.throws(() => filterOf('key=abc'), /number as key/);
-  assert.throws(() => filterOf('from=yesterday'), /time such as/);
+  assert.throws(() => filterOf('incident=true'), /yes, no/);
+  assert.throws(() => filterOf('process=a&process=b'), /several values for “process”/);
+  assert.throws(() => filterOf('version=two'), /whole number as version instead of “two”/);
+  assert.throws(() => filterOf('key=abc'), /“abc” is not a key/);
+  assert.throws(() => filterOf('from=soon'), /“soon” is not a time/);
+  assert.throws(() => filterOf('date=dueDate&period=1h'), /startDate, endDate/);
+  assert.throws(() => filterOf('date=endDate&period=1h&ended=2h'), /Remove “Ended after”/);
   assert.throws(() => filterOf('variable=amount'), /name=value/);
-  assert.throws(() => filterOf('id=4711000123&business=A'), /there are two/);
+  assert.throws(() => filterOf('id=4711000123&business=A'), /Remove “Key or business ID”/);
 });
 
 test('should send no empty alternative for a selection of everything', () => {

@@ -6,17 +6,38 @@ import { READ_PROCESS } from '../../app/needs';
 import { zone } from '../../app/preferences';
 import { useTitle } from '../../app/title';
 import { may } from '../../app/user';
+import { FilterBar } from '../../search/FilterBar';
+import { EXAMPLES, variableFilter } from '../../search/grammar';
+import { MaskedNote } from '../../search/MaskedNote';
+import { adding, choiceIn, understood, valueIn } from '../../search/query';
 import { Empty, Loading } from '../../ui/Empty';
 import { PageHead, Section } from '../../ui/Page';
 import { Tabs } from '../../ui/Tabs';
+import { nameOf } from '../instances/definitions';
 import { Comparison } from './Comparison';
 import { CoverageNote } from './CoverageNote';
-import { Filters, nameOf } from './Filters';
+
 import { OverTime } from './OverTime';
-import { periodOf } from './period';
+import { DATES, periodOf, STANDARD_PERIOD } from './period';
 import { ProcessFigures } from './ProcessFigures';
-import { useDefinitions, useThroughput } from './statistics';
-import { VariableChips } from './VariableFilters';
+import { useDefinitions, useThroughput, variablesOf } from './statistics';
+
+const VARIABLE = {
+  label: 'Filter by variable',
+  placeholder: 'Filter by variable, such as amount>1000',
+  title: EXAMPLES,
+  read(term: string) {
+    variableFilter(term);
+    return { variable: adding('variable', term) };
+  },
+};
+
+/** Throws if the address has a value that is not understood. The period has a message of its own. */
+function check(query: URLSearchParams) {
+  for (const name of ['process', 'version', 'tenant', 'group']) valueIn(query, name);
+  choiceIn(query, 'view', ['versions']);
+  query.getAll('variable').forEach(variableFilter);
+}
 
 export default function AnalysisPage() {
   const address = useAddress();
@@ -31,6 +52,7 @@ export default function AnalysisPage() {
   const all = useDefinitions(id && processes ? { processDefinitionId: id, tenantId } : null);
   const versions = all.data?.toSorted((a, b) => b.version - a.version);
   const isComparing = query.get('view') === 'versions';
+  const { fault } = understood(() => check(query));
   useTitle(chosen ? `Analysis of ${nameOf(chosen)}` : 'Analysis');
 
   function content() {
@@ -49,8 +71,21 @@ export default function AnalysisPage() {
   return (
     <>
       <PageHead title="Analysis" />
-      <Filters processes={processes ?? []} chosen={chosen} versions={isComparing ? [] : (versions ?? [])} />
-      <VariableChips />
+      <FilterBar
+        search={VARIABLE}
+        fields={{ group: 'Group by variable' }}
+        submit="Apply"
+        process={{
+          processes: processes ?? [],
+          versions: isComparing ? undefined : versions,
+          tenant: chosen?.tenantId,
+          resets: { element: null, a: null, b: null },
+        }}
+        period={{ dates: DATES, standard: STANDARD_PERIOD }}
+        chips={{ variable: '' }}
+        fault={fault}
+      />
+      <MaskedNote variables={variablesOf(query)} />
       {id && (isComparing || (versions?.length ?? 0) > 1) && (
         <Tabs
           label="Views"
@@ -60,7 +95,7 @@ export default function AnalysisPage() {
           ]}
         />
       )}
-      {content()}
+      {!fault && content()}
     </>
   );
 }

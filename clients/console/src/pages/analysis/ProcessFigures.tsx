@@ -6,10 +6,11 @@ import { Empty, Loading } from '../../ui/Empty';
 import { count } from '../../ui/format';
 import { Section } from '../../ui/Page';
 import { PinButton } from '../dashboard/PinButton';
+import { nameOf } from '../instances/definitions';
 import { CoverageNote } from './CoverageNote';
 import { Elements } from './Elements';
 import { duration } from './figures';
-import { nameOf } from './Filters';
+
 import { hottest } from './heat';
 import { HeatChoice, HeatMap, useMeasure } from './HeatMap';
 import { OverTime } from './OverTime';

@@ -5,6 +5,7 @@ import { useLive } from '../../app/live';
 import { zone } from '../../app/preferences';
 import { useStore } from '../../app/store';
 import { variableFilter } from '../../search/grammar';
+import { understood } from '../../search/query';
 import { measureOf } from './heat';
 import { type Period, periodOf } from './period';
 
@@ -18,6 +19,10 @@ export interface View {
   /** The caller shows a failure. */
   quiet?: boolean;
 }
+
+/** The variable filters, if they can be read. Loading the figures reports the others. */
+export const variablesOf = (query: URLSearchParams) =>
+  understood(() => query.getAll('variable').map(variableFilter)).value;
 
 /** `filter` is null where none are wanted. */
 export const useDefinitions = (filter: object | null) =>
@@ -56,7 +61,7 @@ export function useDurations(view: View) {
 }
 
 export function useThroughput(view: View) {
-  const groupBy = view.query.get('group') || undefined;
+  const groupBy = view.query.get('group')?.trim() || undefined;
   const { data, error, isStale } = useStatistics<Throughput>('throughput', view, groupBy, ({ bucketMs }) => ({
     bucketMs,
     groupBy,

@@ -2,12 +2,15 @@
 import '../../audit/audit.css';
 import { search } from '../../api/client';
 import type { AuditLog } from '../../api/types';
-import { changed, to, useAddress } from '../../app/address';
+import { to, useAddress } from '../../app/address';
 import { useLive } from '../../app/live';
+import { zone } from '../../app/preferences';
 import { user } from '../../app/user';
 import { useErasures } from '../../audit/erasures';
 import { Actor, OperationLink, Outcome } from '../../audit/parts';
 import { action, details } from '../../audit/wording';
+import { FilterBar, switchesOf } from '../../search/FilterBar';
+import { understood } from '../../search/query';
 import type { Columns } from '../../ui/csv';
 import { Empty, Loading } from '../../ui/Empty';
 import { OfTenant } from '../../ui/Exact';
@@ -16,10 +19,9 @@ import { PageHead } from '../../ui/Page';
 import { PageLink } from '../../ui/PageLink';
 import { SaveButton } from '../../ui/SaveButton';
 import { offset, PAGE, Pager, SortHead, sortOf, Table } from '../../ui/Table';
-import { Tabs } from '../../ui/Tabs';
-import { TextFilters } from '../../ui/TextFilters';
+
 import { Time } from '../../ui/Time';
-import { FIELDS, filterOf, problemOf, VIEWS } from './filter';
+import { DATES, filterOf, VIEWS } from './filter';
 
 const SORT = '-timestamp';
 const COLUMNS: Columns<AuditLog> = [
@@ -44,7 +46,7 @@ const COLUMNS: Columns<AuditLog> = [
 export default function AuditPage() {
   const address = useAddress();
   const { query } = address;
-  const problem = problemOf(query);
+  const { fault } = understood(() => filterOf(query));
   const source = () => ({
     filter: filterOf(query),
     // Entries of one millisecond, as they were written.
@@ -52,15 +54,11 @@ export default function AuditPage() {
   });
   const { data, error } = useLive(
     async (signal) =>
-      problem ? null : search<AuditLog>('audit-logs', { ...source(), limit: PAGE, from: offset(address), signal }),
-    [String(query)],
+      fault ? null : search<AuditLog>('audit-logs', { ...source(), limit: PAGE, from: offset(address), signal }),
+    [String(query), zone.get()],
     { poll: true, keep: true, concerns: () => false },
   );
-  const tabs = [...VIEWS].map(([view, { label }]) => ({
-    label,
-    href: changed(address, { view, page: null }),
-    current: view === (query.get('view') ?? ''),
-  }));
+
   return (
     <>
       <PageHead
@@ -77,15 +75,20 @@ export default function AuditPage() {
           </>
         }
       />
-      <Tabs label="Entry type" tabs={tabs} />
-      <div class="audit-filters">
-        <TextFilters fields={FIELDS} dates={['from', 'to']} />
-      </div>
-      {problem && (
-        <p class="problem user-text" role="alert">
-          {problem}
-        </p>
-      )}
+      <FilterBar
+        switches={{ label: 'Entry type', all: switchesOf(query, 'view', VIEWS) }}
+        fields={{ actor: 'Actor', instance: 'Instance key' }}
+        process={{ rows: data?.items }}
+        period={{ dates: DATES }}
+        more={{
+          fields: {
+            key: { label: 'Other key or ID' },
+            process: { label: 'Process ID', hint: 'Also of a deleted process' },
+          },
+        }}
+        chips={{ key: 'Other key or ID' }}
+        fault={fault}
+      />
       {data === undefined && !error && <Loading />}
       {data?.items.length === 0 && (
         <Empty title={query.size ? 'No matching entries' : 'No entries yet'}>

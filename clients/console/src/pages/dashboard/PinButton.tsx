@@ -1,21 +1,21 @@
 // Pins a chart of Analysis, with the page's current filters, to the dashboard.
 import { address } from '../../app/address';
+import { describePeriod } from '../../search/period';
 import { Button } from '../../ui/Button';
 import { Dialog, show } from '../../ui/Dialog';
 import { Field } from '../../ui/Field';
-import { PERIODS, STANDARD_PERIOD } from '../analysis/period';
+import { STANDARD_PERIOD } from '../analysis/period';
 import { addPin, MAX_TITLE_LENGTH, type Pin } from './pins';
 
 const PARTS = ['process', 'tenant', 'version', 'period', 'from', 'to', 'variable'];
 
 /** Such as `order · Last 7 days · amount>100 · by region`. */
 export function describe(query: URLSearchParams) {
-  const period = query.get('period') ?? STANDARD_PERIOD;
   return [
     query.get('process') ?? 'All processes',
     query.get('tenant'),
     query.get('version') && `version ${query.get('version')}`,
-    query.has('from') ? `${query.get('from')} to ${query.get('to')}` : (PERIODS.get(period)?.name ?? period),
+    describePeriod(query, STANDARD_PERIOD),
     ...query.getAll('variable'),
     query.get('group') && `by ${query.get('group')}`,
   ]

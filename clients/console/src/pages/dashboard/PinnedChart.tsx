@@ -8,8 +8,8 @@ import { Empty, Loading } from '../../ui/Empty';
 import { flowOf, GroupChart, IncidentChart, InstanceChart, intervalOf, raisedOf } from '../analysis/charts';
 import { GapNote } from '../analysis/CoverageNote';
 import { heatOf, hottest, measureOf } from '../analysis/heat';
-import { useDefinitions, useDurations, useThroughput, type View } from '../analysis/statistics';
-import { variablesOf } from '../analysis/VariableFilters';
+import { useDefinitions, useDurations, useThroughput, variablesOf, type View } from '../analysis/statistics';
+
 import type { Pin } from './pins';
 
 const Failure = ({ error }: { error: unknown }) =>

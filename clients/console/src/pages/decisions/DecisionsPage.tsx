@@ -2,10 +2,15 @@
 import { about } from '../../api/changes';
 import { search, searchAll } from '../../api/client';
 import type { DecisionDefinition, DecisionInstance } from '../../api/types';
-import { type Address, changed, go, to, useAddress } from '../../app/address';
+import { type Address, to, useAddress } from '../../app/address';
 import { useLive } from '../../app/live';
 import { READ_DECISION } from '../../app/needs';
+import { zone } from '../../app/preferences';
 import { may } from '../../app/user';
+import { Choice } from '../../search/Choice';
+import { FilterBar, switchesOf } from '../../search/FilterBar';
+import { type DateField, periodFilter } from '../../search/period';
+import { choiceIn, keyIn, understood, valueIn } from '../../search/query';
 import type { Columns } from '../../ui/csv';
 import { Empty, Loading } from '../../ui/Empty';
 import { OfTenant } from '../../ui/Exact';
@@ -35,11 +40,15 @@ const COLUMNS: Columns<DecisionInstance> = [
   ['Time', (one) => one.evaluationDate],
 ];
 
+const DATES: DateField[] = [{ field: 'evaluationDate', label: 'Evaluated' }];
+
+/** At this moment. Throws if the address has a value that is not understood. */
 const searchOf = (address: Address) => ({
   filter: {
-    decisionDefinitionId: address.query.get('decision') || undefined,
-    state: address.query.get('failed') ? 'FAILED' : undefined,
-    processInstanceKey: address.query.get('instance') || undefined,
+    decisionDefinitionId: valueIn(address.query, 'decision'),
+    state: choiceIn(address.query, 'failed', ['yes', 'true']) && 'FAILED',
+    processInstanceKey: keyIn(address.query, 'instance'),
+    ...periodFilter(address.query, DATES),
   },
   sort: sortOf(address, NEWEST),
 });
@@ -75,21 +84,21 @@ const Views = ({ isDeployed }: { isDeployed: boolean }) => (
 
 function Evaluations({ address, deployed }: { address: Address; deployed?: DecisionDefinition[] }) {
   const { query } = address;
+  const { fault } = understood(() => [choiceIn(query, 'show', ['deployed']), searchOf(address)]);
   const { data: found } = useLive(
-    (signal) =>
-      search<DecisionInstance>('decision-instances', {
-        ...searchOf(address),
-        limit: PAGE,
-        from: offset(address),
-        signal,
-      }),
-    [String(query)],
+    async (signal) =>
+      fault
+        ? null
+        : search<DecisionInstance>('decision-instances', {
+            ...searchOf(address),
+            limit: PAGE,
+            from: offset(address),
+            signal,
+          }),
+    [String(query), zone.get()],
     { concerns: about('decision-instances'), keep: true },
   );
-  const link = (name: string, value: string | null) => changed(address, { [name]: value, page: null });
-  const chosen = query.get('decision') ?? '';
-  const names = new Map(deployed?.map((one) => [one.decisionDefinitionId, one.name]));
-  if (chosen && !names.has(chosen)) names.set(chosen, chosen);
+  const names = new Map(deployed?.map((one) => [one.decisionDefinitionId, one.name || one.decisionDefinitionId]));
   return (
     <>
       <PageHead
@@ -105,40 +114,16 @@ function Evaluations({ address, deployed }: { address: Address; deployed?: Decis
         }
       />
       <Views isDeployed={false} />
-      <div class="filter-row">
-        <Tabs
-          kind="choices"
-          label="Outcome"
-          tabs={[
-            { label: 'All', href: link('failed', null), current: !query.get('failed') },
-            { label: 'Failed', href: link('failed', 'yes'), current: Boolean(query.get('failed')) },
-          ]}
-        />
-        <select
-          aria-label="Decision"
-          value={chosen}
-          onChange={(event) => go(link('decision', event.currentTarget.value))}
-        >
-          <option value="">All decisions</option>
-          {[...names].map(([id, name]) => (
-            <option key={id} value={id}>
-              {name || id}
-            </option>
-          ))}
-        </select>
-        {query.get('instance') && (
-          <ul class="chips">
-            <li>
-              Process instance {query.get('instance')}
-              <a href={link('instance', null)} aria-label="Show evaluations of all instances">
-                ×
-              </a>
-            </li>
-          </ul>
-        )}
-      </div>
+      <FilterBar
+        switches={{ label: 'Outcome', all: switchesOf(query, 'failed', { '': 'All', yes: 'Failed' }) }}
+        fields={{ instance: 'Instance key' }}
+        period={{ dates: DATES }}
+        fault={fault}
+      >
+        <Choice name="decision" label="Decision" options={[['', 'All decisions'], ...names]} />
+      </FilterBar>
       {!found ? (
-        <Loading />
+        !fault && <Loading />
       ) : found.items.length ? (
         <Table label="Evaluations">
           <thead>

@@ -11,6 +11,7 @@ import { SortHead, Table } from '../../ui/Table';
 import { Time } from '../../ui/Time';
 import { columnsOf, readValues } from './columns';
 import { useRestarts } from './related';
+import { useWaits } from './waits';
 
 export const NEWEST_FIRST = '-startDate';
 
@@ -45,6 +46,8 @@ export function InstanceTable({ items, isChosen, onChoose }: InstanceTableProps)
     keep: true,
   }).data;
   const restartsOf = useRestarts(items);
+  const waitsOf = useWaits(items);
+  const isAnyRunning = items.some((one) => !one.endDate);
   const isWhole = keys.every(isChosen);
   const now = useNow();
   return (
@@ -71,6 +74,7 @@ export function InstanceTable({ items, isChosen, onChoose }: InstanceTableProps)
           <SortHead standard={NEWEST_FIRST} field="businessId" class="wide-only">
             Business ID
           </SortHead>
+          {isAnyRunning && <th class="wide-only">Waiting at</th>}
           {columns.map((column) => (
             <th key={column} class="mono">
               {column}
@@ -117,6 +121,11 @@ export function InstanceTable({ items, isChosen, onChoose }: InstanceTableProps)
                 <a href={to(['instance', key])}>{key}</a>
               </td>
               <td class="wide-only">{one.businessId}</td>
+              {isAnyRunning && (
+                <td class="waits wide-only" title={waitsOf(key)}>
+                  {waitsOf(key)}
+                </td>
+              )}
               {columns.map((column) => {
                 const text = values?.get(key)?.get(column)?.slice(0, 500);
                 return (

@@ -2,14 +2,17 @@
 import './instances.css';
 import { useMemo, useState } from 'preact/hooks';
 import { about } from '../../api/changes';
-import { explain, search, searchAll } from '../../api/client';
+import { search, searchAll } from '../../api/client';
 import type { ProcessInstance, SortOrder } from '../../api/types';
 import { type Address, changed, useAddress } from '../../app/address';
 import { mayOpen } from '../../app/entrance';
 import { useLive } from '../../app/live';
 import { READ_PROCESS } from '../../app/needs';
+import { zone } from '../../app/preferences';
+import { useStore } from '../../app/store';
 import { may } from '../../app/user';
 import { MaskedNote } from '../../search/MaskedNote';
+import { understood } from '../../search/query';
 import { Button } from '../../ui/Button';
 import { show } from '../../ui/Dialog';
 import { Empty, Loading } from '../../ui/Empty';
@@ -20,22 +23,14 @@ import { Progress } from './batch';
 import { ColumnChoice } from './ColumnChoice';
 import { columnsOf, readValues, type Saved, savedColumns } from './columns';
 import { readDefinitions } from './definitions';
-import { FilterBar } from './FilterBar';
 import { type Filter, filtering, instanceFilter, isOfRunning } from './filters';
+import { InstanceFilters } from './InstanceFilters';
 import { InstanceTable, NEWEST_FIRST } from './InstanceTable';
 import { ListDiagram } from './ListDiagram';
 import { isSelected, NONE, type Selection, toggled } from './selection';
 import { SelectionBar, totalOf } from './SelectionBar';
 
 const ENTITY = 'process-instances';
-
-function understood(query: string): { filter?: Filter; fault?: string } {
-  try {
-    return { filter: instanceFilter(new URLSearchParams(query)) };
-  } catch (error) {
-    return { fault: explain(error) };
-  }
-}
 
 /** What runs has no duration yet, and has lasted the longer the earlier it began. */
 function orderOf(address: Address, filter: Filter): SortOrder[] {
@@ -62,19 +57,28 @@ export default function InstancesPage() {
   const address = useAddress();
   const { query } = address;
   const list = String(filtering(query));
-  const { filter, fault } = useMemo(() => understood(list), [list]);
+  const timeZone = useStore(zone);
+  const { value: filter, fault } = useMemo(() => understood(() => instanceFilter(query)), [list, timeZone]);
   const { data: found, error } = useLive(
-    async (signal) =>
-      filter &&
-      search<ProcessInstance>(ENTITY, {
-        filter,
-        sort: orderOf(address, filter),
-        limit: PAGE,
-        from: offset(address),
-        signal,
-      }),
-    [list, query.get('sort'), query.get('page')],
-    { concerns: about(ENTITY, 'incidents', 'element-instances', ...(query.has('variable') ? ['variables'] : [])) },
+    async (signal) => {
+      if (!filter) return undefined;
+      // A relative period moves with each read. A batch operation gets the times of the rows that the user sees.
+      const used = instanceFilter(query);
+      const sort = orderOf(address, used);
+      return {
+        ...(await search<ProcessInstance>(ENTITY, { filter: used, sort, limit: PAGE, from: offset(address), signal })),
+        used,
+      };
+    },
+    [filter, query.get('sort'), query.get('page')],
+    {
+      concerns: about(
+        ENTITY,
+        'incidents',
+        'element-instances',
+        ...(query.has('variable') || query.has('value') ? ['variables'] : []),
+      ),
+    },
   );
   const { data: definitions } = useLive(readDefinitions, [], {
     concerns: about('process-definitions'),
@@ -105,19 +109,14 @@ export default function InstancesPage() {
             </Button>
             <SaveButton
               entity={ENTITY}
-              source={() => toSave(address, filter!)}
+              source={() => toSave(address, found!.used)}
               columns={savedColumns(columnsOf(query))}
               disabled={!keys.length}
             />
           </>
         }
       />
-      <FilterBar definitions={definitions ?? []} />
-      {fault && (
-        <p class="problem user-text" role="alert">
-          {fault}
-        </p>
-      )}
+      <InstanceFilters definitions={definitions ?? []} rows={found?.items} fault={fault} />
       <MaskedNote variables={filter?.variables} />
       {filter && versions.length > 0 && (
         <ListDiagram versions={versions} filter={filter} isAfterRows={Boolean(found)} />
@@ -125,7 +124,7 @@ export default function InstancesPage() {
       <Progress />
       {filter && found && (selection.isAll ? found.page.totalItems : selection.keys.size) > 0 && (
         <SelectionBar
-          list={filter}
+          list={found.used}
           processId={query.get('process') || undefined}
           selection={selection}
           page={found.page}

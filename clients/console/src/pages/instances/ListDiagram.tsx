@@ -5,12 +5,14 @@ import { type Found, post } from '../../api/client';
 import type { ElementStatistics, ProcessDefinition } from '../../api/types';
 import { changed, go, to, useAddress } from '../../app/address';
 import { useLive } from '../../app/live';
+import { zone } from '../../app/preferences';
 import { type Counts, Diagram } from '../../diagram/Diagram';
 import { useModel } from '../../diagram/models';
+import { without } from '../../search/query';
 import { count } from '../../ui/format';
 import { tenantInLink } from '../../ui/TenantChoice';
 import { versionName } from './definitions';
-import { type Filter, isOfRunning } from './filters';
+import { type Filter, filtering, instanceFilter, isOfRunning } from './filters';
 
 /** Each takes a request. */
 const MOST_VERSIONS = 10;
@@ -70,13 +72,14 @@ export function ListDiagram({ versions, filter, isAfterRows }: ListDiagramProps)
   const drawn = versions[0]!;
   const model = useModel(isDue ? drawn.processDefinitionKey : null, drawn.processDefinitionId);
   const { data } = useLive(
-    async (signal) => (isDue ? readCounts(versions, filter, signal) : undefined),
+    async (signal) => (isDue ? readCounts(versions, instanceFilter(address.query), signal) : undefined),
     [
       isDue,
       JSON.stringify([
         versions.length,
         drawn.processDefinitionKey,
-        { ...filter, elementId: 0, elementInstanceState: 0 },
+        String(without(filtering(address.query), 'element')),
+        zone.get(),
       ]),
     ],
     { concerns: about('process-instances', 'incidents', 'element-instances') },

@@ -15,9 +15,3 @@ export const nameOf = ({ name, processDefinitionId }: ProcessDefinition) => name
 
 export const versionName = (one: ProcessDefinition) =>
   `${nameOf(one)}, version ${one.version}${one.tenantId === DEFAULT_TENANT ? '' : ` of ${one.tenantId}`}`;
-
-/** The newest version of each process id, by name. */
-export function latest(all: ProcessDefinition[]) {
-  const byId = new Map([...all].reverse().map((one) => [one.processDefinitionId, one]));
-  return [...byId.values()].sort((a, b) => nameOf(a).localeCompare(nameOf(b)));
-}

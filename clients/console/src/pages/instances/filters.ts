@@ -1,16 +1,18 @@
 // What the address says about a list of instances, as the filter of a search.
 import { businessFilter, isKey, variableFilter } from '../../search/grammar';
+import { clockFor, type DateField, periodFilter, readMoment } from '../../search/period';
+import { checkedKey, choiceIn, valueIn, without } from '../../search/query';
 
 export type Filter = Record<string, unknown> & { $or?: Record<string, unknown>[] };
 
 /** The filters of the address that have no control of their own, with what they are called. */
 export const NAMES: Record<string, string> = {
   variable: 'Variable',
+  value: 'Variable value',
   error: 'Error text',
   business: 'Business ID',
+  part: 'Business ID contains',
   id: 'Key or business ID',
-  from: 'Started after',
-  to: 'Started before',
   ended: 'Ended after',
   element: 'Element',
   key: 'Key',
@@ -21,8 +23,12 @@ export const NAMES: Record<string, string> = {
   batch: 'Batch',
   tag: 'Tag',
   trace: 'Trace ID',
-  tenant: 'Tenant',
 };
+
+export const DATES: DateField[] = [
+  { field: 'startDate', label: 'Started' },
+  { field: 'endDate', label: 'Ended' },
+];
 
 const STATES: Record<string, string> = {
   active: 'ACTIVE',
@@ -32,43 +38,51 @@ const STATES: Record<string, string> = {
 };
 
 /** The part of the address that says which instances are meant, and not how they are shown. */
-export function filtering(query: URLSearchParams) {
-  const rest = new URLSearchParams(query);
-  for (const name of ['page', 'sort', 'column']) rest.delete(name);
-  return rest;
-}
+export const filtering = (query: URLSearchParams) => without(query, 'page', 'sort', 'column');
 
-/** The filter of `process-instances/search`. Throws if the address has something that is not understood. */
+/** The filter of `process-instances/search` at this moment. Throws if the address has something that is not understood. */
 export function instanceFilter(query: URLSearchParams): Filter {
-  for (const name of [...Object.keys(NAMES), 'process', 'version', 'state', 'incident'])
-    if (name !== 'variable' && name !== 'tag' && new Set(query.getAll(name)).size > 1)
-      throw new Error(`Expected one value for '${name}' in the URL, but there are several. Remove all but one.`);
-  const filter: Filter = {};
+  const filter: Filter = periodFilter(query, DATES);
   function take(name: string, field: string, value: (text: string) => unknown = (text) => text) {
-    const text = query.get(name)?.trim();
+    const text = valueIn(query, name)?.trim();
     if (text) filter[field] = value(text);
   }
   take('process', 'processDefinitionId');
   take('version', 'processDefinitionVersion', (text) => whole(text, 'version'));
   take('tenant', 'tenantId');
   take('state', 'state', (text) => STATES[text] ?? text.toUpperCase());
-  take('incident', 'hasIncident', yesOrNo);
-  take('error', 'errorMessage', (text) => ({ $like: `*${text.replace(/[\\*?]/g, '\\$&')}*` }));
+  take('incident', 'hasIncident', () => choiceIn(query, 'incident', ['yes', 'no']) === 'yes');
+  take('error', 'errorMessage', containing);
+  take('value', 'variableValue', containing);
   take('business', 'businessId', businessFilter);
+  const business = filter.businessId;
+  take('part', 'businessId', (text) => ({
+    ...(typeof business === 'string' ? { $eq: business } : (business as object)),
+    ...containing(text),
+  }));
   take('element', 'elementId');
-  take('key', 'processInstanceKey', (text) => (text.includes(',') ? { $in: text.split(',').map(key) } : key(text)));
-  take('id', '$or', (text) => [{ processInstanceKey: key(text) }, { businessId: text }]);
-  take('parent', 'parentProcessInstanceKey', key);
+  take('key', 'processInstanceKey', (text) =>
+    text.includes(',') ? { $in: text.split(',').map(checkedKey) } : checkedKey(text),
+  );
+  const ids = query
+    .getAll('id')
+    .map((one) => one.trim())
+    .filter(Boolean);
+  const keys = ids.filter(isKey);
+  if (ids.length)
+    filter.$or = [...(keys.length ? [{ processInstanceKey: oneOf(keys) }] : []), { businessId: oneOf(ids) }];
+  take('parent', 'parentProcessInstanceKey', checkedKey);
   take('root', 'incidentErrorHashCode', (text) => whole(text, 'error group'));
   take('at', 'incidentElementId');
   take('trace', 'traceId');
   take('batch', 'batchOperationKey');
-  take('ended', 'endDate', (text) => ({ $gte: moment(text) }));
+  if (filter.endDate && query.get('ended'))
+    throw new Error('Remove “Ended after”, or choose a period of the start time.');
+  take('ended', 'endDate', (text) => ({ $gte: readMoment(text, clockFor()).start }));
   // A blank stands for incidents without a message.
-  const cause = query.get('cause');
+  const cause = valueIn(query, 'cause');
   if (cause) filter.incidentErrorPattern = cause === ' ' ? '' : cause;
-  const [from, to] = [query.get('from'), query.get('to')];
-  if (from || to) filter.startDate = { ...(from ? { $gte: moment(from) } : {}), ...(to ? { $lte: moment(to) } : {}) };
+
   const variables = query.getAll('variable').filter(Boolean).map(variableFilter);
   if (variables.length) filter.variables = variables;
   const tags = query.getAll('tag').filter(Boolean);
@@ -77,7 +91,7 @@ export function instanceFilter(query: URLSearchParams): Filter {
   // An element that was passed is not what is looked for, but where an instance stands.
   if (filter.elementId && isOfRunning(filter)) filter.elementInstanceState = 'ACTIVE';
   if (filter.$or && (filter.processInstanceKey || filter.businessId))
-    throw new Error('Expected one key or business ID to search for, but there are two. Remove one of them.');
+    throw new Error('Remove “Key or business ID”, or the other filter by key or business ID.');
   return filter;
 }
 
@@ -90,25 +104,10 @@ export function within({ $or = [{}], ...selection }: Filter, more: Filter = {}):
   return alternatives.every((one) => Object.keys(one).length) ? { ...more, $or: alternatives } : more;
 }
 
-function yesOrNo(text: string) {
-  if (text !== 'yes' && text !== 'no') throw new Error(`Expected yes or no as incident, but got '${text}'.`);
-  return text === 'yes';
-}
+const containing = (text: string) => ({ $containsIgnoreCase: text });
+const oneOf = (values: string[]) => (values.length > 1 ? { $in: values } : values[0]);
 
 function whole(text: string, name: string) {
-  if (!Number.isInteger(Number(text))) throw new Error(`Expected a whole number as ${name}, but got '${text}'.`);
+  if (!Number.isInteger(Number(text))) throw new Error(`Use a whole number as ${name} instead of “${text}”.`);
   return Number(text);
-}
-
-/** Keys have more digits than a number in JavaScript keeps. */
-function key(text: string) {
-  if (!isKey(text.trim())) throw new Error(`Expected a number as key, but got '${text}'.`);
-  return text.trim();
-}
-
-/** From a local time, as a form's field gives it, or from any ISO form. */
-function moment(text: string) {
-  const date = new Date(text);
-  if (Number.isNaN(date.getTime())) throw new Error(`Expected a time such as 2026-01-31T12:00, but got '${text}'.`);
-  return date.toISOString();
 }

@@ -1,45 +1,39 @@
 // The list of messages, the newest first.
 import { search } from '../../api/client';
 import type { Message } from '../../api/types';
-import { changed, to, useAddress } from '../../app/address';
+import { to, useAddress } from '../../app/address';
 import { useLive } from '../../app/live';
+import { zone } from '../../app/preferences';
 import { Empty, Loading } from '../../ui/Empty';
 import { Exact, OfTenant } from '../../ui/Exact';
 import { offset, PAGE, Pager, SortHead, sortOf, Table } from '../../ui/Table';
-import { Tabs } from '../../ui/Tabs';
-import { typedFilter } from '../../ui/TextFilters';
+
 import { Time } from '../../ui/Time';
+import { messageFilter } from './filter';
 import { MessageState } from './MessageState';
 import { describeTimeToLive } from './timeToLive';
 
-const STATES = { '': 'All', KEPT: 'Buffered', CORRELATED: 'Correlated', EXPIRED: 'Expired' };
 const SORT = '-publishDate';
 
 export function Published() {
   const address = useAddress();
   const { query } = address;
-  const state = query.get('state') ?? '';
-  const filter = {
-    state: state || undefined,
-    name: typedFilter(query.get('name')),
-    correlationKey: typedFilter(query.get('key')),
-  };
+
   const { data, error } = useLive(
     (signal) =>
-      search<Message>('messages', { filter, sort: sortOf(address, SORT), limit: PAGE, from: offset(address), signal }),
-    [String(query)],
+      search<Message>('messages', {
+        filter: messageFilter(query),
+        sort: sortOf(address, SORT),
+        limit: PAGE,
+        from: offset(address),
+        signal,
+      }),
+    [String(query), zone.get()],
     { poll: true, keep: true, concerns: () => false },
   );
-  const states = Object.entries(STATES).map(([value, label]) => ({
-    label,
-    href: changed(address, { state: value, page: null }),
-    current: value === state,
-  }));
+
   return (
     <>
-      <div class="filter-row">
-        <Tabs kind="choices" label="State" tabs={states} />
-      </div>
       {!data && !error && <Loading />}
       {data?.items.length === 0 && (
         <Empty title={query.size ? 'No matching messages' : 'No messages yet'}>

@@ -3,26 +3,27 @@ import { search } from '../../api/client';
 import type { MessageStart, MessageSubscription } from '../../api/types';
 import { useAddress } from '../../app/address';
 import { useLive } from '../../app/live';
+import { zone } from '../../app/preferences';
 import { Empty, Loading } from '../../ui/Empty';
 import { offset, PAGE, Pager } from '../../ui/Table';
-import { typedFilter } from '../../ui/TextFilters';
+
 import { useSuspended } from '../instances/related';
+import { messageFilter } from './filter';
 import { Receivers } from './Receivers';
 
 export function Waiting({ areStarts }: { areStarts: boolean }) {
   const address = useAddress();
-  const messageName = typedFilter(address.query.get('name'));
-  const correlationKey = typedFilter(address.query.get('key'));
+
   const { data, error } = useLive(
     (signal) =>
       search<MessageStart | MessageSubscription>(areStarts ? 'message-start-events' : 'message-subscriptions', {
-        filter: areStarts ? { messageName } : { messageName, correlationKey, isOpen: true },
+        filter: messageFilter(address.query),
         sort: [areStarts ? { field: 'messageName' } : { field: 'lastUpdatedDate', order: 'DESC' }],
         limit: PAGE,
         from: offset(address),
         signal,
       }),
-    [String(address.query)],
+    [String(address.query), zone.get()],
     { keep: true },
   );
   const suspended = useSuspended(data?.items.filter((item) => 'processInstanceKey' in item) ?? []);

@@ -8,6 +8,8 @@ import { useCommand } from '../../app/command';
 import { useLive } from '../../app/live';
 import { UPDATE_BATCH } from '../../app/needs';
 import { lacks } from '../../app/user';
+import { FilterBar } from '../../search/FilterBar';
+import { keyIn, understood } from '../../search/query';
 import { BatchLine } from '../../ui/BatchLine';
 import { Button } from '../../ui/Button';
 import { KeyText } from '../../ui/Copy';
@@ -44,18 +46,19 @@ const LIVE = { everyMs: 1500, concerns: about('batch-operations'), keep: true };
 
 export default function OperationsPage() {
   const address = useAddress();
-  const key = address.query.get('key');
+  const { value: key, fault } = understood(() => keyIn(address.query, 'key'));
   const from = offset(address);
   const query: Search = {
     filter: key ? { batchOperationKey: key } : {},
     sort: [{ field: 'startDate', order: 'DESC' }],
   };
   const { data, error, isStale } = useLive(
-    (signal) => search<BatchOperation>('batch-operations', { ...query, limit: PAGE, from, signal }),
-    [key, from],
+    async (signal) =>
+      fault ? null : search<BatchOperation>('batch-operations', { ...query, limit: PAGE, from, signal }),
+    [key, from, fault],
     LIVE,
   );
-  const restarts = useRestartRuns(!key && !from);
+  const restarts = useRestartRuns(!key && !from && !fault);
   const rows = [
     ...(data?.items ?? []).map((one) => ({
       time: one.startDate ?? '',
@@ -68,22 +71,11 @@ export default function OperationsPage() {
       <PageHead
         title="Operations"
         actions={
-          <>
-            {key && (
-              <a class="button plain" href="#/operations">
-                Show all
-              </a>
-            )}
-            <SaveButton
-              entity="batch-operations"
-              source={() => query}
-              columns={COLUMNS}
-              disabled={!data?.items.length}
-            />
-          </>
+          <SaveButton entity="batch-operations" source={() => query} columns={COLUMNS} disabled={!data?.items.length} />
         }
       />
-      {!data && !error && <Loading />}
+      {(key || fault) && <FilterBar chips={{ key: 'Operation' }} fault={fault} />}
+      {data === undefined && !error && <Loading />}
       {data &&
         !rows.length &&
         (key ? (

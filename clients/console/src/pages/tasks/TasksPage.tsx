@@ -2,7 +2,7 @@
 import './tasks.css';
 import { useEffect, useState } from 'preact/hooks';
 import { about } from '../../api/changes';
-import { explain, search } from '../../api/client';
+import { search } from '../../api/client';
 import type { Task } from '../../api/types';
 import { type Address, changed, go, useAddress } from '../../app/address';
 import { tidyDrafts } from '../../app/drafts';
@@ -12,6 +12,7 @@ import { user } from '../../app/user';
 import { t } from '../../i18n/strings';
 import { isKey } from '../../search/grammar';
 import { MaskedNote } from '../../search/MaskedNote';
+import { understood, without } from '../../search/query';
 import { Button } from '../../ui/Button';
 import { show } from '../../ui/Dialog';
 import { Empty, Loading } from '../../ui/Empty';
@@ -19,8 +20,8 @@ import { count } from '../../ui/format';
 import { PageHead } from '../../ui/Page';
 import { SaveButton } from '../../ui/SaveButton';
 import { offset, Pager, sortOf } from '../../ui/Table';
-import { columnsOf, hasEnded, standardSort, taskFilter, whoInLink, whoOf } from './filter';
-import { Filters } from './Filters';
+import { columnsOf, hasEnded, setsAssignee, standardSort, taskFilter, whoInLink, whoOf } from './filter';
+
 import { askName, useIdentity } from './identity';
 import { csvColumns, readAll, readPage, type Wanted } from './inbox';
 import { mayAssign } from './permitted';
@@ -29,20 +30,16 @@ import { useSelection } from './selection';
 import { type Started, StartedNote } from './StartedNote';
 import { mayStart, StartProcess } from './StartProcess';
 import { isOpen } from './task';
+import { TaskFilters } from './TaskFilters';
 import { TaskList, TaskTable } from './TaskList';
 import { TaskView } from './TaskView';
 
 // The server sends no change events for job-based tasks, and none at all to the role `work`.
 const LIVE = { concerns: about('user-tasks'), everyMs: 4000, poll: true };
 
-function wantedBy(address: Address, name: string): { wanted?: Wanted; fault?: string } {
+function wantedBy(address: Address, name: string): Wanted {
   const { query } = address;
-  try {
-    const sort = sortOf(address, standardSort(query));
-    return { wanted: { filter: taskFilter(query, name), sort, columns: columnsOf(query) } };
-  } catch (error) {
-    return { fault: explain(error) };
-  }
+  return { filter: taskFilter(query, name), sort: sortOf(address, standardSort(query)), columns: columnsOf(query) };
 }
 
 async function readTask(key: string | null, signal: AbortSignal) {
@@ -54,10 +51,12 @@ export default function TasksPage() {
   const address = useAddress();
   const { name, changes } = useIdentity();
   const key = address.query.get('task');
-  const { wanted, fault } = wantedBy(address, name);
+  const { value: wanted, fault } = understood(() => wantedBy(address, name));
+  // A relative period moves with each read, so the address identifies the list, and not its filter.
+  const listOf = (...ignored: string[]) => JSON.stringify([String(without(address.query, 'task', ...ignored)), name]);
   const list = useLive(
-    async (signal) => wanted && readPage(wanted, offset(address), signal),
-    [JSON.stringify(wanted), offset(address), zone.get()],
+    async (signal) => wanted && readPage(wantedBy(address, name), offset(address), signal),
+    [listOf(), zone.get()],
     { ...LIVE, keep: true },
   );
   const { data: task, error } = useLive((signal) => readTask(key, signal), [key], LIVE);
@@ -65,7 +64,7 @@ export default function TasksPage() {
   const rows = found?.items ?? [];
   const columns = columnsOf(address.query);
   const next = rows.find((one) => one.userTaskKey !== key && isOpen(one));
-  const selected = useSelection(wanted?.filter, rows);
+  const selected = useSelection(listOf('page', 'sort', 'columns'), rows);
   const isSelectable = !key && !hasEnded(address.query) && (selected.tasks.length > 0 || rows.some(mayAssign));
   const selection = isSelectable ? selected : undefined;
   const [started, setStarted] = useState<Started | null>(null);
@@ -109,12 +108,7 @@ export default function TasksPage() {
           </>
         }
       />
-      <Filters tasks={rows} class={key ? 'inbox-aside' : ''} />
-      {fault && (
-        <p class="problem user-text" role="alert">
-          {fault}
-        </p>
-      )}
+      <TaskFilters tasks={rows} fault={fault} class={key ? 'inbox-aside' : ''} />
       <MaskedNote variables={wanted?.filter.variables} />
       {started && <StartedNote started={started} onEnd={() => setStarted(null)} />}
       {selection && selection.tasks.length > 0 && wanted && found && (
@@ -154,6 +148,12 @@ function Nothing({ address, name }: { address: Address; name: string }) {
     <a href={changed(address, { who: whoInLink(to), page: null })}>{label}</a>
   );
   if (who === 'mine' && !name) return <Empty title={t.identity.title}>{t.identity.enterAbove}</Empty>;
+  if (String(without(address.query, 'who', 'task', 'page', 'sort', 'columns')))
+    return (
+      <Empty title={t.inbox.noMatch} action={setsAssignee(who) || who === 'me' ? link('all', t.inbox.showOpen) : null}>
+        {t.inbox.noneHint}
+      </Empty>
+    );
   if (who === 'mine') return <Empty title={t.inbox.nothingToDo} action={link('', t.inbox.showUnassigned)} />;
   if (who === 'me') return <Empty title={t.inbox.nothingToDo}>{t.inbox.nothingForYou}</Empty>;
   if (who === '') return <Empty title={t.inbox.noneUnassigned} action={link('all', t.inbox.showOpen)} />;

@@ -2,8 +2,9 @@
 import { doesTasks, may, user } from '../../app/user';
 import { t } from '../../i18n/strings';
 import { businessFilter, variableFilter } from '../../search/grammar';
+import { type DateField, periodFilter } from '../../search/period';
+import { choiceIn, keyIn, valueIn } from '../../search/query';
 import { OPEN_STATES } from './task';
-import { fromField } from './times';
 
 /** Who does tasks by their permissions begins with those that are theirs or wait for them. */
 const beginsWithOwn = () => !may('work') && doesTasks();
@@ -23,7 +24,19 @@ const oneOf = <T extends object>(all: T, text: string | null, otherwise: keyof T
 export const whoOf = (query: URLSearchParams) =>
   oneOf(t.filters.who, query.get('who') ?? (beginsWithOwn() ? 'me' : ''), '');
 
-export const dateOf = (query: URLSearchParams) => oneOf(t.filters.dates, query.get('date'), 'dueDate');
+/** Whether a view decides the assignee, so that there can be no filter by it. */
+export const setsAssignee = (who: string) => who === '' || who === 'mine';
+
+export const taskDates = (): DateField[] => [
+  { field: 'dueDate', label: t.filters.dates.dueDate, isAhead: true },
+  { field: 'followUpDate', label: t.filters.dates.followUpDate, isAhead: true, periods: ['today', 'next 7d'] },
+  { field: 'creationDate', label: t.filters.dates.creationDate, periods: ['1h', 'today', '7d'] },
+  { field: 'completionDate', label: t.filters.dates.completionDate, periods: ['today', 'yesterday', '7d'] },
+];
+
+/** The alternatives that find a text in what a row shows, ignoring case. */
+export const showingText = (text: string) =>
+  ['name', 'summary', 'businessId'].map((field) => ({ [field]: { $containsIgnoreCase: text } }));
 
 export const hasEnded = (query: URLSearchParams) => whoOf(query) === 'done' || whoOf(query) === 'canceled';
 
@@ -35,18 +48,15 @@ export const namesIn = (text: string | null) =>
 /** The variables that are shown as columns. */
 export const columnsOf = (query: URLSearchParams) => namesIn(query.get('columns')).slice(0, MOST_COLUMNS);
 
-function startOf(day: string, days: number) {
-  const time = fromField(`${day}T00:00`, days);
-  if (!time) throw new Error(t.filters.invalidDate(day));
-  return time;
-}
-
-/** Throws if the address has what is not understood. */
+/** The filter at this moment. Throws if the address has a value that is not understood. */
 export function taskFilter(query: URLSearchParams, name: string) {
   const who = whoOf(query);
-  const text = (part: string) => query.get(part) ?? '';
+  const text = (part: string) => valueIn(query, part) ?? '';
+  choiceIn(query, 'who', ['unassigned', ...Object.keys(t.filters.who)]);
+  if (text('assignee') && setsAssignee(who)) throw new Error(t.filters.assigneeInView(t.filters.who.all));
   const filter: Record<string, unknown> = {
     state: who === 'done' ? 'COMPLETED' : who === 'canceled' ? 'CANCELED' : { $in: OPEN_STATES },
+    ...periodFilter(query, taskDates()),
   };
   if (who === '') filter.assignee = { $exists: false };
   else if (who === 'mine') filter.assignee = name;
@@ -55,14 +65,10 @@ export function taskFilter(query: URLSearchParams, name: string) {
   if (text('group')) filter.candidateGroup = text('group');
   if (text('candidate')) filter.candidateUser = text('candidate');
   if (text('process')) filter.processDefinitionId = text('process');
-  if (text('instance')) filter.processInstanceKey = text('instance');
+  if (text('tenant')) filter.tenantId = text('tenant');
+  if (text('instance')) filter.processInstanceKey = keyIn(query, 'instance');
+  if (text('text')) filter.$or = showingText(text('text'));
   if (text('business')) filter.businessId = businessFilter(text('business'));
   if (query.has('var')) filter.variables = query.getAll('var').map(variableFilter);
-  if (text('from') || text('to')) {
-    filter[dateOf(query)] = {
-      ...(text('from') ? { $gte: startOf(text('from'), 0) } : {}),
-      ...(text('to') ? { $lt: startOf(text('to'), 1) } : {}),
-    };
-  }
   return filter;
 }

@@ -1,8 +1,12 @@
 // Timers that are set, the next one first.
 import { search } from '../../api/client';
 import type { Timer } from '../../api/types';
-import { changed, to, useAddress } from '../../app/address';
+import { to, useAddress } from '../../app/address';
 import { useLive, useNow } from '../../app/live';
+import { zone } from '../../app/preferences';
+import { FilterBar, switchesOf } from '../../search/FilterBar';
+import { type DateField, periodFilter } from '../../search/period';
+import { choiceIn, keyIn, understood, valueIn } from '../../search/query';
 import { Empty, Loading } from '../../ui/Empty';
 import { OfTenant } from '../../ui/Exact';
 import { PageHead } from '../../ui/Page';
@@ -10,8 +14,8 @@ import { tenantInLink } from '../../ui/TenantChoice';
 import { counted, fromNow } from '../../ui/format';
 import { State } from '../../ui/State';
 import { offset, PAGE, Pager, SortHead, sortOf, Table } from '../../ui/Table';
-import { Tabs } from '../../ui/Tabs';
-import { TextFilters, typedFilter } from '../../ui/TextFilters';
+
+import { typedFilter } from '../../ui/TextFilters';
 import { Time } from '../../ui/Time';
 import { Progress } from '../instances/batch';
 import { ManyTimers, TimerActions } from './TimerActions';
@@ -24,33 +28,33 @@ const TYPES: Record<Timer['type'], string> = {
 };
 const SORT = 'dueDate';
 
+const DATES: DateField[] = [{ field: 'dueDate', label: 'Due', isAhead: true }];
+
+/** At this moment. Throws if the address has a value that is not understood. */
+const timerFilter = (query: URLSearchParams) => ({
+  type: choiceIn(query, 'type', Object.keys(TYPES)),
+  processDefinitionId: typedFilter(valueIn(query, 'process')),
+  tenantId: valueIn(query, 'tenant'),
+  elementId: typedFilter(valueIn(query, 'element')),
+  processInstanceKey: keyIn(query, 'instance'),
+  ...periodFilter(query, DATES),
+});
+
 export default function TimersPage() {
   const address = useAddress();
   const { query } = address;
-  const type = query.get('type') ?? '';
-  const instance = query.get('instance')?.trim() ?? '';
-  const isKey = /^\d{0,18}$/.test(instance);
-  const filter = {
-    type: type || undefined,
-    processDefinitionId: typedFilter(query.get('process')),
-    elementId: typedFilter(query.get('element')),
-    processInstanceKey: instance || undefined,
-  };
-  const { data, error } = useLive(
+  const { fault } = understood(() => timerFilter(query));
+  const { data, error, isStale } = useLive(
     async (signal) => {
-      if (!isKey) return null;
+      if (fault) return null;
+      const filter = timerFilter(query);
       const asked = { filter, sort: sortOf(address, SORT), limit: PAGE, from: offset(address), signal };
-      // The list of the filter before is kept while this one is read, but its number is not this one's.
-      return { ...(await search<Timer>('timers', asked)), filter: JSON.stringify(filter) };
+      // A batch operation gets the times of the rows that the user sees.
+      return { ...(await search<Timer>('timers', asked)), filter };
     },
-    [String(query)],
+    [String(query), zone.get()],
     { poll: true, keep: true, concerns: () => false },
   );
-  const tabs = Object.entries({ '': 'All', ...TYPES }).map(([value, label]) => ({
-    label,
-    href: changed(address, { type: value, page: null }),
-    current: value === type,
-  }));
   return (
     <>
       <PageHead
@@ -64,13 +68,13 @@ export default function TimersPage() {
           )
         }
       />
-      <Tabs label="Timer type" tabs={tabs} />
-      <TextFilters fields={{ process: 'Process ID', element: 'Element ID', instance: 'Instance key' }} />
-      {!isKey && (
-        <p class="problem user-text" role="alert">
-          Expected an instance key (only digits), but got “{instance}”.
-        </p>
-      )}
+      <FilterBar
+        switches={{ label: 'Timer type', all: switchesOf(query, 'type', { '': 'All', ...TYPES }) }}
+        fields={{ element: 'Element ID', instance: 'Instance key' }}
+        process={{ rows: data?.items, resets: { element: null } }}
+        period={{ dates: DATES }}
+        fault={fault}
+      />
       {data === undefined && !error && <Loading />}
       {data?.items.length === 0 && (
         <Empty title={query.size ? 'No matching timers' : 'No timers'}>
@@ -78,7 +82,7 @@ export default function TimersPage() {
         </Empty>
       )}
       <Progress />
-      {data && data.page.totalItems > 1 && data.filter === JSON.stringify(filter) && <ManyTimers filter={filter} />}
+      {data && data.page.totalItems > 1 && !isStale && <ManyTimers filter={data.filter} />}
       {!!data?.items.length && <TimerList timers={data.items} />}
       {data && <Pager page={data.page} />}
     </>
