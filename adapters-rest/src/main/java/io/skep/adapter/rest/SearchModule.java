@@ -5,6 +5,7 @@ import dagger.Module;
 import dagger.multibindings.IntoSet;
 import io.skep.adapter.rest.batch.BatchRoutes;
 import io.skep.adapter.rest.batch.DeletionRoutes;
+import io.skep.adapter.rest.batch.IncidentBatchRoutes;
 import io.skep.adapter.rest.definition.DefinitionRoutes;
 import io.skep.adapter.rest.definition.WebhookRoutes;
 import io.skep.adapter.rest.http.RouteTable;
@@ -80,6 +81,10 @@ public interface SearchModule {
   @Binds
   @IntoSet
   RouteTable.Source batches(BatchRoutes routes);
+
+  @Binds
+  @IntoSet
+  RouteTable.Source incidentBatches(IncidentBatchRoutes routes);
 
   @Binds
   @IntoSet

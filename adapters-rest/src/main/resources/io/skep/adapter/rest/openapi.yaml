@@ -953,6 +953,18 @@ paths:
       responses:
         '200': {description: The requested data., content: {application/json: {schema: {$ref: '#/components/schemas/VersionStatisticsPage'}}}}
         default: {$ref: '#/components/responses/Problem'}
+  /v2/incidents/statistics/groups:
+    post:
+      tags: [search]
+      operationId: groupIncidents
+      summary: Group the active incidents by cause, process and element
+      description: >-
+        Skep extension. Without a sort, the group that began last comes first. To select a group's incidents, filter by its `errorCause`,
+        `errorType`, `tenantId`, `processDefinitionId` and `elementId`.
+      requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/IncidentStatisticsRequest'}}}}
+      responses:
+        '200': {description: The requested data., content: {application/json: {schema: {$ref: '#/components/schemas/IncidentGroupPage'}}}}
+        default: {$ref: '#/components/responses/Problem'}
   /v2/incidents/statistics/process-instances-by-error:
     post:
       tags: [search]
@@ -1514,6 +1526,60 @@ paths:
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/BatchSelectionRequest'}}}}
       responses:
         '200': {description: Nothing was changed., content: {application/json: {schema: {$ref: '#/components/schemas/ChangePreview'}}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/incidents/resolution:
+    post:
+      tags: [batches]
+      operationId: resolveIncidents
+      summary: Resolve the active incidents that match a filter
+      description: >-
+        Skep extension. Other incidents of the same instances stay. A job without retries gets one. `expectedCount` counts incidents.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/IncidentResolutionRequest'}}}}
+      responses:
+        '200': {description: The result of the request., content: {application/json: {schema: {$ref: '#/components/schemas/CreatedBatchOperation'}}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/incidents/resolution/dry-run:
+    post:
+      tags: [batches]
+      operationId: tryResolutionOfIncidents
+      summary: List the incidents that a batch would resolve
+      description: >-
+        Skep extension.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/IncidentResolutionRequest'}}}}
+      responses:
+        '200': {description: Nothing was changed., content: {application/json: {schema: {$ref: '#/components/schemas/ChangePreview'}}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/incidents/variable-update:
+    post:
+      tags: [batches]
+      operationId: updateVariableOfIncidents
+      summary: Set a variable for the active incidents that match a filter
+      description: >-
+        Skep extension. Starts a batch operation of the type UPDATE_VARIABLE, whose items are the incidents. The variable is set in the nearest
+        scope that has it, but not in the copy that an input mapping such as `=amount` to `amount` has made for the element. A new variable goes
+        into the process instance, or into the multi-instance iteration whose variables the expression reads. A variable that incidents share
+        is set once; if the expression reads their local variables, all but the first of them fail. An item also fails if the expression
+        fails, gives null with a warning, or reads a variable that is masked for the caller. The caller needs READ_PROCESS_INSTANCE and
+        UPDATE_PROCESS_INSTANCE on each process, and EVALUATE on EXPRESSION for an expression. If `skep.personalData.overwrite` protects
+        the variable, the response is 403. The value is stored with the operation only until it ends.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/IncidentVariableRequest'}}}}
+      responses:
+        '200': {description: The result of the request., content: {application/json: {schema: {$ref: '#/components/schemas/CreatedBatchOperation'}}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/incidents/variable-update/dry-run:
+    post:
+      tags: [batches]
+      operationId: tryVariableOfIncidents
+      summary: Preview the values that a batch would set for incidents
+      description: >-
+        Skep extension. Tries the first 1,000 incidents, without their retries.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/IncidentVariableRequest'}}}}
+      responses:
+        '200': {description: Nothing was changed., content: {application/json: {schema: {$ref: '#/components/schemas/IncidentVariablePreview'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         default: {$ref: '#/components/responses/Problem'}
   /v2/process-instances/incident-resolution:
@@ -3411,6 +3477,57 @@ components:
         processInstanceKey: {type: [string, 'null']}
         processDefinitionId: {type: [string, 'null'], description: 'Null for decision instances and messages, and if the caller may not read the instance.'}
         reasons: {type: array, items: {type: string}, description: 'The fields and variables that matched, without their values.'}
+    IncidentResolutionRequest:
+      type: object
+      description: The server rejects a request without a filter or `all`.
+      properties:
+        filter: {$ref: '#/components/schemas/IncidentFilter', description: 'The same filter as in the incident search. A property without a value, such as an empty $in, is rejected'}
+        all: {type: boolean, description: 'True selects everything, in place of a filter.'}
+        expectedCount: {type: integer, format: int64, description: 'The request changes nothing, and gets 409, unless this is the `selectedCount` of its dry run.'}
+        operationReference: {type: integer, format: int64}
+        withCurrentInputs: {type: boolean, description: 'If true, the input mappings of the element are evaluated again before the retry. If they fail or cannot take effect, the item fails'}
+    IncidentVariableRequest:
+      type: object
+      description: The server rejects a request without a filter or `all`, and one without exactly one of `value` and `expression`.
+      required: [name]
+      properties:
+        filter: {$ref: '#/components/schemas/IncidentFilter', description: 'The same filter as in the incident search. A property without a value, such as an empty $in, is rejected'}
+        all: {type: boolean, description: 'True selects everything, in place of a filter.'}
+        expectedCount: {type: integer, format: int64, description: 'The request changes nothing, and gets 409, unless this is the `selectedCount` of its dry run.'}
+        operationReference: {type: integer, format: int64}
+        name: {type: string}
+        value: {description: 'Any JSON value, including null.'}
+        expression: {type: string, description: 'FEEL, with or without a leading `=`. It is evaluated in the scope of each incident.'}
+        retry: {type: boolean, description: 'If true, each incident is resolved after its variable is set. Input mappings are evaluated again, unless that is impossible or would overwrite the variable. The items of suspended instances fail without a change.'}
+    IncidentVariablePreview:
+      type: object
+      required: [selectedCount, triedCount, failedCount, sharedCount, changes, failures]
+      properties:
+        selectedCount: {type: integer, description: The number to send as expectedCount.}
+        triedCount: {type: integer, description: The other counts are about this many incidents.}
+        failedCount: {type: integer}
+        sharedCount: {type: integer, description: The incidents whose variable would already be set for another one.}
+        changes: {type: array, description: The first 10 changes., items: {$ref: '#/components/schemas/IncidentVariableChange'}}
+        failures: {type: array, description: The 10 most frequent reasons., items: {$ref: '#/components/schemas/IncidentVariableFailure'}}
+    IncidentVariableChange:
+      type: object
+      required: [incidentKey, processInstanceKey, scopeKey, scopeElementId, oldValue, newValue, warnings]
+      properties:
+        incidentKey: {$ref: '#/components/schemas/Key'}
+        processInstanceKey: {$ref: '#/components/schemas/Key'}
+        scopeKey: {$ref: '#/components/schemas/Key'}
+        scopeElementId: {type: string}
+        oldValue: {type: [string, 'null'], description: 'JSON text, or null for a new variable. Text after 500 characters is replaced by `…`.'}
+        newValue: {type: string, description: 'JSON text, cut in the same way.'}
+        warnings: {type: array, items: {type: string}}
+    IncidentVariableFailure:
+      type: object
+      required: [message, details, count, processInstanceKeys]
+      properties:
+        message: {type: string, description: The error message that the items would get.}
+        details: {type: array, items: {type: string}, description: 'What the evaluation reported for the first of them. The items do not store this, because it can quote values.'}
+        count: {type: integer}
+        processInstanceKeys: {type: array, items: {$ref: '#/components/schemas/Key'}, description: The first 10 instances.}
     ChangePreview:
       type: object
       required: [selectedCount, matches]
@@ -4088,6 +4205,28 @@ components:
       required: [items, page]
       properties:
         items: {type: array, items: {$ref: '#/components/schemas/ErrorElementStatistics'}}
+        page: {$ref: '#/components/schemas/FoundPage'}
+    IncidentGroup:
+      type: object
+      required: [groupId, errorCause, errorType, tenantId, processDefinitionId, processDefinitionName, elementId, elementName, incidentCount, firstOccurrence, lastOccurrence, trend]
+      properties:
+        groupId: {type: string, description: 'A short hash of the cause, error type, tenant, process and element.'}
+        errorCause: {type: string, description: 'The first line of the error message and the warnings of its expression, with `#` in place of numbers and IDs, and `…` in place of quoted values. If the first line ends with a colon, the last line follows.'}
+        errorType: {type: string}
+        tenantId: {type: string}
+        processDefinitionId: {type: string}
+        processDefinitionName: {type: [string, 'null']}
+        elementId: {type: string}
+        elementName: {type: [string, 'null']}
+        incidentCount: {type: integer, format: int64}
+        firstOccurrence: {type: [string, 'null'], format: date-time, description: When the oldest active incident of the group was raised.}
+        lastOccurrence: {type: [string, 'null'], format: date-time}
+        trend: {type: array, items: {type: integer, format: int64}, description: 'How many of the active incidents were raised in each of the last 24 hours, oldest first.'}
+    IncidentGroupPage:
+      type: object
+      required: [items, page]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/IncidentGroup'}}
         page: {$ref: '#/components/schemas/FoundPage'}
     ErrorPatternStatistics:
       type: object
@@ -6192,6 +6331,7 @@ components:
         jobKey: {$ref: '#/components/schemas/Comparison'}
         tenantId: {$ref: '#/components/schemas/Comparison'}
         errorPattern: {$ref: '#/components/schemas/Comparison'}
+        errorCause: {$ref: '#/components/schemas/Comparison'}
         $or: {type: array, items: {$ref: '#/components/schemas/IncidentFilter'}}
     Job:
       type: object

@@ -227,6 +227,7 @@ final class LimitsPage {
       case EXPRESSION_TERMS ->
           "total of all files in a deployment, including words in strings; " + GROWS;
       case VARIABLE_NAME,
+          BATCH_VALUE,
           SEARCH_VALUES,
           FILTER_VALUES,
           SORT_FIELDS,

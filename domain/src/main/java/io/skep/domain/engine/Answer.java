@@ -4,6 +4,7 @@ import io.skep.domain.encoding.SealedForm;
 import io.skep.domain.engine.admin.backup.ClusterIdentity;
 import io.skep.domain.engine.admin.clock.ClockSetting;
 import io.skep.domain.engine.admin.purge.PurgeCommand.SentUpTo;
+import io.skep.domain.engine.operation.batch.UpdatedScope;
 import io.skep.domain.engine.operation.dryrun.Effect;
 import io.skep.domain.engine.operation.dryrun.InstanceFate;
 import io.skep.domain.engine.operation.transfer.Finding;
@@ -28,6 +29,7 @@ public sealed interface Answer extends PartitionResponse
         Answer.InstanceCompleted,
         Answer.AlreadyRestarted,
         Answer.ChangeTried,
+        Answer.VariableUpdateTried,
         Answer.DecisionEvaluated,
         Answer.ExpressionEvaluated,
         Answer.ClusterVariableDescribed,
@@ -107,6 +109,22 @@ public sealed interface Answer extends PartitionResponse
       int omittedEffects,
       int newIncidents,
       boolean isUnfinished)
+      implements Answer {}
+
+  /// What a batch would do to a variable for one incident. Long texts are cut, and end with `…`.
+  ///
+  /// @param failure why the item would fail; if empty, the variable would be set
+  /// @param scope where it would be set; may be `null` after a failure
+  /// @param oldValue JSON text; empty if the scope has no such variable
+  /// @param newValue JSON text
+  /// @param warnings of the evaluation, or why it has failed
+  record VariableUpdateTried(
+      String failure,
+      UpdatedScope scope,
+      String scopeElementId,
+      String oldValue,
+      String newValue,
+      List<String> warnings)
       implements Answer {}
 
   record DecisionEvaluated(DecisionResult result) implements Answer {}

@@ -15,6 +15,7 @@ import io.skep.domain.engine.kernel.outbox.OutboxCommand.TakeMessage;
 import io.skep.domain.engine.operation.batch.BatchCommand.EndBatchItem;
 import io.skep.domain.engine.operation.batch.Batches;
 import io.skep.domain.engine.operation.batch.RunningBatch;
+import io.skep.domain.engine.operation.batch.VariableUpdates;
 import io.skep.domain.engine.operation.transfer.ImportCommand.ReviewReceipt;
 import io.skep.domain.engine.process.deployment.DeploymentCommand.EndDistribution;
 import io.skep.domain.engine.process.job.JobCommand.ReleaseJob;
@@ -23,6 +24,7 @@ import io.skep.domain.engine.process.message.MessageCommand.ExpireMessage;
 import io.skep.domain.engine.process.timer.TimerCommand;
 import io.skep.domain.engine.process.timer.TimerCommand.TriggerStart;
 import io.skep.domain.engine.process.timer.TimerCommand.TriggerTimer;
+import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
 /// Runs the commands that the [Engine] splits into many turns: due timers, messages from other
@@ -42,6 +44,9 @@ final class BackgroundWork {
   private final Turn turn;
   private final Outcome outcome;
   private final TurnRunner runner;
+
+  /// The steps that the expressions of variable updates have taken in the current command.
+  private long batchSteps;
 
   BackgroundWork(Turn turn, Outcome outcome, TurnRunner runner) {
     this.state = turn.state();
@@ -111,10 +116,12 @@ final class BackgroundWork {
   /// Runs each batch item in its own turn, and records a rejection as the item's failure.
   void continueBatches(long seed) {
     long enough = runner.position() + MAX_DUE_RECORDS;
-    for (int i = 0; i < MAX_DUE && runner.position() < enough; i++) {
+    batchSteps = 0;
+    for (int i = 0;
+        i < MAX_DUE && runner.position() < enough && batchSteps <= Turn.LONG_STEPS;
+        i++) {
       RunningBatch batch = Batches.runnable(state);
       if (batch == null) break;
-      String failure = "";
       long reference = batch.work().operationReference();
       var context =
           new CommandContext(
@@ -130,17 +137,57 @@ final class BackgroundWork {
               reference);
       turn.sender().use(context, batch.key());
       turn.referToBatch(batch.key(), reference);
-      for (Command command : Batches.commandsFor(batch, state)) {
-        runner.run(command, seed ^ requireNonNull(batch.next()).key(), -1, -1);
-        if (!(outcome.answer instanceof Rejection rejection)) continue;
-        failure = rejection.message();
-        break;
-      }
+      long itemSeed = seed ^ requireNonNull(batch.next()).key();
+      EndBatchItem end =
+          batch.work().variableUpdate() == null
+              ? new EndBatchItem(
+                  batch.key(), runAll(Batches.commandsFor(batch, state), itemSeed), null)
+              : updateVariable(batch, itemSeed);
       // The item has asked another partition, and runs again after the answer.
       if (outcome.answer instanceof Answer.Redirected && Batches.runnable(state) == null) break;
       turn.sender().use(context.withPermissions(null), batch.key());
-      runner.run(new EndBatchItem(batch.key(), failure), seed, -1, -1);
+      runner.run(end, seed, -1, -1);
     }
     outcome.answer = new Answer.Done(-1);
+  }
+
+  /// Runs commands until one is rejected, and returns its message; empty if none is.
+  private String runAll(List<Command> commands, long seed) {
+    for (Command command : commands) {
+      runner.run(command, seed, -1, -1);
+      if (outcome.answer instanceof Rejection rejection) return rejection.message();
+    }
+    return "";
+  }
+
+  private EndBatchItem updateVariable(RunningBatch batch, long seed) {
+    VariableUpdates.Decision decision =
+        runner.inspect(seed, () -> VariableUpdates.decide(batch, turn));
+    batchSteps += turn.expressionSteps();
+    return switch (decision) {
+      case null ->
+          new EndBatchItem(
+              batch.key(), "Expected to set a variable, but met a fault in the engine", null);
+      case VariableUpdates.Refused refused -> new EndBatchItem(batch.key(), refused.reason(), null);
+      case VariableUpdates.Accepted accepted -> setAndRetry(batch, accepted, seed);
+    };
+  }
+
+  private EndBatchItem setAndRetry(
+      RunningBatch batch, VariableUpdates.Accepted accepted, long seed) {
+    Command change = accepted.change();
+    String failure = change == null ? "" : runAll(List.of(change), seed);
+    if (!failure.isEmpty()) return new EndBatchItem(batch.key(), failure, null);
+    long incidentKey = requireNonNull(batch.next()).key();
+    // The new value may have triggered a conditional event that has ended the incident.
+    if (requireNonNull(batch.work().variableUpdate()).retries()
+        && state.incidents().get(incidentKey) != null)
+      failure = runAll(Batches.resolve(incidentKey, accepted.withCurrentInputs(), state), seed);
+    return new EndBatchItem(
+        batch.key(),
+        failure.isEmpty()
+            ? ""
+            : "The variable was set, but the incident was not retried. " + failure,
+        change == null ? null : accepted.scope());
   }
 }

@@ -106,6 +106,27 @@ public final class Evaluator {
     }
   }
 
+  /// Like [#evaluateForClient], for a client that may not read all variables of the scope.
+  ///
+  /// @param hiddenLocal names of the element's own variables that the expression does not see
+  /// @param isReadable is asked for each variable that the expression reads; the others are `null`
+  public Evaluation evaluateRestricted(
+      Expression expression,
+      ElementInstance self,
+      List<String> hiddenLocal,
+      Predicate<String> isReadable,
+      Predicate<String> isSeen) {
+    context.hideLocal(hiddenLocal);
+    context.restrictTo(isReadable);
+    try {
+      return evaluateForClient(
+          expression, self.key(), Turn.nothing(), self.definition().tenantId(), isSeen);
+    } finally {
+      context.restrictTo(null);
+      context.hideLocal(List.of());
+    }
+  }
+
   /// The secret references in the result of the last input mappings or client expression.
   public List<SecretPlace> placedSecrets() {
     return context.placed();

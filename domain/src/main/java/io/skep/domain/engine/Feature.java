@@ -455,6 +455,8 @@ public enum Feature {
 
   /// The resolution of an incident can evaluate the element's input mappings again.
   RETRY_WITH_CURRENT_INPUTS(17),
+  /// A batch operation can set a variable for each of its incidents.
+  BATCH_VARIABLE_UPDATES(17),
 
   /// A change of variables or of a cluster variable can name the values that it expects.
   EXPECTED_VALUES(17),

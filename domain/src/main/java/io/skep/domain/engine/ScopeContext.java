@@ -33,6 +33,7 @@ final class ScopeContext implements EvaluationContext {
 
   private JsonObject more = JsonObject.empty();
   private List<String> hiddenLocal = List.of();
+  private Predicate<String> isReadable;
   private Function<String, byte[]> targets;
   private long scopeKey;
   private long nowMs;
@@ -142,6 +143,12 @@ final class ScopeContext implements EvaluationContext {
     hiddenLocal = names;
   }
 
+  /// @param isReadable selects the variables that expressions see, until it is called again; `null`
+  ///   for all
+  void restrictTo(Predicate<String> isReadable) {
+    this.isReadable = isReadable;
+  }
+
   /// @param targets as [#target], until it is called again; `null` for what is visible
   void writeTo(Function<String, byte[]> targets) {
     this.targets = targets;
@@ -202,6 +209,7 @@ final class ScopeContext implements EvaluationContext {
 
   @Override
   public byte[] variable(String name) {
+    if (isReadable != null && !isReadable.test(name)) return null;
     byte[] value = own(name);
     if (value == null && name.equals(ABOUT)) value = about(processInstanceKey());
     ExpressionObserver observer = state.observer();

@@ -17,6 +17,7 @@ import io.skep.domain.engine.process.job.quota.Quotas;
 import io.skep.domain.engine.process.signal.SignalChains;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -93,6 +94,22 @@ final class TurnRunner {
     outcome.releasedQueues.clear();
     outcome.hasMail = false;
     outcome.answer = answer;
+  }
+
+  /// Runs a decision in a turn that leaves no trace, and returns its result; `null` after a bug.
+  <T> @Nullable T inspect(long seed, Supplier<T> decision) {
+    begin(seed, -1, -1);
+    try {
+      return decision.get();
+    } catch (ArchiveException e) {
+      throw e;
+    } catch (RuntimeException bug) {
+      outcome.fault = bug;
+      return null;
+    } finally {
+      state.undoTurn();
+      outcome.rollback();
+    }
   }
 
   /// Runs a command as one turn.

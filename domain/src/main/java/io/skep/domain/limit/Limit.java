@@ -15,6 +15,7 @@ public enum Limit {
   IMPORTED_INSTANCES(1_000, "instances in an import"),
   PROPERTIES(100_000, "properties in the body of a command"),
   SEARCH_VALUES(110_000, "JSON values in the body of a search or a batch operation"),
+  BATCH_VALUE(65_536, "bytes in the value or expression that a batch operation sets"),
   FILTER_CONDITIONS(2_000, "conditions in a filter"),
   FILTER_VALUES(100_000, "values of $in and $notIn in a filter"),
   SORT_FIELDS(32, "fields to sort by"),

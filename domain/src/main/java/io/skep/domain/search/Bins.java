@@ -18,6 +18,11 @@ public sealed interface Bins {
     }
   }
 
+  /// One bin for a whole group, identified by its earliest or latest date. Each database has its
+  /// own bin, or several, so the caller takes the lowest or highest of a group's bins, and adds
+  /// their counts.
+  record OfExtreme(Field date, boolean isLatest) implements Bins {}
+
   /// Bins over the duration between two dates, which get wider for longer durations. They begin at
   /// round decimal numbers, so that a one-minute timer is reported as one minute. An end before the
   /// start counts as 0.

@@ -27,6 +27,7 @@ public final class QueryForm {
 
   private static final int DATE_BINS = 1;
   private static final int DURATION_BINS = 2;
+  private static final int EXTREME_BINS = 3;
 
   private static final int ALL = 1;
   private static final int ANY = 2;
@@ -217,6 +218,8 @@ public final class QueryForm {
     switch (bins) {
       case Bins.OfDate(Field date, long fromMs, long widthMs) ->
           out.writeByte(DATE_BINS).writeText(date.name()).writeLong(fromMs).writeLong(widthMs);
+      case Bins.OfExtreme(Field date, boolean isLatest) ->
+          out.writeByte(EXTREME_BINS).writeText(date.name()).writeBoolean(isLatest);
       case Bins.OfDuration(Field start, Field end) ->
           out.writeByte(DURATION_BINS).writeText(start.name()).writeText(end.name());
     }
@@ -226,6 +229,7 @@ public final class QueryForm {
     int kind = in.readByte();
     Field first = field(entity, in.readText());
     if (kind == DURATION_BINS) return new Bins.OfDuration(first, field(entity, in.readText()));
+    if (kind == EXTREME_BINS) return new Bins.OfExtreme(first, in.readBoolean());
     if (kind != DATE_BINS) throw new CorruptStateException("Expected bins, but it is " + kind);
     try {
       return new Bins.OfDate(first, in.readLong(), in.readLong());

@@ -1,6 +1,10 @@
 package io.skep.domain.view;
 
+import io.skep.domain.engine.process.incident.Incidents;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Removes instance-specific values from error messages, so that incidents with the same cause can
 /// be counted together.
@@ -26,19 +30,86 @@ public final class ErrorPatterns {
               + "|\\b(?=\\p{XDigit}*\\d)\\p{XDigit}{8,}\\b(?![.,]\\d)"
               + "|\\d++(?:[.,]\\d++)*+");
 
+  /// A cause has at most this many distinct warnings, from the first [#MOST_WARNINGS_READ].
+  private static final int MOST_WARNINGS = 5;
+
+  private static final int MOST_WARNINGS_READ = 50;
+
+  /// These come from the model, so their numbers distinguish causes.
+  private static final Pattern OF_MODEL =
+      Pattern.compile("(?:expression|with name|entry found with key|function) '[^']*+'");
+
+  /// A string, list or context that a warning quotes, and the members that it lists. Each may be
+  /// cut.
+  private static final Pattern QUOTED_VALUE =
+      Pattern.compile("'([\"\\[{]).*?(?:[\"\\]}]'|$)|\\. Available (?:keys|properties):.*");
+
   private ErrorPatterns() {}
+
+  /// The pattern by which incidents are grouped. It extends [#of] by the lines that hold the cause:
+  /// the warnings of an evaluation without the values that they quote, or the last line if the
+  /// first ends with a colon.
+  public static String causeOf(String message) {
+    int at = message.indexOf(Incidents.WARNINGS);
+    if (at < 0) {
+      String text = message.strip();
+      String first = patternOf(text.lines().findFirst().orElse(""));
+      int lastLine = text.lastIndexOf('\n');
+      return lastLine < 0 || !first.endsWith(":")
+          ? first
+          : first + "\n" + patternOf(text.substring(lastLine + 1));
+    }
+    Stream<String> warnings =
+        message
+            .substring(at + Incidents.WARNINGS.length())
+            .lines()
+            // Any other line continues a quoted value.
+            .filter(line -> line.startsWith("["))
+            .limit(MOST_WARNINGS_READ)
+            .map(line -> patternOf(withoutValues(line)))
+            .distinct()
+            .limit(MOST_WARNINGS);
+    String problem = cut(message.substring(0, at)).replaceAll("\\s+", " ");
+    return Stream.concat(Stream.of(patternOf(problem)), warnings).collect(Collectors.joining("\n"));
+  }
+
+  /// Keeps the types of the values, which is what a warning is about.
+  private static String withoutValues(String warning) {
+    return QUOTED_VALUE
+        .matcher(warning)
+        .replaceAll(
+            found ->
+                switch (found.group(1)) {
+                  case null -> "";
+                  case "[" -> "'[…]'";
+                  case "{" -> "'{…}'";
+                  default -> "'\"…\"'";
+                });
+  }
+
+  private static String patternOf(String line) {
+    String text = cut(line.strip());
+    var pattern = new StringBuilder();
+    int from = 0;
+    for (Matcher kept = OF_MODEL.matcher(text); kept.find(); from = kept.end())
+      pattern.append(withoutNumbers(text.substring(from, kept.start()))).append(kept.group());
+    return pattern.append(withoutNumbers(text.substring(from))).toString();
+  }
 
   /// The first line that is not blank, with `#` for each number, UUID and hexadecimal id. HTTP
   /// status codes stay, because they name different causes.
   public static String of(String message) {
     String line = message.stripLeading().lines().findFirst().orElse("");
-    if (line.length() > MOST_CHARS) {
-      boolean isWithinPair = Character.isLowSurrogate(line.charAt(MOST_CHARS));
-      line = line.substring(0, isWithinPair ? MOST_CHARS - 1 : MOST_CHARS);
-    }
-    return VARYING
-        .matcher(line)
-        .replaceAll(found -> found.group("status") == null ? "#" : "$0")
-        .strip();
+    return withoutNumbers(cut(line)).strip();
+  }
+
+  private static String cut(String line) {
+    if (line.length() <= MOST_CHARS) return line;
+    boolean isWithinPair = Character.isLowSurrogate(line.charAt(MOST_CHARS));
+    return line.substring(0, isWithinPair ? MOST_CHARS - 1 : MOST_CHARS);
+  }
+
+  private static String withoutNumbers(String text) {
+    return VARYING.matcher(text).replaceAll(found -> found.group("status") == null ? "#" : "$0");
   }
 }

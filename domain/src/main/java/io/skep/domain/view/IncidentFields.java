@@ -43,5 +43,8 @@ public final class IncidentFields {
 
   public static final TypedField<String> ELEMENT_NAME = FIELDS.text("elementName");
 
+  /// See [ErrorPatterns#causeOf].
+  public static final TypedField<String> ERROR_CAUSE = FIELDS.text("errorCause", FILTER);
+
   private IncidentFields() {}
 }

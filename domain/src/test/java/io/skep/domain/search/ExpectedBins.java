@@ -13,6 +13,7 @@ public final class ExpectedBins {
   /// Returns the lowest value of an item's bin in milliseconds, or `null` if the item lacks a date.
   public static @Nullable Long of(Bins bins, Hit item) {
     return switch (bins) {
+      case Bins.OfExtreme(Field date, _) -> (Long) item.value(date);
       case Bins.OfDate(Field date, long fromMs, long widthMs) ->
           item.value(date) instanceof Long ms ? fromMs + (ms - fromMs) / widthMs * widthMs : null;
       case OfDuration(Field start, Field end) ->

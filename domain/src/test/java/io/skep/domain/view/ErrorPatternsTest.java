@@ -3,6 +3,7 @@ package io.skep.domain.view;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ErrorPatternsTest {
@@ -35,6 +36,58 @@ class ErrorPatternsTest {
     assertEquals("Order # not found", ErrorPatterns.of("Order 404 not found"));
     assertEquals("Status #, status #", ErrorPatterns.of("Status 4011, status 401.5"));
     assertEquals("No http://#/a", ErrorPatterns.of("No http://192.168.0.1/a"));
+  }
+
+  private static String causeOf(String... warnings) {
+    return ErrorPatterns.causeOf(
+        "Expected result of the expression 'amount >\n 100' to be 'BOOLEAN', but was 'NULL'. The evaluation reported the following warnings:\n"
+            + String.join("\n", warnings));
+  }
+
+  @Test
+  void shouldKeepTheWarningsInACause() {
+    assertEquals(
+        """
+        Expected result of the expression 'amount > 100' to be 'BOOLEAN', but was 'NULL'.
+        [NO_VARIABLE_FOUND] No variable found with name 'line2'
+        [NOT_COMPARABLE] Can't compare 'null' with '#'""",
+        causeOf(
+            "[NO_VARIABLE_FOUND] No variable found with name 'line2'",
+            "[NOT_COMPARABLE] Can't compare 'null' with '100'",
+            "[NOT_COMPARABLE] Can't compare 'null' with '200'"));
+  }
+
+  @Test
+  void shouldKeepOnlyTheTypeOfAValueInAWarning() {
+    Map.of(
+            "\"sixty\"", "\"…\"",
+            "\"it's 6\"", "\"…\"",
+            "[1, \"a\"]", "[…]",
+            "{a:{b:1}}", "{…}")
+        .forEach(
+            (value, type) ->
+                assertEquals(
+                    "[NOT_COMPARABLE] Can't compare '%s' with '#'".formatted(type),
+                    causeOf("[NOT_COMPARABLE] Can't compare '%s' with '100'".formatted(value))
+                        .lines()
+                        .toList()
+                        .getLast()));
+    assertEquals(
+        causeOf(
+            "[NO_CONTEXT_ENTRY_FOUND] No context entry found with key 'b'. Available keys: 'c'"),
+        causeOf(
+            "[NO_CONTEXT_ENTRY_FOUND] No context entry found with key 'b'. Available keys: 'd', 'e'"));
+  }
+
+  @Test
+  void shouldContinueACauseOnlyAfterAColon() {
+    assertEquals(
+        "Refused order #", ErrorPatterns.causeOf("Refused order 17\n\tat Payment.java:12"));
+    assertEquals(
+        "Traceback (most recent call last):\nKeyError: 'iban'",
+        ErrorPatterns.causeOf(
+            "Traceback (most recent call last):\n  File \"a.py\", line 3\nKeyError: 'iban'\n"));
+    assertEquals("", ErrorPatterns.causeOf(" "));
   }
 
   @Test

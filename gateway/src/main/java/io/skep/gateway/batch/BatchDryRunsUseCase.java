@@ -20,7 +20,7 @@ import java.util.concurrent.CompletionStage;
 /// clients are served in between.
 final class BatchDryRunsUseCase implements BatchDryRuns {
   private static final long CONFIGURED_TIMEOUT = 0;
-  private static final int AT_ONCE = 32;
+  static final int AT_ONCE = 32;
 
   /// A dry run changes nothing, so it is retried whenever its answer is missing.
   private static final int ATTEMPTS = 3;
@@ -52,7 +52,7 @@ final class BatchDryRunsUseCase implements BatchDryRuns {
     List<CompletableFuture<Answer>> answers =
         some.stream()
             .map(item -> new DryRun(work.changeOf(item.processInstanceKey())))
-            .map(dryRun -> ask(scope.restrict(dryRun), ATTEMPTS))
+            .map(dryRun -> ask(scope.restrict(dryRun)))
             .toList();
     return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
         .thenRun(
@@ -60,6 +60,11 @@ final class BatchDryRunsUseCase implements BatchDryRuns {
               for (int i = 0; i < some.size(); i++)
                 counts.add(some.get(i).processInstanceKey(), answers.get(i).join());
             });
+  }
+
+  /// Sends a command that changes nothing.
+  CompletableFuture<Answer> ask(Command command) {
+    return ask(command, ATTEMPTS);
   }
 
   private CompletableFuture<Answer> ask(Command command, int attempts) {

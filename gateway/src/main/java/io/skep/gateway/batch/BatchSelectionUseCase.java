@@ -112,6 +112,7 @@ final class BatchSelectionUseCase implements BatchSelection {
   private static Entity entityOf(BatchType type) {
     return switch (type) {
       case UPDATE_JOB -> Entity.JOB;
+      case UPDATE_VARIABLE -> Entity.INCIDENT;
       case RESCHEDULE_TIMER, TRIGGER_TIMER -> Entity.TIMER;
       case DELETE_DECISION_INSTANCE -> Entity.DECISION_INSTANCE;
       default -> Entity.PROCESS_INSTANCE;
@@ -130,6 +131,8 @@ final class BatchSelectionUseCase implements BatchSelection {
       case DELETE_PROCESS_INSTANCE -> among(Instances.ENDED_STATES, filter);
       case RESOLVE_INCIDENT ->
           Condition.all(running(filter), ProcessInstanceFields.HAS_INCIDENT.equalTo(true));
+      case UPDATE_VARIABLE ->
+          Condition.all(IncidentFields.STATE.equalTo(IncidentState.ACTIVE), filter);
       case UPDATE_JOB -> Condition.all(JobFields.END_TIME.exists(false), filter);
       case RESCHEDULE_TIMER, TRIGGER_TIMER, DELETE_DECISION_INSTANCE -> filter;
     };
@@ -149,6 +152,7 @@ final class BatchSelectionUseCase implements BatchSelection {
           case DELETE_DECISION_INSTANCE -> DECISION_DEFINITION_ID;
           case RESCHEDULE_TIMER, TRIGGER_TIMER -> TimerFields.PROCESS_DEFINITION_ID;
           case UPDATE_JOB -> JobFields.PROCESS_DEFINITION_ID;
+          case UPDATE_VARIABLE -> IncidentFields.PROCESS_DEFINITION_ID;
           default -> PROCESS_DEFINITION_ID;
         });
   }

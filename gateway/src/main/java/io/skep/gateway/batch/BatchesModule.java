@@ -4,6 +4,7 @@ import dagger.Binds;
 import dagger.Module;
 import io.skep.port.in.BatchDryRuns;
 import io.skep.port.in.Batches;
+import io.skep.port.in.IncidentVariables;
 import io.skep.port.in.InstanceDeletion;
 import io.skep.port.in.query.BatchSelection;
 import io.skep.port.in.query.ResourceHistory;
@@ -16,6 +17,9 @@ public interface BatchesModule {
 
   @Binds
   BatchDryRuns batchDryRuns(BatchDryRunsUseCase useCase);
+
+  @Binds
+  IncidentVariables incidentVariables(IncidentVariablesUseCase useCase);
 
   @Binds
   InstanceDeletion instanceDeletion(InstanceDeletionUseCase useCase);

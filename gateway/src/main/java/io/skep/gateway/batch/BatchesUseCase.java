@@ -194,6 +194,11 @@ final class BatchesUseCase implements Batches {
         .thenApply(
             reply -> {
               if (reply instanceof Reply.Answered(Done(long key))) return key;
+              // The expression of a variable update is not valid.
+              if (command.work().variableUpdate() != null
+                  && reply instanceof Reply.Answered(Rejection rejection)
+                  && rejection.reason() == Rejection.Reason.INVALID_ARGUMENT)
+                throw new QueryRejectedException(rejection.reason(), rejection.message());
               throw refused(reply);
             });
   }

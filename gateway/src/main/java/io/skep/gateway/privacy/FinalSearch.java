@@ -129,9 +129,19 @@ final class FinalSearch {
     if (!readsRest)
       receipt.notSearched(
           "identity data, and the stored responses that were not erased, because the caller cannot read the whole audit log of all tenants");
+    // Each partition has a part of a batch operation.
+    var batchKeys = new HashSet<Long>();
     for (StateSearch.Found found : inState.found()) {
-      if (!(found.part() == StateSearch.Part.BUFFERED_MESSAGES ? readsMessages : readsRest))
-        continue;
+      boolean isReadable =
+          switch (found.part()) {
+            case BUFFERED_MESSAGES -> readsMessages;
+            // Another search has reported it if the caller cannot read them.
+            case BATCH_OPERATIONS ->
+                ReadRule.readsAll(scope.grants(), Entity.BATCH_OPERATION)
+                    && batchKeys.add(found.key());
+            case STORED_RESPONSES, IDENTITIES -> readsRest;
+          };
+      if (!isReadable) continue;
       String key = Long.toString(found.key());
       Reason reason = found.isWord() ? Reason.NOT_SELECTED : Reason.PART_OF_WORD;
       switch (found.part()) {
@@ -143,6 +153,8 @@ final class FinalSearch {
                 state.areResponsesErasable() ? reason : Reason.RETAINED,
                 "",
                 found.expiresAtMs());
+        case BATCH_OPERATIONS ->
+            receipt.add(Entity.BATCH_OPERATION.path(), Reason.IN_OPERATION, key, 0);
         case IDENTITIES -> receipt.add("identity-data", Reason.MANAGED, "", 0);
       }
     }

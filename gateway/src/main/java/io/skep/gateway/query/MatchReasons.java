@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.skep.domain.view.Entity;
+import io.skep.domain.view.IncidentFields;
 import io.skep.domain.view.JobFields;
 import io.skep.domain.view.ProcessInstanceFields;
 import io.skep.domain.view.TimerFields;
@@ -54,6 +55,7 @@ public final class MatchReasons {
         (Long) hit.value(requireNonNull(entity.processInstanceField())),
         switch (entity) {
           case PROCESS_INSTANCE -> ProcessInstanceFields.PROCESS_DEFINITION_ID.of(hit);
+          case INCIDENT -> IncidentFields.PROCESS_DEFINITION_ID.of(hit);
           case JOB -> JobFields.PROCESS_DEFINITION_ID.of(hit);
           case TIMER -> TimerFields.PROCESS_DEFINITION_ID.of(hit);
           default -> null;

@@ -25,6 +25,7 @@ import io.skep.policy.access.PermissionBypass;
 import io.skep.port.in.TenantScope;
 import io.skep.port.in.query.InstanceStatistics;
 import io.skep.port.in.query.Queries;
+import io.skep.port.out.Clock;
 import jakarta.inject.Inject;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -37,9 +38,11 @@ import java.util.concurrent.CompletionStage;
 /// Statistics of process instances, computed from counts of the history.
 final class InstanceStatisticsUseCase implements InstanceStatistics {
   private final Queries queries;
+  private final Clock clock;
 
   @Inject
-  InstanceStatisticsUseCase(Queries queries) {
+  InstanceStatisticsUseCase(Queries queries, Clock clock) {
+    this.clock = clock;
     this.queries = queries;
   }
 
@@ -224,6 +227,11 @@ final class InstanceStatisticsUseCase implements InstanceStatistics {
             IncidentFields.ELEMENT_ID,
             IncidentFields.ELEMENT_NAME)
         .thenApply(InstanceStatisticsUseCase::stoppedAt);
+  }
+
+  @Override
+  public CompletionStage<List<IncidentGroup>> incidentGroups(TenantScope scope, Condition filter) {
+    return IncidentGroups.find(queries, scope, filter, clock.nowMs());
   }
 
   /// An element may have another name in each version.

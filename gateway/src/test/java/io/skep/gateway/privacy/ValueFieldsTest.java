@@ -38,6 +38,7 @@ class ValueFieldsTest {
           "correlated-message-subscriptions.businessId",
           "decision-instances.businessId",
           "incidents.errorPattern",
+          "incidents.errorCause",
           "cluster-variables.metadataKeys",
           "deployed-files.name",
           "deployed-files.text",

@@ -89,7 +89,7 @@ public final class QueryFixture {
     files = new DefinitionFilesUseCase(queries);
     selection = BatchUseCases.selection(queries, trees);
     jobs = StatisticsUseCases.jobs(queries, () -> completedFuture(statuses));
-    instances = StatisticsUseCases.instances(queries);
+    instances = StatisticsUseCases.instances(queries, time);
     times = StatisticsUseCases.times(queries, () -> completedFuture(statuses));
     usage = StatisticsUseCases.usage(queries);
   }

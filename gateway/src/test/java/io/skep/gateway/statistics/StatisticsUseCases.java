@@ -6,6 +6,7 @@ import io.skep.port.in.query.JobStatistics;
 import io.skep.port.in.query.Queries;
 import io.skep.port.in.query.TimeStatistics;
 import io.skep.port.in.query.UsageStatistics;
+import io.skep.port.out.Clock;
 
 /// Creates the package-private use cases of statistics for tests in other packages.
 public final class StatisticsUseCases {
@@ -15,8 +16,8 @@ public final class StatisticsUseCases {
     return new JobStatisticsUseCase(queries, statuses);
   }
 
-  public static InstanceStatistics instances(Queries queries) {
-    return new InstanceStatisticsUseCase(queries);
+  public static InstanceStatistics instances(Queries queries, Clock clock) {
+    return new InstanceStatisticsUseCase(queries, clock);
   }
 
   public static TimeStatistics times(Queries queries, HistoryStatuses statuses) {

@@ -43,6 +43,8 @@ public record ErasureReceipt(
     RETAINED("It cannot be erased, and expires with its retention period"),
     MANAGED(
         "An erasure does not change settings, users or deployed files. Change or delete it yourself"),
+    IN_OPERATION(
+        "A batch operation sets a variable with the value. Let it end or stop it, and erase again"),
     FILES_PENDING("The brokers are still replacing their files"),
     IN_BACKUP(
         "Backups are not changed. A restore erases the same items again, but not data that had already expired or was deleted"),

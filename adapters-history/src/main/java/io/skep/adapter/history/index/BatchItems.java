@@ -29,6 +29,7 @@ record BatchItems(Batch batch) {
     switch (event) {
       case BatchCreated created -> create(created, timeMs);
       case BatchEvent.BatchFound(_, RunningBatch running) -> find(running);
+      case BatchEvent.BatchScopeUpdated _ -> {}
       case BatchItemEnded ended -> end(ended, timeMs);
       case BatchChanged(long key, BatchStatus status, var left) -> {
         Row row =

@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.IntFunction;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// Where the value of a field comes from for packed items. It is the counterpart of [FieldSource],
@@ -273,14 +274,8 @@ record PackedField(Values values, InGroup inGroup, boolean isFiltered) {
                     start instanceof Long from && end instanceof Long to
                         ? (Object) (to - from)
                         : null)));
-    all.put(
-        IncidentFields.ERROR_PATTERN,
-        computed(
-            items ->
-                row ->
-                    items.values(IncidentFields.ERROR_MESSAGE).apply(row) instanceof String message
-                        ? ErrorPatterns.of(message)
-                        : null));
+    all.put(IncidentFields.ERROR_PATTERN, ofErrorMessage(ErrorPatterns::of));
+    all.put(IncidentFields.ERROR_CAUSE, ofErrorMessage(ErrorPatterns::causeOf));
     all.put(
         SequenceFlowFields.SEQUENCE_FLOW_ID,
         computed(
@@ -306,6 +301,15 @@ record PackedField(Values values, InGroup inGroup, boolean isFiltered) {
             CorrelatedMessageSubscriptionFields.BUSINESS_ID,
             CorrelatedMessageSubscriptionFields.SUBSCRIPTION_KEY)
         .forEach((field, key) -> all.put(field, new PackedField(businessId(key), UNKNOWN, true)));
+  }
+
+  private static PackedField ofErrorMessage(UnaryOperator<String> pattern) {
+    return computed(
+        items ->
+            row ->
+                items.values(IncidentFields.ERROR_MESSAGE).apply(row) instanceof String message
+                    ? pattern.apply(message)
+                    : null);
   }
 
   /// An item has the business ID of its instance, unless that was assigned after the item's key.

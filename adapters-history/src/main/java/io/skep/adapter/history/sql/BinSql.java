@@ -15,6 +15,8 @@ public final class BinSql {
     return switch (bins) {
       case Bins.OfDate(Field date, long fromMs, long widthMs) ->
           "(" + fromMs + ") + " + floor("(" + value.apply(date) + " - (" + fromMs + "))", widthMs);
+      case Bins.OfExtreme(Field date, boolean isLatest) ->
+          (isLatest ? "max(" : "min(") + value.apply(date) + ")";
       case OfDuration(Field start, Field end) ->
           duration("(" + value.apply(end) + " - " + value.apply(start) + ")");
     };
@@ -30,6 +32,7 @@ public final class BinSql {
           value.apply(date) instanceof Long ms
               ? (Long) (fromMs + (ms - fromMs) / widthMs * widthMs)
               : null;
+      case Bins.OfExtreme(Field date, _) -> (Long) value.apply(date);
       case OfDuration(Field start, Field end) ->
           value.apply(start) instanceof Long from && value.apply(end) instanceof Long to
               ? (Long) durationBin(Math.max(0, to - from))

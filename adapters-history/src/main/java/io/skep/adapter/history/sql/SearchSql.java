@@ -1,5 +1,6 @@
 package io.skep.adapter.history.sql;
 
+import io.skep.domain.search.Bins;
 import io.skep.domain.search.Cursor;
 import io.skep.domain.search.Order;
 import io.skep.domain.search.Page;
@@ -82,7 +83,9 @@ public record SearchSql(Dialect dialect, Entity entity, Where where) {
           tally.distinct() == null ? dialect.source(entity, tally.by().get(i), ROW) : null;
       keys.add(source == null ? Integer.toString(i + 1) : source);
     }
-    if (tally.bins() != null) keys.add(Integer.toString(tally.by().size() + 1));
+    // An extreme is an aggregate of its group.
+    if (tally.bins() != null && !(tally.bins() instanceof Bins.OfExtreme))
+      keys.add(Integer.toString(tally.by().size() + 1));
     return sql.add(String.join(", ", keys));
   }
 

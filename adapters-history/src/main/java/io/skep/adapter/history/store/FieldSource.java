@@ -47,6 +47,9 @@ public final class FieldSource {
   /// The name of the function that gives [IncidentFields#ERROR_PATTERN] of a message.
   public static final String ERROR_PATTERN = "error_pattern";
 
+  /// The same for [IncidentFields#ERROR_CAUSE].
+  public static final String ERROR_CAUSE = "error_cause";
+
   private static final String ROOT = ProcessInstanceFields.ROOT_PROCESS_INSTANCE_KEY.name();
 
   /// The entities whose items refer to a process element in `place`.
@@ -139,6 +142,7 @@ public final class FieldSource {
         "(SELECT @.processInstanceKey || '_' || p.elementId FROM place p WHERE p.id = @.place)");
     all.put(ProcessInstanceFields.DURATION, "(@.endDate - @.startDate)");
     all.put(IncidentFields.ERROR_PATTERN, ERROR_PATTERN + "(@.errorMessage)");
+    all.put(IncidentFields.ERROR_CAUSE, ERROR_CAUSE + "(@.errorMessage)");
     all.put(UserTaskFields.TAGS, ofInstance("o.tags"));
     all.put(
         TimerFields.IS_SUSPENDED,

@@ -21,6 +21,8 @@ record EmptyParts(boolean ignoresLists, boolean ignoresNulls, boolean isErasure)
   /// Camunda's Java client sends these with every filter or comparison that has them.
   private static final Set<String> LISTS = Set.of("tags", "variables", "$or", "$in", "$notIn");
 
+  private static final Set<String> PATTERNS = Set.of("incidentErrorPattern", "errorCause");
+
   /// A client that writes null for each unset property has more than this in any filter.
   private static final int MANY_UNSET = 8;
 
@@ -63,7 +65,7 @@ record EmptyParts(boolean ignoresLists, boolean ignoresNulls, boolean isErasure)
         case "variableValue" -> comparison(said, here, isErasure);
         default -> {
           // The pattern of the incidents that have no message.
-          boolean isPattern = name.equals("incidentErrorPattern") && said.isTextual();
+          boolean isPattern = PATTERNS.contains(name) && said.isTextual();
           if (isErasure || !isPattern) comparison(said, here, false);
         }
       }

@@ -1,7 +1,9 @@
 package io.skep.adapter.rest.statistics;
 
 import static io.skep.domain.view.field.FieldType.BOOLEAN;
+import static io.skep.domain.view.field.FieldType.DATE;
 import static io.skep.domain.view.field.FieldType.INTEGER;
+import static io.skep.domain.view.field.FieldType.JSON;
 import static io.skep.domain.view.field.FieldType.KEY;
 import static io.skep.domain.view.field.FieldType.TEXT;
 
@@ -16,6 +18,7 @@ import io.skep.domain.view.field.Condition;
 import io.skep.port.in.TenantScope;
 import io.skep.port.in.access.Operation;
 import io.skep.port.in.query.InstanceStatistics;
+import io.skep.port.in.query.InstanceStatistics.IncidentGroup;
 import io.skep.port.in.query.InstanceStatistics.OfError;
 import io.skep.port.in.query.InstanceStatistics.OfPattern;
 import io.skep.port.in.query.InstanceStatistics.OfProcess;
@@ -72,6 +75,21 @@ public final class InstanceCounts implements RouteTable.Source {
           .add("elementId", TEXT, StoppedAt::elementId)
           .add("elementName", TEXT, StoppedAt::elementName)
           .add("activeInstancesWithErrorCount", INTEGER, StoppedAt::instances);
+  private static final Columns<IncidentGroup> GROUPS =
+      new Columns<IncidentGroup>()
+          .add("groupId", TEXT, IncidentGroup::id)
+          .add("errorCause", TEXT, IncidentGroup::cause)
+          .add("errorType", TEXT, row -> row.errorType().name())
+          .add("tenantId", TEXT, IncidentGroup::tenantId)
+          .add("processDefinitionId", TEXT, IncidentGroup::processId)
+          .add("processDefinitionName", TEXT, IncidentGroup::processName)
+          .add("elementId", TEXT, IncidentGroup::elementId)
+          .add("elementName", TEXT, IncidentGroup::elementName)
+          .add("incidentCount", INTEGER, IncidentGroup::incidents)
+          .add("firstOccurrence", DATE, IncidentGroup::firstMs)
+          .add("lastOccurrence", DATE, IncidentGroup::lastMs)
+          .add("trend", JSON, row -> row.trend().toString().replace(" ", ""));
+
   private static final Columns<WithIncidents> WITH_INCIDENTS =
       new Columns<WithIncidents>()
           .add("processDefinitionId", TEXT, row -> row.definition().id())
@@ -111,6 +129,7 @@ public final class InstanceCounts implements RouteTable.Source {
         .post(
             definitions + "message-subscriptions",
             counts(Entity.MESSAGE_SUBSCRIPTION, statistics::subscriptions, SUBSCRIBED))
+        .post(incidents + "groups", counts(Entity.INCIDENT, statistics::incidentGroups, GROUPS))
         .post(
             incidents + "process-instances-by-error",
             counts(Entity.INCIDENT, statistics::incidentsByError, BY_ERROR))

@@ -18,8 +18,9 @@ public interface BatchSelection {
   /// the instances that they have called, each once. Fails with `INVALID_ARGUMENT` if the filter's
   /// state excludes everything that the type applies to.
   ///
-  /// @param filter on decision instances for [BatchType#DELETE_DECISION_INSTANCE], on jobs or
-  ///   timers for their batch types, and otherwise on process instances
+  /// @param filter on decision instances for [BatchType#DELETE_DECISION_INSTANCE], on incidents for
+  ///   [BatchType#UPDATE_VARIABLE], on jobs or timers for their batch types, and otherwise on
+  ///   process instances
   CompletionStage<List<BatchItem>> select(TenantScope scope, BatchType type, Condition filter);
 
   /// Selects the same items, but fails with `INVALID_STATE` unless [#preview] gives the expected

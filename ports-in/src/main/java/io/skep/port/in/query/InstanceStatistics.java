@@ -1,6 +1,7 @@
 package io.skep.port.in.query;
 
 import io.skep.domain.view.field.Condition;
+import io.skep.domain.view.value.IncidentErrorType;
 import io.skep.port.in.TenantScope;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -56,6 +57,35 @@ public interface InstanceStatistics {
       @Nullable String elementName,
       long instances) {}
 
+  /// The active incidents that have one cause at one element of a process, across all its versions.
+  /// The five components from `cause` to `elementId` select exactly these.
+  ///
+  /// @param id a short hash of those five, by which people can name the group
+  /// @param cause see [io.skep.domain.view.ErrorPatterns#causeOf]
+  /// @param processName in the newest version with such an incident; `null` if it has none
+  /// @param elementName likewise
+  /// @param firstMs when the oldest of the incidents was raised, epoch milliseconds; `null` if the
+  ///   history knows that of none
+  /// @param lastMs the same for the newest
+  /// @param trend how many of them were raised in each of the last [#TREND_HOURS] hours, oldest
+  ///   first
+  record IncidentGroup(
+      String id,
+      String cause,
+      IncidentErrorType errorType,
+      String tenantId,
+      String processId,
+      String elementId,
+      @Nullable String processName,
+      @Nullable String elementName,
+      long incidents,
+      @Nullable Long firstMs,
+      @Nullable Long lastMs,
+      List<Long> trend) {
+    /// The length of a trend.
+    public static final int TREND_HOURS = 24;
+  }
+
   /// One version of a process that has incidents.
   ///
   /// @param instances how many have an active incident
@@ -103,6 +133,11 @@ public interface InstanceStatistics {
   ///
   /// @param filter of incidents
   CompletionStage<List<StoppedAt>> incidentsByElement(TenantScope scope, Condition filter);
+
+  /// Groups the active incidents. The group that began last comes first.
+  ///
+  /// @param filter of incidents
+  CompletionStage<List<IncidentGroup>> incidentGroups(TenantScope scope, Condition filter);
 
   /// Counts the instances with an incident in each version, ordered by process definition key.
   ///

@@ -9,6 +9,8 @@ import io.skep.domain.engine.admin.document.DocumentMetadata;
 import io.skep.domain.engine.admin.erasure.SearchedValues.Match;
 import io.skep.domain.engine.admin.idempotency.StoredKey;
 import io.skep.domain.engine.kernel.due.DueIndex;
+import io.skep.domain.engine.operation.batch.RunningBatch;
+import io.skep.domain.engine.operation.batch.VariableUpdate;
 import io.skep.domain.engine.process.message.Message;
 import io.skep.domain.engine.process.message.MessageContent;
 import java.util.ArrayList;
@@ -41,7 +43,9 @@ public final class StateSearch {
     BUFFERED_MESSAGES(1),
     /// The responses that are stored with idempotency keys.
     STORED_RESPONSES(2),
-    IDENTITIES(3);
+    IDENTITIES(3),
+    /// The values of variable updates that have not ended. They are few, and on the first page.
+    BATCH_OPERATIONS(4);
 
     private final int number;
 
@@ -91,6 +95,7 @@ public final class StateSearch {
   /// @param tenantIds of the caller; empty for all. Identities and most responses have no tenant
   public static Page page(State state, SearchedValues values, List<String> tenantIds, Cursor from) {
     var search = new StateSearch(state, values, Set.of(), tenantIds);
+    if (from.equals(Cursor.START)) search.searchBatches();
     Cursor next = from;
     while (next != null && search.hasRoom()) next = search.step(next);
     return new Page(search.found, next);
@@ -152,6 +157,23 @@ public final class StateSearch {
         message.messageId(),
         message.businessId(),
         message.variables().toString());
+  }
+
+  private void searchBatches() {
+    for (RunningBatch batch : state.batches().all()) {
+      VariableUpdate update = batch.work().variableUpdate();
+      boolean isVisible =
+          tenantIds.isEmpty()
+              || (!batch.tenantIds().isEmpty() && tenantIds.containsAll(batch.tenantIds()));
+      if (update != null && isVisible)
+        search(
+            Part.BATCH_OPERATIONS,
+            batch.key(),
+            0,
+            update.name(),
+            update.value(),
+            update.expression());
+    }
   }
 
   private void searchIdentity(DirectoryEntry entry) {

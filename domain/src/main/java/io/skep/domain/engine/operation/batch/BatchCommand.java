@@ -4,6 +4,7 @@ import io.skep.domain.access.PermissionType;
 import io.skep.domain.access.Permit;
 import io.skep.domain.access.ResourceType;
 import io.skep.domain.cluster.Destination;
+import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
 import io.skep.domain.engine.Feature;
@@ -11,7 +12,9 @@ import io.skep.domain.engine.kernel.audit.Act;
 import io.skep.domain.engine.kernel.audit.Subject;
 import io.skep.domain.engine.kernel.audit.Verb;
 import io.skep.domain.engine.process.deployment.DeploymentPermissions;
+import io.skep.domain.limit.Footprint;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// Commands of batch operations, which process many instances a few at a time, between other
 /// commands.
@@ -28,7 +31,10 @@ public sealed interface BatchCommand extends Command {
                 null, null, command -> new Destination.Fixed(command.partitionId()))
             // Permissions on each item are checked when the item is processed.
             .permissionFrom(
-                c -> List.of(c.work().type().itemPermit()),
+                c ->
+                    c.work().variableUpdate() == null
+                        ? List.of(c.work().type().itemPermit())
+                        : VariableUpdates.PERMITS,
                 (gate, c) ->
                     DeploymentPermissions.checkMigrationTarget(
                         gate, c.work().targetDefinitionKey()))
@@ -47,6 +53,7 @@ public sealed interface BatchCommand extends Command {
     private static final CommandKind OF_TIMERS = KIND.needing(Feature.TIMER_CONTROL);
     private static final CommandKind OF_ERASURE = KIND.needing(Feature.ERASURE_BY_VALUE);
     private static final CommandKind WITH_INPUTS = KIND.needing(Feature.RETRY_WITH_CURRENT_INPUTS);
+    private static final CommandKind OF_VARIABLES = KIND.needing(Feature.BATCH_VARIABLE_UPDATES);
 
     @Override
     public CommandKind kind() {
@@ -54,9 +61,34 @@ public sealed interface BatchCommand extends Command {
       if (work != null && work.isErasure()) return OF_ERASURE;
       return switch (work == null ? null : work.type()) {
         case UPDATE_JOB -> OF_JOBS;
+        case UPDATE_VARIABLE -> OF_VARIABLES;
         case RESCHEDULE_TIMER, TRIGGER_TIMER -> OF_TIMERS;
         case null, default -> work != null && work.hasReferenceOrSuspension() ? EXTENDED : KIND;
       };
+    }
+  }
+
+  /// Reports what a batch would do for one incident, and changes nothing. Answered with
+  /// [io.skep.domain.engine.Answer.VariableUpdateTried].
+  record TryVariableUpdate(long incidentKey, VariableUpdate update) implements BatchCommand {
+    private static final CommandKind KIND =
+        CommandKind.<TryVariableUpdate>to(
+                null, null, c -> new Destination.Fixed(Routing.ofKey(c.incidentKey())))
+            // The decision checks them, as it does for an item of a batch.
+            .permission(VariableUpdates.PERMITS, (_, _) -> {})
+            .notAudited()
+            .runsWhileSuspended()
+            .size(
+                Adds.NOTHING,
+                c ->
+                    Footprint.of(c.update().value())
+                        + Footprint.ofExpression(c.update().expression()))
+            .byKey()
+            .needing(Feature.BATCH_VARIABLE_UPDATES);
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
     }
   }
 
@@ -93,7 +125,9 @@ public sealed interface BatchCommand extends Command {
   /// Records the result of an item.
   ///
   /// @param failure empty if the item succeeded
-  record EndBatchItem(long batchKey, String failure) implements BatchCommand {
+  /// @param updated the scope in which the item has set a variable, else `null`
+  record EndBatchItem(long batchKey, String failure, @Nullable UpdatedScope updated)
+      implements BatchCommand {
     private static final CommandKind KIND = CommandKind.step();
 
     @Override

@@ -30,6 +30,9 @@ public sealed interface BatchEvent extends Event {
   /// this event: the state counts the failed items, but does not record which ones failed.
   record BatchFound(long key, RunningBatch batch) implements BatchEvent {}
 
+  /// The next item has set the batch's variable in a scope.
+  record BatchScopeUpdated(long key, UpdatedScope scope) implements BatchEvent {}
+
   /// An item was processed.
   ///
   /// @param failure why the item failed, empty if it succeeded

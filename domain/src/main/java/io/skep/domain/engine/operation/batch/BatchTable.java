@@ -63,8 +63,11 @@ public final class BatchTable implements Journal.Undoable {
                   created.atMs(),
                   created.permissions(),
                   created.isClient(),
-                  created.audited());
+                  created.audited(),
+                  List.of());
           case BatchEvent.BatchFound found -> found.batch();
+          case BatchEvent.BatchScopeUpdated(_, UpdatedScope scope) ->
+              requireNonNull(before).updating(scope);
           case BatchItemEnded ended ->
               requireNonNull(before).counting(ended.done(), ended.failed());
           case BatchChanged(_, BatchStatus status, _) ->

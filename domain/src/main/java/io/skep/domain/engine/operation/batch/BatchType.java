@@ -20,7 +20,9 @@ public enum BatchType implements Numbered {
   RESUME_PROCESS_INSTANCE(8),
   UPDATE_JOB(9),
   RESCHEDULE_TIMER(10),
-  TRIGGER_TIMER(11);
+  TRIGGER_TIMER(11),
+  /// Sets a variable for an incident, and can then resolve it.
+  UPDATE_VARIABLE(12);
 
   private final int number;
 
@@ -37,7 +39,8 @@ public enum BatchType implements Numbered {
   public Permit itemPermit() {
     return switch (this) {
       case CANCEL_PROCESS_INSTANCE -> CommandPermits.CANCEL_INSTANCE;
-      case RESOLVE_INCIDENT, MIGRATE_PROCESS_INSTANCE, UPDATE_JOB -> CommandPermits.UPDATE_INSTANCE;
+      case RESOLVE_INCIDENT, MIGRATE_PROCESS_INSTANCE, UPDATE_JOB, UPDATE_VARIABLE ->
+          CommandPermits.UPDATE_INSTANCE;
       case MODIFY_PROCESS_INSTANCE, RESCHEDULE_TIMER, TRIGGER_TIMER ->
           CommandPermits.MODIFY_INSTANCE;
       case SUSPEND_PROCESS_INSTANCE, RESUME_PROCESS_INSTANCE -> CommandPermits.SUSPEND_INSTANCE;

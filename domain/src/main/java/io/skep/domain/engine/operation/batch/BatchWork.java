@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// @param timerChange for rescheduling timers, else `null`
 /// @param isErasure whether the batch is part of an erasure, and so cannot be canceled
 /// @param withCurrentInputs whether resolving an incident evaluates the input mappings again
+/// @param variableUpdate for variable updates, else `null`
 public record BatchWork(
     BatchType type,
     long targetDefinitionKey,
@@ -31,10 +32,12 @@ public record BatchWork(
     @Nullable JobChanges jobChanges,
     @Nullable TimerChange timerChange,
     boolean isErasure,
-    boolean withCurrentInputs) {
+    boolean withCurrentInputs,
+    @Nullable VariableUpdate variableUpdate) {
+
   /// A deletion that is a part of an erasure.
   public static BatchWork erasing(BatchType type) {
-    return new BatchWork(type, 0, List.of(), List.of(), 0, null, null, true, false);
+    return new BatchWork(type, 0, List.of(), List.of(), 0, null, null, true, false, null);
   }
 
   /// A resolution of incidents.
@@ -48,25 +51,32 @@ public record BatchWork(
         null,
         null,
         false,
-        withCurrentInputs);
+        withCurrentInputs,
+        null);
+  }
+
+  /// An update of a variable for incidents.
+  public static BatchWork setting(VariableUpdate update) {
+    return new BatchWork(
+        BatchType.UPDATE_VARIABLE, 0, List.of(), List.of(), 0, null, null, false, false, update);
   }
 
   /// An update of jobs.
   public static BatchWork updating(JobChanges changes) {
     return new BatchWork(
-        BatchType.UPDATE_JOB, 0, List.of(), List.of(), 0, changes, null, false, false);
+        BatchType.UPDATE_JOB, 0, List.of(), List.of(), 0, changes, null, false, false, null);
   }
 
   /// New dates for timers.
   public static BatchWork rescheduling(TimerChange change) {
     return new BatchWork(
-        BatchType.RESCHEDULE_TIMER, 0, List.of(), List.of(), 0, null, change, false, false);
+        BatchType.RESCHEDULE_TIMER, 0, List.of(), List.of(), 0, null, change, false, false, null);
   }
 
   /// Work without a reference.
   public BatchWork(
       BatchType type, long targetDefinitionKey, List<Mapping> mappings, List<Move> moves) {
-    this(type, targetDefinitionKey, mappings, moves, 0, null, null, false, false);
+    this(type, targetDefinitionKey, mappings, moves, 0, null, null, false, false, null);
   }
 
   /// Work that needs no more than its type.
@@ -85,7 +95,8 @@ public record BatchWork(
         jobChanges,
         timerChange,
         isErasure,
-        withCurrentInputs);
+        withCurrentInputs,
+        variableUpdate);
   }
 
   BatchWork filtered(VariableFilter filter) {
@@ -99,7 +110,8 @@ public record BatchWork(
         jobChanges,
         timerChange,
         isErasure,
-        withCurrentInputs);
+        withCurrentInputs,
+        variableUpdate);
   }
 
   /// Returns the migration or modification command for one instance.

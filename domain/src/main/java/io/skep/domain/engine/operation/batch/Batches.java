@@ -41,13 +41,18 @@ public final class Batches {
     switch (command) {
       case CreateBatch create -> create(create, turn);
       case ChangeBatch change -> change(change, turn);
-      case EndBatchItem(long batchKey, String failure) ->
-          end(requireNonNull(turn.state().batches().get(batchKey)), failure, turn);
+      case BatchCommand.TryVariableUpdate tried -> VariableUpdates.tryOut(tried, turn);
+      case EndBatchItem(long batchKey, String failure, UpdatedScope updated) -> {
+        if (updated != null) turn.append(new BatchEvent.BatchScopeUpdated(batchKey, updated));
+        end(requireNonNull(turn.state().batches().get(batchKey)), failure, turn);
+      }
       case ContinueBatches _ -> {}
     }
   }
 
   private static void create(CreateBatch command, Turn turn) {
+    VariableUpdate update = command.work().variableUpdate();
+    if (update != null && VariableUpdates.refusesSyntax(update, turn)) return;
     long key = command.batchKey() == 0 ? turn.nextKey() : command.batchKey();
     // The command may be a retry after a lost response.
     if (turn.state().batches().get(key) == null) {
@@ -56,7 +61,9 @@ public final class Batches {
           new BatchCreated(
               key,
               command.work(),
-              command.items(),
+              update == null
+                  ? command.items()
+                  : command.items().stream().sorted(BatchItem.BY_INSTANCE).toList(),
               sender.tenantIds(),
               sender.username(),
               turn.startTimeMs(),
@@ -119,10 +126,10 @@ public final class Batches {
     long instance = item.processInstanceKey();
     return switch (work.type()) {
       case CANCEL_PROCESS_INSTANCE -> List.of(new CancelProcessInstance(instance));
-      case RESOLVE_INCIDENT ->
-          work.withCurrentInputs()
-              ? List.of(new ResolveIncident(item.key(), true))
-              : resolve(item.key(), state);
+      case RESOLVE_INCIDENT -> resolve(item.key(), work.withCurrentInputs(), state);
+      case UPDATE_VARIABLE ->
+          throw new IllegalArgumentException(
+              "Expected fixed commands, but VariableUpdates decides them");
       case MIGRATE_PROCESS_INSTANCE, MODIFY_PROCESS_INSTANCE -> List.of(work.changeOf(instance));
       case SUSPEND_PROCESS_INSTANCE -> List.of(new SuspendProcessInstance(instance));
       case RESUME_PROCESS_INSTANCE -> List.of(new ResumeProcessInstance(instance));
@@ -139,9 +146,10 @@ public final class Batches {
     };
   }
 
-  /// Also gives one retry to a job that has none, because users cannot do that by hand for many
-  /// jobs.
-  private static List<Command> resolve(long incidentKey, State state) {
+  /// The commands that resolve an incident. They also give one retry to a job that has none,
+  /// because users cannot do that by hand for many jobs.
+  public static List<Command> resolve(long incidentKey, boolean withCurrentInputs, State state) {
+    if (withCurrentInputs) return List.of(new ResolveIncident(incidentKey, true));
     var resolve = new ResolveIncident(incidentKey);
     Incident incident = state.incidents().get(incidentKey);
     Job job = incident == null ? null : state.jobs().get(incident.created().jobKey());

@@ -20,6 +20,9 @@ import java.util.List;
 
 /// Element instances that cannot go on without help, and how they go on.
 public final class Incidents {
+  /// In a message, this comes before the warnings of an evaluation, each on its own line.
+  public static final String WARNINGS = " The evaluation reported the following warnings:";
+
   private Incidents() {}
 
   public static void process(IncidentCommand command, Turn turn) {
@@ -125,7 +128,7 @@ public final class Incidents {
             evaluation instanceof Evaluation.Failure failure ? failure.message() : problem);
     List<String> warnings = evaluation.warnings();
     if (!warnings.isEmpty()) {
-      text.append(" The evaluation reported the following warnings:");
+      text.append(WARNINGS);
       warnings.forEach(warning -> text.append('\n').append(warning));
     }
     return text.toString();

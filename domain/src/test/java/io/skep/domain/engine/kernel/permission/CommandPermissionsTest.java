@@ -375,6 +375,8 @@ class CommandPermissionsTest {
     known.add("UpdateGlobalListener");
     // It needs two: see ImportsTest.
     known.add("ImportInstance");
+    // It reports a missing permission as the failure of an item: see VariableUpdateTest.
+    known.add("TryVariableUpdate");
     // Gateways send these in their own name.
     known.addAll(List.of("YieldJobs", "WithholdJobs", "ListSignalTakers", "ReplaceLayout"));
     known.addAll(List.of("NoteAttempts", "NoteBatchChange"));

@@ -52,11 +52,7 @@ public final class InputMappings {
     String obstacle = obstacleOf(self, turn);
     if (obstacle != null) return refuse(self, obstacle, turn);
     Expression mappings = requireNonNull(self.element().node().inputs());
-    MultiInstance loop =
-        MultiInstances.isIteration(self)
-            ? (MultiInstance) turn.state().elements().get(self.scopeKey()).element()
-            : null;
-    List<String> hidden = hiddenOnRepeat(mappings, loop);
+    List<String> hidden = hiddenOnRepeat(mappings, loopOf(self, turn));
     if (hidden == null)
       return refuse(self, "they have replaced its multi-instance item or loop counter", turn);
     Evaluation evaluation = turn.evaluator().evaluateInputsAgain(mappings, self, hidden);
@@ -77,6 +73,19 @@ public final class InputMappings {
     if (InstanceSizeLimit.refuses(self.key(), inputs, /* local */ true, turn)) return false;
     set(self, inputs, turn);
     return true;
+  }
+
+  /// The variables that [#repeat] would replace; `null` if the element instance has no mappings
+  /// that can be repeated.
+  public static @Nullable List<String> repeatableTargets(ElementInstance self, Turn turn) {
+    if (!applyTo(self) || obstacleOf(self, turn) != null) return null;
+    return hiddenOnRepeat(requireNonNull(self.element().node().inputs()), loopOf(self, turn));
+  }
+
+  private static @Nullable MultiInstance loopOf(ElementInstance self, Turn turn) {
+    return MultiInstances.isIteration(self)
+        ? (MultiInstance) turn.state().elements().get(self.scopeKey()).element()
+        : null;
   }
 
   private static void set(ElementInstance self, JsonObject inputs, Turn turn) {

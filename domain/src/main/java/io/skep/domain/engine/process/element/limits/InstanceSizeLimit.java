@@ -99,9 +99,15 @@ public final class InstanceSizeLimit {
 
   /// Checks variables that are set at an element instance.
   public static boolean refuses(long scopeKey, JsonObject variables, boolean local, Turn turn) {
+    return rejects(excessOf(scopeKey, variables, local, turn), turn);
+  }
+
+  /// Why variables do not fit at an element instance; `null` if they do.
+  public static @Nullable String excessOf(
+      long scopeKey, JsonObject variables, boolean local, Turn turn) {
     ElementInstance scope = turn.sender().visible(turn.state().elements().get(scopeKey));
-    if (scope == null || surelyFits(scope, variables, turn)) return false;
-    return rejects(excess(scope, growth(scope, variables, local, turn), turn), turn);
+    if (scope == null || surelyFits(scope, variables, turn)) return null;
+    return excess(scope, growth(scope, variables, local, turn), turn);
   }
 
   /// Checks the given number of bytes of variables for scopes that are about to be created.
