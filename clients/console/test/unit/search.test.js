@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { capped, matching, MOST } from '../../src/app/search/results.ts';
+import { capped, matchIn, matching, MOST } from '../../src/app/search/results.ts';
 
 const named = (title, kind = 'Process') => ({ kind, title, href: '#/' });
 const titles = (results) => results.map(({ title }) => title);
@@ -10,6 +10,15 @@ test('should rank equal names before prefixes, and those before other matches', 
 
   assert.deepEqual(titles(matching(all, 'ORDER')), ['order', 'Order intake', 'Reorder stock']);
   assert.deepEqual(titles(matching(all, 'stock  reo')), ['Reorder stock']);
+});
+
+test('should show where a variable contains the text', () => {
+  const match = (value, text) => matchIn({ name: 'order', value }, text);
+
+  assert.equal(match('{"id":7,"to":[{"name":"Bob"},{"name":"Ada King"}]}', 'ada'), 'order.to[2].name: Ada King');
+  assert.equal(match('"say \\"hi\\""', '"HI"'), 'order: say "hi"');
+  assert.equal(match('{"ada":true}', 'ada'), 'order: {"ada":true}');
+  assert.equal(match('{"name":"Ada Ki', 'ada'), 'order: {"name":"Ada Ki');
 });
 
 test('should leave room for other kinds of results', () => {

@@ -1,4 +1,7 @@
 // What the global search lists, and how it matches names.
+import { isLongNumber, parse } from '../../api/json';
+import type { Strings } from '../../i18n/en';
+import { contains, excerpt } from '../../search/text';
 
 export interface Result {
   /** Such as `Instance`. */
@@ -8,7 +11,27 @@ export interface Result {
   href: string;
 }
 
-/** The most results of one kind. */
+export interface Answer {
+  results: Result[];
+  /** Whether there are more matches, to which none of the results leads. */
+  isCut?: boolean;
+  /** Why some or all of the source was not searched. */
+  failure?: unknown;
+  /** If the text is a list: how many entries it has, and those that do not exist. */
+  list?: { size: number; missing: string[] };
+}
+
+/** One search, which answers independently of the others. */
+export interface Source {
+  name: keyof Strings['globalSearch']['sources'];
+  read: (signal: AbortSignal) => Promise<Answer>;
+  /** The source that must answer first, so that a long scan does not delay a short one. */
+  after?: Source;
+}
+
+export const idOf = ({ kind, title, href }: Result) => `${kind} ${title} ${href}`;
+
+/** The most names of one kind. */
 export const MOST = 6;
 
 /** The results whose title or detail contains every word: equal ones first, then those that start with the text. */
@@ -28,4 +51,25 @@ export function matching(results: Result[], text: string) {
 export function capped(results: Result[]) {
   const counts = new Map<string, number>();
   return results.filter(({ kind }) => counts.set(kind, (counts.get(kind) ?? 0) + 1).get(kind)! <= MOST);
+}
+
+/** Where a variable contains a text, such as `customer.name: Ada Lovelace`. Items count from 1, as in FEEL. */
+export function matchIn({ name, value: json }: { name: string; value: string }, text: string) {
+  function find(value: unknown, path: string): string | undefined {
+    if (typeof value !== 'object' || value === null || isLongNumber(value)) {
+      const shown = typeof value === 'string' ? value : JSON.stringify(value);
+      return contains(shown, text) ? `${path}: ${excerpt(shown, text)}` : undefined;
+    }
+    for (const [key, member] of Object.entries(value)) {
+      const found = find(member, Array.isArray(value) ? `${path}[${Number(key) + 1}]` : `${path}.${key}`);
+      if (found) return found;
+    }
+  }
+  const asJson = () => `${name}: ${excerpt(json, text)}`;
+  try {
+    return find(parse(json), name) ?? asJson();
+  } catch {
+    // A long value is truncated.
+    return asJson();
+  }
 }

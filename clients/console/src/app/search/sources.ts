@@ -2,149 +2,198 @@
 import { get, search, searchAll, unlessForbidden } from '../../api/client';
 import type * as api from '../../api/types';
 import { lookUp, t } from '../../i18n/strings';
-import { businessFilter, isKey } from '../../search/grammar';
-import { batchName } from '../../ui/BatchLine';
-import { words } from '../../ui/format';
-import { DEFAULT_TENANT } from '../../ui/TenantChoice';
+import { taskFilter } from '../../pages/tasks/filter';
+import { findEntries, hasLines, mayBeList, MOST_ENTRIES } from '../../search/entries';
+import { isKey } from '../../search/grammar';
+import { contains } from '../../search/text';
 import { to } from '../address';
 import { mayOpen, places } from '../entrance';
-import { MOST, type Result } from './results';
+import {
+  decisions,
+  evaluations,
+  find,
+  incidents,
+  instances,
+  joined,
+  type Kind,
+  KINDS,
+  processes,
+  processResult,
+  tasks,
+} from './kinds';
+import { type Answer, matchIn, type Result, type Source } from './results';
 
 const MOST_DEFINITIONS = 5000;
 const JOB_TYPE_MINUTES = 24 * 60;
+/** Of each source that searches a text. */
+const MOST_MATCHES = 4;
+/** Of the instances in a pasted list. */
+const MOST_LISTED = 50;
 
-const otherTenant = (tenantId: string) => (tenantId === DEFAULT_TENANT ? undefined : tenantId);
-const joined = (...parts: (string | null | undefined)[]) => parts.filter(Boolean).join(' · ');
-const linkToElement = (one: { processInstanceKey: string; elementInstanceKey?: string | null }) =>
-  to(['instance', one.processInstanceKey], { element: one.elementInstanceKey });
+const RUNNING = { $in: ['ACTIVE', 'SUSPENDED'] };
+const ENDED = { $in: ['COMPLETED', 'TERMINATED'] };
 
-/** The results of one kind of item, each of which leads to `page`. */
-const source =
-  <T>(page: string, entity: string, resultOf: (item: T) => Result) =>
-  async (filter: object, signal: AbortSignal) =>
-    mayOpen(page)
-      ? (await unlessForbidden(search<T>(entity, { filter, limit: MOST, signal }), { items: [] })).items.map(resultOf)
-      : [];
+interface Matches<T> {
+  kind: Kind<T>;
+  filter: object;
+  /** The date by which the newest come first. */
+  newest?: string;
+  /** The list that has all matches. */
+  all?: Result;
+  resultOf?: (item: T, signal: AbortSignal) => Promise<Result>;
+}
 
-const instances = source<api.ProcessInstance>('instance', 'process-instances', (one) => ({
-  kind: 'Instance',
-  title: one.businessId || one.processInstanceKey,
-  detail: one.processDefinitionName || one.processDefinitionId,
-  href: to(['instance', one.processInstanceKey]),
-}));
+function source<T>(name: Source['name'], text: string, matches: Matches<T>, after?: Source): Source {
+  const { kind, filter, newest, all, resultOf = async (one) => kind.resultOf(one, text) } = matches;
+  async function read(signal: AbortSignal): Promise<Answer> {
+    const sort = newest ? [{ field: newest, order: 'DESC' as const }] : [];
+    const { items, page } = await find(kind, { filter, sort, limit: MOST_MATCHES, signal });
+    const results = await Promise.all(items.map((one) => resultOf(one, signal)));
+    if (page.totalItems <= items.length) return { results };
+    return all ? { results: [...results, all] } : { results, isCut: true };
+  }
+  return { name, read, after };
+}
 
-const tasks = source<api.Task>('tasks', 'tasks', (one) => ({
-  kind: 'Task',
-  title: one.name || one.elementId,
-  detail: joined(one.businessId, one.processName || one.processDefinitionId),
-  href: to('tasks', { task: one.userTaskKey, who: 'all' }),
-}));
+const list = (title: string, href: string): Result => ({ kind: 'List', title, href });
 
-const jobs = source<api.Job>('instance', 'jobs', (one) => ({
-  kind: 'Job',
-  title: one.type,
-  detail: one.processDefinitionId,
-  href: linkToElement(one),
-}));
+/** Shows the variable by which an instance was found, and leads to its scope. */
+async function variableResult(instance: api.ProcessInstance, text: string, signal: AbortSignal): Promise<Result> {
+  const { processInstanceKey } = instance;
+  const filter = { processInstanceKey, value: { $containsIgnoreCase: text } };
+  const read = async (whole: boolean) =>
+    (await search<api.Variable>('variables', { filter, limit: 1, signal, whole })).items[0];
+  let variable = await read(false);
+  if (variable?.isTruncated && !contains(variable.value, text)) variable = await read(true);
+  const own = instances.resultOf(instance, text);
+  // The variable may have changed in the meantime.
+  if (!variable) return own;
+  const element = variable.scopeKey === processInstanceKey ? null : variable.scopeKey;
+  const href = to(['instance', processInstanceKey], { element });
+  return { kind: 'Variable', title: matchIn(variable, text), detail: joined(own.title, own.detail), href };
+}
 
-const incidents = source<api.Incident>('instance', 'incidents', (one) => ({
-  kind: 'Incident',
-  title: one.errorMessage || words(one.errorType),
-  detail: one.processDefinitionId,
-  href: linkToElement(one),
-}));
+/** The searches that read many items. What has ended is most of the history, so it comes last. */
+function textSources(text: string): Source[] {
+  const part = { $containsIgnoreCase: text };
+  const { showAll } = t.globalSearch;
+  const ids = (state: object) => ({
+    kind: instances,
+    filter: { state, businessId: part },
+    newest: 'startDate',
+    all: list(showAll.businessIds, to('instances', { part: text })),
+  });
+  const values = (state: object): Matches<api.ProcessInstance> => ({
+    kind: instances,
+    filter: { state, variableValue: part },
+    newest: 'startDate',
+    all: list(showAll.variables, to('instances', { value: text })),
+    resultOf: (one, signal) => variableResult(one, text, signal),
+  });
+  const errors = (state: unknown) => ({
+    kind: incidents,
+    filter: { state, errorMessage: part },
+    newest: 'creationTime',
+  });
+  // The views of the inbox that have each task once.
+  const taskSources = Object.entries(t.filters.who)
+    .filter(([who]) => !['me', '', 'mine'].includes(who))
+    .reduce<Source[]>((earlier, [who, view]) => {
+      const filter = taskFilter(new URLSearchParams({ who, text }), '');
+      const all = list(showAll.tasks(view), to('tasks', { who, text }));
+      const name = who === 'done' || who === 'canceled' ? 'endedTasks' : 'tasks';
+      return [...earlier, source(name, text, { kind: tasks, filter, newest: 'creationDate', all }, earlier.at(-1))];
+    }, []);
+  const byId = source('businessIds', text, ids(RUNNING));
+  const byValue = source('variables', text, values(RUNNING));
+  const byError = source('errors', text, {
+    ...errors('ACTIVE'),
+    all: list(showAll.errors, to('instances', { error: text })),
+  });
+  return [
+    byId,
+    ...taskSources.filter(({ name }) => name === 'tasks'),
+    byError,
+    byValue,
+    source('endedBusinessIds', text, ids(ENDED), byId),
+    source('endedVariables', text, values(ENDED), byValue),
+    ...taskSources.filter(({ name }) => name !== 'tasks'),
+    source('resolvedErrors', text, errors({ $neq: 'ACTIVE' }), byError),
+  ];
+}
 
-const elements = source<api.ElementInstance>('instance', 'element-instances', (one) => ({
-  kind: 'Element',
-  title: one.elementName || one.elementId,
-  detail: one.processDefinitionId,
-  href: linkToElement(one),
-}));
-
-const evaluations = source<api.DecisionInstance>('decision', 'decision-instances', (one) => ({
-  kind: 'Evaluation',
-  title: one.decisionDefinitionName || one.decisionDefinitionId,
-  detail: one.decisionEvaluationInstanceKey,
-  href: to(['decision', one.decisionEvaluationInstanceKey]),
-}));
-
-const batches = source<api.BatchOperation>('operations', 'batch-operations', (one) => ({
-  kind: 'Operation',
-  title: batchName(one),
-  detail: words(one.state),
-  href: to('operations', { key: one.batchOperationKey }),
-}));
-
-function processResult(one: api.ProcessDefinition, version?: number): Result {
-  const [process, tenant] = [one.processDefinitionId, otherTenant(one.tenantId)];
+/** Of a list of keys and business IDs. Nothing if the text turns out not to be a list. */
+async function readList(text: string, signal: AbortSignal): Promise<Answer> {
+  const kind: Kind<api.ProcessInstance | api.Task> = mayOpen(instances.page) ? instances : tasks;
+  const { entries, found, ids, failure } = await findEntries<api.ProcessInstance | api.Task>(kind, text, signal);
+  if (entries[0] === text) return { results: [], failure };
+  const keys = entries.filter((one) => !found.has(one) && isKey(one));
+  const others = new Map<string, Result>();
+  await Promise.all(
+    KINDS.filter((other) => other !== kind && keys.length).map(async (other) => {
+      const { items } = await find(other, { filter: { [other.keyField]: { $in: keys } }, limit: MOST_ENTRIES, signal });
+      for (const one of items) others.set((one as Record<string, string>)[other.keyField]!, other.resultOf(one, ''));
+    }),
+  );
+  const own = entries.flatMap((one) => found.get(one) ?? []).map((one) => kind.resultOf(one, ''));
+  const all = list(t.globalSearch.showAll.listed, to('instances', { id: ids.filter((one) => !others.has(one)) }));
   return {
-    kind: 'Process',
-    title: one.name || process,
-    detail: joined(process, version ? `version ${version}` : null, tenant),
-    href: mayOpen('instances') ? to('instances', { process, version, tenant }) : to('processes'),
+    results: [
+      ...(kind === instances && own.length > 1 ? [all, ...own.slice(0, MOST_LISTED)] : own),
+      ...keys.flatMap((key) => others.get(key) ?? []),
+    ],
+    failure,
+    list: { size: entries.length, missing: entries.filter((one) => !found.has(one) && !others.has(one)) },
   };
 }
 
-const decisionResult = (one: api.DecisionDefinition): Result => ({
-  kind: 'Decision',
-  title: one.name || one.decisionDefinitionId,
-  detail: joined(one.decisionDefinitionId, otherTenant(one.tenantId)),
-  href: to(['decision-definition', one.decisionDefinitionKey]),
-});
-
-const processPage = () => (mayOpen('instances') ? 'instances' : 'processes');
-const decisions = source('decision-definition', 'decision-definitions', decisionResult);
-
-/** The searches for a key or a business ID, the most likely kind first. */
-export function findItems(text: string, signal: AbortSignal): Promise<Result[]>[] {
-  const processes = source<api.ProcessDefinition>(processPage(), 'process-definitions', (one) =>
-    processResult(one, one.version),
-  );
-  const byKey = isKey(text)
-    ? [
-        instances({ processInstanceKey: text }, signal),
-        tasks({ userTaskKey: text }, signal),
-        incidents({ incidentKey: text }, signal),
-        jobs({ jobKey: text }, signal),
-        elements({ elementInstanceKey: text }, signal),
-        evaluations({ decisionEvaluationKey: text }, signal),
-        batches({ batchOperationKey: text }, signal),
-        processes({ processDefinitionKey: text }, signal),
-        decisions({ decisionDefinitionKey: text }, signal),
-      ]
-    : [];
+/** The searches for a text, in the order of their results. */
+export function sourcesOf(text: string): Source[] {
+  const hasItems = mayOpen(instances.page) || mayOpen(tasks.page);
+  const listed: Source[] =
+    hasItems && mayBeList(text) ? [{ name: 'keys', read: (signal) => readList(text, signal) }] : [];
+  if (hasLines(text)) return listed;
+  const exact = (kind: Kind<unknown>, field: string, all?: Result) =>
+    source('keys', text, { kind, filter: { [field]: text }, all });
   const [, evaluationKey = ''] = /^(\d+)-\d{1,4}$/.exec(text) ?? [];
-  if (isKey(evaluationKey)) byKey.push(evaluations({ decisionEvaluationInstanceKey: text }, signal));
-  // The exact ID comes first, because many others may start with it.
-  const byBusinessId = [text, `${text}*`].map((id) =>
-    (mayOpen('instance') ? instances : tasks)({ businessId: businessFilter(id) }, signal),
-  );
-  return [...byKey, ...byBusinessId];
+  return [
+    ...(isKey(text) ? KINDS.map((kind) => exact(kind, kind.keyField)) : []),
+    ...(isKey(evaluationKey) ? [exact(evaluations, 'decisionEvaluationInstanceKey')] : []),
+    // The exact ID comes first, because many others may contain it.
+    exact(instances, 'businessId', list(t.globalSearch.showAll.exact, to('instances', { id: text }))),
+    ...listed,
+    ...textSources(text),
+  ];
 }
 
 export const pages = (): Result[] =>
   places().map(([path, { title }]) => ({ kind: 'Page', title: lookUp(t.places, title), href: `#/${path}` }));
 
 /** Processes, decisions and job types. They are read once, and matched in the browser regardless of case. */
-export function readNames(signal: AbortSignal): Promise<Result[]>[] {
-  const latest = async <T>(page: string, entity: string) =>
-    mayOpen(page)
-      ? unlessForbidden(searchAll<T>(entity, { filter: { isLatestVersion: true }, signal }, MOST_DEFINITIONS), [])
-      : [];
-  async function jobTypes(): Promise<Result[]> {
-    if (!mayOpen('workers')) return [];
+export function nameSources(): Source[] {
+  const latest =
+    <T>({ page, entity }: Kind<T>, resultOf: (item: T) => Result) =>
+    async (signal: AbortSignal) => {
+      const query = { filter: { isLatestVersion: true }, signal };
+      const all = mayOpen(page) ? await unlessForbidden(searchAll<T>(entity, query, MOST_DEFINITIONS), []) : [];
+      return { results: all.map(resultOf), isCut: all.length === MOST_DEFINITIONS };
+    };
+  async function jobTypes(signal: AbortSignal): Promise<Answer> {
+    if (!mayOpen('workers')) return { results: [] };
     const { items } = await unlessForbidden(get<api.Workers>(`workers?minutes=${JOB_TYPE_MINUTES}`, signal), {
       items: [],
     });
-    return items.map(({ jobType }) => ({ kind: 'Job type', title: jobType, href: to('workers', { type: jobType }) }));
+    return {
+      results: items.map(({ jobType }) => ({
+        kind: 'Job type',
+        title: jobType,
+        href: to('workers', { type: jobType }),
+      })),
+    };
   }
   return [
-    latest<api.ProcessDefinition>(processPage(), 'process-definitions').then((all) =>
-      all.map((one) => processResult(one)),
-    ),
-    latest<api.DecisionDefinition>('decision-definition', 'decision-definitions').then((all) =>
-      all.map(decisionResult),
-    ),
-    jobTypes(),
-  ];
+    latest(processes, (one) => processResult(one)),
+    latest(decisions, (one) => decisions.resultOf(one, '')),
+    jobTypes,
+  ].map((read) => ({ name: 'names', read }));
 }

@@ -1,54 +1,68 @@
 // Runs the global search while the user types.
-import { useLayoutEffect, useState } from 'preact/hooks';
-import { capped, matching, type Result } from './results';
-import { findItems, pages, readNames } from './sources';
+import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
+import { type Answer, capped, idOf, matching, type Source } from './results';
+import { nameSources, pages, sourcesOf } from './sources';
 
 const TYPING_PAUSE_MS = 200;
 
-interface Gathered {
-  results: Result[];
-  error?: unknown;
-}
+/** A source with its answer, once it has one. */
+type Part = Partial<Answer> & Pick<Source, 'name'>;
 
-/** A source that fails does not hide the results of the others. */
-async function gather(sources: Promise<Result[]>[]): Promise<Gathered> {
-  const outcomes = await Promise.allSettled(sources);
-  return {
-    results: outcomes.flatMap((one) => (one.status === 'fulfilled' ? one.value : [])),
-    error: outcomes.find((one) => one.status === 'rejected')?.reason,
-  };
-}
-
-export function useResults(text: string) {
-  const [names, setNames] = useState<Gathered>();
-  const [found, setFound] = useState<Gathered & { text: string }>();
+/** Each answer is shown as it arrives. Aborting a request also ends its scan on the server. */
+function useAnswers(sources: Source[], delayMs: number): Part[] {
+  const answers = useMemo(() => new Map<Source, Answer>(), [sources]);
+  const [, redraw] = useState({});
   useLayoutEffect(() => {
     const ended = new AbortController();
-    void gather(readNames(ended.signal)).then(setNames);
-    return () => ended.abort();
-  }, []);
-  useLayoutEffect(() => {
-    if (!text) return;
-    const ended = new AbortController();
-    const timer = setTimeout(async () => {
-      const gathered = await gather(findItems(text, ended.signal));
-      if (!ended.signal.aborted) setFound({ ...gathered, text });
-    }, TYPING_PAUSE_MS);
+    function askAfter(earlier?: Source) {
+      for (const source of sources.filter(({ after }) => after === earlier)) void ask(source);
+    }
+    async function ask(source: Source) {
+      const answer = await source.read(ended.signal).catch((failure: unknown) => ({ results: [], failure }));
+      if (ended.signal.aborted) return;
+      answers.set(source, answer);
+      redraw({});
+      askAfter(source);
+    }
+    const timer = setTimeout(() => askAfter(), delayMs);
     return () => {
       clearTimeout(timer);
       ended.abort();
     };
-  }, [text]);
+  }, [sources]);
+  return sources.map((source) => ({ name: source.name, ...answers.get(source) }));
+}
 
-  if (!text) return { results: pages(), isSearching: false };
-  const items = found?.text === text ? found : undefined;
-  const named = matching([...pages(), ...(names?.results ?? [])], text);
-  // Late results are appended, so that the highlighted one stays in place. A number is a key rather than part of a name.
-  const all = /^\d+$/.test(text) ? (items ? [...items.results, ...named] : []) : [...named, ...(items?.results ?? [])];
-  const distinct = new Map(all.map((one) => [`${one.kind} ${one.title} ${one.href}`, one]));
+const namesOf = (parts: Part[], holds: (part: Part) => unknown) => [
+  ...new Set(parts.filter(holds).map(({ name }) => name)),
+];
+
+export function useResults(text: string) {
+  const names = useAnswers(useMemo(nameSources, []), 0);
+  const items = useAnswers(
+    useMemo(() => (text ? sourcesOf(text) : []), [text]),
+    TYPING_PAUSE_MS,
+  );
+  const matches = matching([...pages(), ...names.flatMap(({ results = [] }) => results)], text);
+  const named: Part = { name: 'names', results: capped(matches), isCut: capped(matches).length < matches.length };
+  const [exact, others] = [items.filter(({ name }) => name === 'keys'), items.filter(({ name }) => name !== 'keys')];
+  const ofNames = [named, ...names.map((one) => ({ ...one, results: one.results && [] }))];
+  // A number is a key rather than part of a name.
+  const ofNumber = exact.every(({ results }) => results) ? [...exact, ...ofNames, ...others] : items;
+  const parts: Part[] = !text
+    ? [{ name: 'names', results: pages() }]
+    : /^\d+$/.test(text)
+      ? ofNumber
+      : [...ofNames, ...items];
+  const first = parts.find(({ results }) => !results || results.length);
   return {
-    results: capped([...distinct.values()]),
-    isSearching: !items || !names,
-    error: items?.error ?? names?.error,
+    results: [...new Map(parts.flatMap(({ results = [] }) => results).map((one) => [idOf(one), one])).values()],
+    /** Whether no source that is still searching can have a result before the first. */
+    isFirstFinal: !first || Boolean(first.results),
+    searching: namesOf(parts, ({ results }) => !results),
+    cut: namesOf(parts, ({ isCut }) => isCut),
+    failed: namesOf(parts, ({ failure }) => failure),
+    failure: parts.find(({ failure }) => failure)?.failure,
+    list: parts.find(({ list }) => list)?.list,
   };
 }

@@ -106,7 +106,7 @@ function NotFound({ ids }: { ids: string[] }) {
   const missing = entries.filter((one) => data && !data.has(one));
   if (!missing.length) return null;
   return (
-    <p class="problem user-text not-found" role="status">
+    <p class="problem user-text not-found" role="status" tabIndex={0}>
       {t.filters.notFound(missing, entries.length)}
     </p>
   );

@@ -121,11 +121,7 @@ export function InstanceTable({ items, isChosen, onChoose }: InstanceTableProps)
                 <a href={to(['instance', key])}>{key}</a>
               </td>
               <td class="wide-only">{one.businessId}</td>
-              {isAnyRunning && (
-                <td class="waits wide-only" title={waitsOf(key)}>
-                  {waitsOf(key)}
-                </td>
-              )}
+              {isAnyRunning && <td class="waits wraps wide-only">{waitsOf(key)}</td>}
               {columns.map((column) => {
                 const text = values?.get(key)?.get(column)?.slice(0, 500);
                 return (

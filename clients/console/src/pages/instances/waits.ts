@@ -5,6 +5,7 @@ import type { ElementInstance, ProcessInstance } from '../../api/types';
 import { useLive } from '../../app/live';
 
 const AT_ONCE = 300;
+const MOST_NAMES = 3;
 
 /** A multi-instance activity can have thousands of items, so each round asks only for elements that are still unknown. */
 async function readActive(keys: string[], signal: AbortSignal) {
@@ -40,5 +41,9 @@ export function useWaits(instances: ProcessInstance[]) {
     concerns: about('element-instances'),
     keep: true,
   });
-  return (key: string) => (keys.includes(key) ? [...(data?.get(key) ?? [])].join(', ') : '');
+  return (key: string) => {
+    const names = keys.includes(key) ? [...(data?.get(key) ?? [])] : [];
+    const more = names.length > MOST_NAMES ? ` and ${names.length - MOST_NAMES} more` : '';
+    return names.slice(0, MOST_NAMES).join(', ') + more;
+  };
 }
