@@ -7,7 +7,7 @@ import { pasteAsTabs } from '../../search/entries';
 import { around } from '../../search/text';
 import { Dialog } from '../../ui/Dialog';
 import { go } from '../address';
-import { idOf, type Result, type Source } from './results';
+import { idOf, isList, type Result, type Source } from './results';
 import { useResults } from './useResults';
 
 const sourceNames = (names: Source['name'][]) => names.map((name) => t.globalSearch.sources[name]).join(', ');
@@ -86,7 +86,7 @@ export function SearchDialog({ onClose }: { onClose: () => void }) {
         {results.map((one, index) => (
           <div
             key={idOf(one)}
-            class={one.kind === 'List' ? 'search-all' : undefined}
+            class={isList(one) ? 'search-all' : undefined}
             id={`${id}-${index}`}
             role="option"
             aria-selected={index === at}
@@ -94,7 +94,7 @@ export function SearchDialog({ onClose }: { onClose: () => void }) {
             onPointerMove={() => setChosen(idOf(one))}
           >
             <span class="search-title">
-              <Marked text={one.title} match={one.kind === 'List' ? '' : text} />
+              <Marked text={one.title} match={isList(one) ? '' : text} />
             </span>{' '}
             <span class="search-detail">
               <Marked text={one.detail} match={text} />

@@ -31,6 +31,9 @@ export interface Source {
 
 export const idOf = ({ kind, title, href }: Result) => `${kind} ${title} ${href}`;
 
+/** Whether it leads to a list of matches, and not to one of them. */
+export const isList = ({ kind }: Result) => kind === 'List';
+
 /** The most names of one kind. */
 export const MOST = 6;
 
