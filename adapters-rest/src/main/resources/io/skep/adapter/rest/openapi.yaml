@@ -4349,10 +4349,11 @@ components:
         status: {type: string, enum: [EXPORTING, PAUSED, SOFT_PAUSED, MIXED]}
     ExplainedElement:
       type: object
-      required: [elementInstanceKey, elementId, incidents, expressions, notes, inputs, canRetryWithCurrentInputs]
+      required: [elementInstanceKey, elementId, elementName, incidents, expressions, notes, inputs, canRetryWithCurrentInputs]
       properties:
         elementInstanceKey: {$ref: '#/components/schemas/Key'}
         elementId: {type: string}
+        elementName: {type: string, description: 'The name of the element. An unnamed gateway or event is described by a named neighbor, and other unnamed elements have their ID.'}
         incidents: {type: array, items: {$ref: '#/components/schemas/IncidentCause'}}
         expressions: {type: array, items: {$ref: '#/components/schemas/ExplainedExpression'}}
         notes: {type: array, items: {type: string}, description: 'Why a result may differ from what the engine had.'}
@@ -4372,11 +4373,12 @@ components:
         isOutdated: {type: boolean, description: Whether the variable that this input mapping has set got another value later.}
     ExplainedInput:
       type: object
-      required: [name, scopeKey, elementId, state, value, currentValue, changedSources, problem]
+      required: [name, scopeKey, elementId, elementName, state, value, currentValue, changedSources, problem]
       properties:
         name: {type: string}
         scopeKey: {$ref: '#/components/schemas/Key'}
         elementId: {type: string, description: The element that has the mapping.}
+        elementName: {type: string, description: As in ExplainedElement.}
         state: {type: string, enum: [CURRENT, SOURCE_CHANGED, DIFFERENT, FAILED, UNKNOWN], description: 'How the value relates to what the mapping gives now. DIFFERENT: the variable was set directly, or the mapping depends on time or chance. UNKNOWN: a value is masked or too large.'}
         value: {type: [string, 'null'], description: 'What the next attempt receives, as JSON text, abbreviated after 1,000 characters. Null if the variable does not exist.'}
         currentValue: {type: [string, 'null'], description: 'What the mapping gives now, in the same form. Null if that is unknown.'}
@@ -4514,12 +4516,14 @@ components:
         key: {$ref: '#/components/schemas/Key'}
     IncidentCause:
       type: object
-      required: [incidentKey, errorType, cause, facts]
+      required: [incidentKey, errorType, cause, facts, flowIds, coversMessage]
       properties:
         incidentKey: {$ref: '#/components/schemas/Key'}
         errorType: {type: string}
-        cause: {type: string}
-        facts: {type: array, items: {$ref: '#/components/schemas/IncidentFact'}}
+        cause: {type: string, description: 'Begins with the variables at fault, if they are known.'}
+        facts: {type: array, items: {$ref: '#/components/schemas/IncidentFact'}, description: The expressions and values involved that the cause does not name.}
+        flowIds: {type: array, items: {type: string}, description: The sequence flows whose conditions have failed or are false.}
+        coversMessage: {type: boolean, description: Whether the error message of the incident says nothing more than the cause and its facts.}
     IncidentFact:
       type: object
       required: [name, value]
@@ -4576,7 +4580,7 @@ components:
         results: {type: array, items: {$ref: '#/components/schemas/InstanceImportResult'}}
     InstanceStep:
       type: object
-      required: [kind, time, elementInstanceKey, elementId, actor, flowIds, changes]
+      required: [kind, time, elementInstanceKey, elementId, actor, flowIds, changes, incidentKey, resolvedIncidentKeys]
       properties:
         kind: {type: string, enum: [STARTED, INCIDENT, COMPLETED, TERMINATED, VARIABLES_SET]}
         time: {type: [string, 'null'], format: date-time}
@@ -4585,6 +4589,8 @@ components:
         actor: {type: [string, 'null'], description: 'The user, client or worker, if known.'}
         flowIds: {type: array, items: {type: string}, description: 'The sequence flows by which a started element may have been reached.'}
         changes: {type: array, items: {$ref: '#/components/schemas/InstanceStepChange'}}
+        incidentKey: {type: [string, 'null'], description: The incident that this step raises.}
+        resolvedIncidentKeys: {type: array, items: {type: string}, description: 'The incidents that were open at the previous step, and are no longer.'}
     InstanceStepChange:
       type: object
       required: [variableKey, scopeKey, name, value, isInferred]

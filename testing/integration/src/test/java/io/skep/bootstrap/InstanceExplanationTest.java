@@ -131,6 +131,44 @@ class InstanceExplanationTest {
   }
 
   @Test
+  void shouldSayAtWhichStepAnIncidentWasNoLongerOpen() {
+    String own =
+        admin
+            .post("process-instances", "{'processDefinitionId':'pay'}")
+            .json()
+            .get("processInstanceKey")
+            .asText();
+    String filter = "{'filter':{'processInstanceKey':'" + own + "'}}";
+    String job = admin.post("jobs/search", filter).json().findValue("jobKey").asText();
+    admin.post("jobs/" + job + "/failure", "{'retries':0}");
+    String incident =
+        admin.post("incidents/search", filter).json().findValue("incidentKey").asText();
+    admin.put("element-instances/" + own + "/variables", "{'variables':{'before':1}}");
+    admin.post("incidents/" + incident + "/resolution", "{'withCurrentInputs':true}");
+    admin.put("element-instances/" + own + "/variables", "{'variables':{'after':1}}");
+
+    List<String> steps =
+        admin
+            .get("process-instances/" + own + "/steps")
+            .json()
+            .get("items")
+            .valueStream()
+            .dropWhile(step -> step.get("incidentKey").isNull())
+            .map(
+                step ->
+                    "%s %s %s"
+                        .formatted(
+                            step.get("incidentKey").asText(),
+                            step.findValuesAsText("name"),
+                            step.get("resolvedIncidentKeys")))
+            .toList();
+
+    assertEquals(
+        List.of(incident + " [] []", "null [before] []", "null [after] [\"" + incident + "\"]"),
+        steps);
+  }
+
+  @Test
   void shouldRefuseBadInput() {
     assertEquals(400, evaluate(admin, "'expression':'1 +'").status());
     assertEquals(400, evaluate(admin, "'expression':'1','step':99").status());

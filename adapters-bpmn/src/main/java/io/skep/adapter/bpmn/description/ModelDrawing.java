@@ -39,6 +39,9 @@ public final class ModelDrawing {
                   + " associationDirection")
               .split(" "));
 
+  /// The picture of an element's template. It is kept if it is embedded, and not an address.
+  private static final String ICON = "modelerTemplateIcon";
+
   private ModelDrawing() {}
 
   /// See [io.skep.domain.expression.ProcessReader#drawing].
@@ -93,7 +96,12 @@ public final class ModelDrawing {
           orEmpty(in.getAttributeNamespace(i)).isEmpty()
               && (ATTRIBUTES.contains(name) || name.endsWith("Ref"))
               && !(name.equals("name") && NAMELESS.contains(in.getLocalName()));
-      if (isKept) out.writeAttribute(name, in.getAttributeValue(i));
+      String value = in.getAttributeValue(i);
+      if (isKept) out.writeAttribute(name, value);
+      else if (name.equals(ICON)
+          && value.startsWith("data:image/")
+          && in.getAttributeNamespace(i) != null)
+        out.writeAttribute(in.getAttributePrefix(i), in.getAttributeNamespace(i), name, value);
     }
   }
 

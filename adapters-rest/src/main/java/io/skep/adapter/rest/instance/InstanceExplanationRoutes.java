@@ -90,12 +90,15 @@ public final class InstanceExplanationRoutes implements RouteTable.Source {
     out.open()
         .key("elementInstanceKey", element.elementInstanceKey())
         .text("elementId", element.elementId())
+        .text("elementName", element.elementName())
         .openArray("incidents");
     for (Cause cause : element.incidents()) {
       out.open()
           .key("incidentKey", cause.incidentKey())
           .text("errorType", cause.errorType().name())
           .text("cause", cause.text())
+          .texts("flowIds", cause.flowIds())
+          .bool("coversMessage", cause.coversMessage())
           .openArray("facts");
       for (Fact fact : cause.facts())
         out.open().text("name", fact.name()).text("value", fact.value()).close();
@@ -109,6 +112,7 @@ public final class InstanceExplanationRoutes implements RouteTable.Source {
           .text("name", input.name())
           .key("scopeKey", input.scopeKey())
           .text("elementId", input.elementId())
+          .text("elementName", input.elementName())
           .text("state", input.state().name())
           .textOrNull("value", input.value())
           .textOrNull("currentValue", input.currentValue())
@@ -147,6 +151,11 @@ public final class InstanceExplanationRoutes implements RouteTable.Source {
         .text("elementId", step.elementId())
         .textOrNull("actor", step.actor())
         .texts("flowIds", step.flowIds())
+        .textOrNull(
+            "incidentKey", step.incidentKey() == 0 ? null : Long.toString(step.incidentKey()))
+        .texts(
+            "resolvedIncidentKeys",
+            step.resolvedIncidentKeys().stream().map(String::valueOf).toList())
         .openArray("changes");
     for (Change change : step.changes())
       out.open()

@@ -16,40 +16,63 @@ import java.util.List;
 final class ExplanationText {
   private ExplanationText() {}
 
-  /// The cause of an incident, and the expressions of its element. Empty if the server cannot
-  /// explain it: the incident's message is still worth showing then.
-  static List<String> ofIncident(Server server, Incident incident, boolean withExpressions) {
-    String path =
-        "/process-instances/%s/explanation?elementInstanceKey=%s"
-            .formatted(incident.processInstanceKey(), incident.elementInstanceKey());
-    InstanceExplanation explanation;
-    try {
-      explanation = new InstanceExplanation(server.get(path));
-    } catch (Problem.Refusal _) {
-      return List.of();
-    }
-    var lines = new ArrayList<String>();
-    for (ExplainedElement element : explanation.items()) {
+  /// An incident as it is shown.
+  ///
+  /// @param elementName the ID, if the server cannot explain the incident
+  /// @param coversMessage whether the error message would only repeat the lines
+  /// @param lines its cause; empty if the server cannot explain it
+  record OfIncident(String elementName, boolean coversMessage, List<String> lines) {}
+
+  /// @param withInputs whether to add what the element's next attempt receives
+  static OfIncident ofIncident(Server server, Incident incident, boolean withInputs) {
+    for (ExplainedElement element : explain(server, incident))
       for (var cause : element.incidents()) {
         if (!cause.incidentKey().equals(incident.incidentKey())) continue;
+        var lines = new ArrayList<String>();
         lines.add("  Cause: " + Table.whole(cause.cause()));
         for (var fact : cause.facts())
           lines.add("    " + Table.whole(fact.name() + ": " + fact.value()));
+        if (withInputs) lines.addAll(inputsAndNotes(element));
+        return new OfIncident(nameOf(element), cause.coversMessage(), lines);
       }
-      if (withExpressions) lines.addAll(of(element, false));
+    return new OfIncident(Table.whole(incident.elementId()), false, List.of());
+  }
+
+  private static List<ExplainedElement> explain(Server server, Incident incident) {
+    String path =
+        "/process-instances/%s/explanation?elementInstanceKey=%s"
+            .formatted(incident.processInstanceKey(), incident.elementInstanceKey());
+    try {
+      return new InstanceExplanation(server.get(path)).items();
+    } catch (Problem.Refusal _) {
+      return List.of();
     }
+  }
+
+  /// Earlier releases send no names.
+  static String nameOf(ExplainedElement element) {
+    return Table.whole(
+        element.elementName().isEmpty() ? element.elementId() : element.elementName());
+  }
+
+  static String nameOf(ExplainedInput input) {
+    return input.elementName().isEmpty() ? input.elementId() : input.elementName();
+  }
+
+  /// All expressions of an element.
+  static List<String> of(ExplainedElement element) {
+    var lines = new ArrayList<String>();
+    for (ExplainedExpression each : element.expressions()) {
+      lines.add("  " + Table.whole(each.label() + ": " + each.expression()));
+      if (each.expression().startsWith("="))
+        details(each).forEach(line -> lines.add("    " + Table.whole(line)));
+    }
+    lines.addAll(inputsAndNotes(element));
     return lines;
   }
 
-  /// @param isComplete whether to include constants, and expressions that were not evaluated
-  static List<String> of(ExplainedElement element, boolean isComplete) {
+  private static List<String> inputsAndNotes(ExplainedElement element) {
     var lines = new ArrayList<String>();
-    for (ExplainedExpression each : element.expressions()) {
-      boolean isConstant = !each.expression().startsWith("=");
-      if (!isComplete && (isConstant || each.outcome().equals("NOT_EVALUATED"))) continue;
-      lines.add("  " + Table.whole(each.label() + ": " + each.expression()));
-      if (!isConstant) details(each).forEach(line -> lines.add("    " + Table.whole(line)));
-    }
     if (!element.inputs().isEmpty()) lines.add("  The next attempt receives:");
     for (ExplainedInput input : element.inputs())
       lines.add("    " + Table.whole(describe(element, input)));
@@ -73,7 +96,7 @@ final class ExplanationText {
     String now = input.hasCurrentValue() ? " The mapping now gives " + input.currentValue() : "";
     return input.name()
         + (input.hasValue() ? " = " + input.value() : " is not set")
-        + (StaleInputs.isOwn(element, input) ? "" : ", from " + input.elementId())
+        + (StaleInputs.isOwn(element, input) ? "" : ", from " + nameOf(input))
         + switch (input.state()) {
           case "SOURCE_CHANGED" ->
               ", although %s has changed.%s".formatted(StaleInputs.sourcesOf(input), now);
@@ -87,7 +110,7 @@ final class ExplanationText {
     return read.name()
         + switch (read.state()) {
           case "MISSING" ->
-              " does not exist"
+              " is missing"
                   + (read.hasClosestName() ? ". Did you mean " + read.closestName() + "?" : "");
           case "MASKED" -> " is masked";
           case "SECRET" -> " is a secret";

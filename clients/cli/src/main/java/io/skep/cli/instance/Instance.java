@@ -100,8 +100,8 @@ public final class Instance implements Runnable {
     if (explanation.items().isEmpty()) output.say("%nThe instance has not reached any expression.");
     for (var element : explanation.items()) {
       output.say(
-          "%nElement %s (%s)", Table.whole(element.elementId()), element.elementInstanceKey());
-      ExplanationText.of(element, true).forEach(line -> output.say("%s", line));
+          "%nElement %s (%s)", ExplanationText.nameOf(element), element.elementInstanceKey());
+      ExplanationText.of(element).forEach(line -> output.say("%s", line));
     }
     if (explanation.isTruncated())
       output.say(
@@ -166,10 +166,12 @@ public final class Instance implements Runnable {
   /// The local variables say which item of a multi-instance it is.
   private void showIncident(Incident incident, List<Variable> variables) {
     String in = incident.processInstanceKey();
+    boolean isListedBelow = explains && in.equals(Long.toString(key));
+    var explained = ExplanationText.ofIncident(server, incident, !isListedBelow);
     output.say(
         "%nIncident %s at %s%s: %s since %s",
         incident.incidentKey(),
-        Table.whole(incident.elementId()),
+        explained.elementName(),
         in.equals(Long.toString(key)) ? "" : " in the called instance " + in,
         incident.errorType(),
         Output.time(incident.creationTime()));
@@ -179,10 +181,8 @@ public final class Instance implements Runnable {
       if (each.scopeKey().equals(scope) && !isOfProcess(each))
         locals.add(Table.printable(each.name() + "=" + each.value()));
     if (locals.length() > 0) output.say("  with %s", locals);
-    output.lines(2, incident.errorMessage());
-    boolean isListedBelow = explains && in.equals(Long.toString(key));
-    ExplanationText.ofIncident(server, incident, !isListedBelow)
-        .forEach(line -> output.say("%s", line));
+    if (explains || isAll || !explained.coversMessage()) output.lines(2, incident.errorMessage());
+    explained.lines().forEach(line -> output.say("%s", line));
   }
 
   private void showWaits(

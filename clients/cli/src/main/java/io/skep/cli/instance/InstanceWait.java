@@ -11,7 +11,6 @@ import io.skep.cli.argument.TimeSpans;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
-import io.skep.cli.output.Table;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.concurrent.CompletableFuture;
@@ -160,17 +159,19 @@ final class InstanceWait {
             .first(server, Incident::new);
     if (incident == null) return null;
     String in = incident.processInstanceKey();
+    var explained = ExplanationText.ofIncident(server, incident, true);
     var lines = new ArrayList<String>();
     lines.add(
         "Instance %s stopped with incident %s at %s%s: %s"
             .formatted(
                 key,
                 incident.incidentKey(),
-                Table.whole(incident.elementId()),
+                explained.elementName(),
                 in.equals(key) ? "" : " in the called instance " + in,
                 incident.errorType()));
-    incident.errorMessage().lines().forEach(line -> lines.add("  " + line));
-    lines.addAll(ExplanationText.ofIncident(server, incident, true));
+    if (!explained.coversMessage())
+      incident.errorMessage().lines().forEach(line -> lines.add("  " + line));
+    lines.addAll(explained.lines());
     lines.add("Correct the cause, and run 'skep retry %s'".formatted(key));
     return String.join(System.lineSeparator(), lines);
   }

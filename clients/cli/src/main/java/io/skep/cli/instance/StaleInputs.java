@@ -63,7 +63,7 @@ record StaleInputs(Server server, Output output) {
     String kept =
         "Warning: %s keeps %s%s from its input mapping, although %s has changed."
             .formatted(
-                input.elementId(),
+                ExplanationText.nameOf(input),
                 input.name(),
                 input.hasValue() ? " = " + input.value() : " unset",
                 sourcesOf(input));

@@ -92,12 +92,12 @@ final class ElementExplainer {
     Element element = models.elementOf(run);
     return model == null || element == null
         ? List.of()
-        : Slots.of(model, element, models.loopOf(run));
+        : Slots.of(model, models.namesOf(run, model), element, models.loopOf(run));
   }
 
   ExplainedElement explain() {
     var notes = new ArrayList<String>();
-    List<Evaluated> expressions = List.of();
+    List<Finding> findings = List.of();
     List<Input> inputs = List.of();
     boolean canRetry = false;
     ProcessModel model = view.models().of(run);
@@ -108,17 +108,23 @@ final class ElementExplainer {
           "Expressions are part of the model, which requires the permission READ_PROCESS_DEFINITION.");
     else {
       var mapped = new MappedInputs(view, values, run);
-      expressions = evaluateAll(mapped);
+      findings = evaluateAll(mapped);
       if (!run.hasEnded()) inputs = keptInputs(mapped);
       canRetry = !run.hasEnded() && mapped.areRepeatable() && !isEnding() && !hasStartedContent();
     }
-    if (!expressions.isEmpty()) addCaveats(notes);
+    if (!findings.isEmpty()) addCaveats(notes);
     var causes = new ArrayList<Cause>();
     for (Hit incident : incidents)
-      if (Past.isActive(incident))
-        causes.add(new IncidentCauses(view, run, expressions).of(incident));
+      if (Past.isActive(incident)) causes.add(new IncidentCauses(view, run, findings).of(incident));
     return new ExplainedElement(
-        run.key(), run.elementId(), causes, expressions, notes, inputs, canRetry);
+        run.key(),
+        run.elementId(),
+        view.models().titleOf(run),
+        causes,
+        findings.stream().map(Finding::evaluated).toList(),
+        notes,
+        inputs,
+        canRetry);
   }
 
   /// The mapped variables that a plain retry leaves as they are.
@@ -172,9 +178,9 @@ final class ElementExplainer {
         .has(model.bpmnProcessId());
   }
 
-  private List<Evaluated> evaluateAll(MappedInputs mapped) {
+  private List<Finding> evaluateAll(MappedInputs mapped) {
     var scopes = new EnumMap<Phase, PastScope>(Phase.class);
-    var all = new ArrayList<Evaluated>();
+    var all = new ArrayList<Finding>();
     Phase failedIn = null;
     for (Slot slot : slotsOf(view.models(), run)) {
       boolean isBlocked =
@@ -182,15 +188,17 @@ final class ElementExplainer {
               && (slot.mapping() != null || (stop != null && slot.phase() != failedIn));
       PastEvaluations.Seen seen = engine.of(run.key(), evaluatedFor(slot));
       if (!slot.isStatic() && (isBlocked || (seen == null && !isReached(slot.phase())))) {
-        all.add(slot.skipped("Not evaluated: the element has not reached this expression."));
+        Evaluated skipped =
+            slot.skipped("Not evaluated: the element has not reached this expression.");
+        all.add(new Finding(slot, skipped, null));
         continue;
       }
-      Evaluated evaluated =
-          scopes.computeIfAbsent(slot.phase(), this::scopeOf).evaluate(slot, seen);
-      if (failedIn == null
-          && evaluated.outcome() == Outcome.FAILED
-          && (stop != null || slot.mapping() != null)) failedIn = slot.phase();
-      all.add(mapped.checked(slot, evaluated));
+      PastScope scope = scopes.computeIfAbsent(slot.phase(), this::scopeOf);
+      Evaluated evaluated = scope.evaluate(slot, seen);
+      boolean isFirstFailure = failedIn == null && evaluated.outcome() == Outcome.FAILED;
+      if (isFirstFailure && (stop != null || slot.mapping() != null)) failedIn = slot.phase();
+      var mistyped = isFirstFailure && stop != null ? scope.mistyped(slot, evaluated) : null;
+      all.add(new Finding(slot, mapped.checked(slot, evaluated), mistyped));
     }
     return all;
   }

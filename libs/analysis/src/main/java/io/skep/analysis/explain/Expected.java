@@ -9,10 +9,10 @@ import org.jspecify.annotations.Nullable;
 enum Expected {
   ANYTHING("", ValueType.values()),
   BOOLEAN("true or false", ValueType.BOOLEAN),
-  STRING("a string", ValueType.STRING),
+  STRING("a text", ValueType.STRING),
   NUMBER("a number", ValueType.NUMBER),
   LIST("a list", ValueType.ARRAY),
-  KEY("a string or a number", ValueType.STRING, ValueType.NUMBER),
+  KEY("a text or a number", ValueType.STRING, ValueType.NUMBER),
   DURATION("a duration", ValueType.DURATION, ValueType.PERIOD, ValueType.STRING),
   DATE_TIME("a date and time", ValueType.DATE_TIME, ValueType.STRING);
 
@@ -32,12 +32,13 @@ enum Expected {
     String found =
         switch (type) {
           case NULL -> "null";
+          case STRING -> "a text";
           case ARRAY -> "a list";
           case OBJECT -> "an object";
           case OTHER -> "a function or a range";
           case DATE_TIME -> "a date and time";
           default -> "a " + type.name().toLowerCase(Locale.ROOT);
         };
-    return "Expected %s, but the result is %s".formatted(description, found);
+    return "The result is %s, but must be %s".formatted(found, description);
   }
 }

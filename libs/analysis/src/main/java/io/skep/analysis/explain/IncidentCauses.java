@@ -5,6 +5,8 @@ import static java.util.Objects.requireNonNullElse;
 
 import io.skep.analysis.past.ElementRun;
 import io.skep.domain.access.MaskedVariables;
+import io.skep.domain.engine.process.element.model.Element;
+import io.skep.domain.engine.process.element.model.ProcessModel;
 import io.skep.domain.json.Json;
 import io.skep.domain.json.JsonArray;
 import io.skep.domain.json.JsonObject;
@@ -18,9 +20,7 @@ import io.skep.domain.view.field.Hit;
 import io.skep.domain.view.value.DecisionInstanceState;
 import io.skep.domain.view.value.IncidentErrorType;
 import io.skep.port.in.query.InstanceExplanations.Cause;
-import io.skep.port.in.query.InstanceExplanations.Evaluated;
 import io.skep.port.in.query.InstanceExplanations.Fact;
-import io.skep.port.in.query.InstanceExplanations.Outcome;
 import io.skep.port.in.query.InstanceExplanations.ReadState;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -34,8 +34,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Says why an element has an incident, and which values were involved.
 ///
-/// @param expressions those of the element; empty if the caller may not read the model
-record IncidentCauses(InstanceView view, ElementRun run, List<Evaluated> expressions) {
+/// @param findings those of the element; empty if the caller may not read the model
+record IncidentCauses(InstanceView view, ElementRun run, List<Finding> findings) {
   private static final int MAX_FACTS = 20;
   private static final int LARGEST_VARIABLES = 3;
 
@@ -46,59 +46,79 @@ record IncidentCauses(InstanceView view, ElementRun run, List<Evaluated> express
 
   Cause of(Hit incident) {
     IncidentErrorType type = typeOf(incident);
-    var facts = new ArrayList<Fact>();
-    addJob(incident, facts);
-    String text =
+    var expressions =
+        new ExpressionCauses(
+            view.models().elementOf(run), findings.stream().filter(Finding::isComputed).toList());
+    ExpressionCauses.Diagnosis diagnosis =
         switch (type) {
-          case CONDITION_ERROR -> "No condition is true, and the gateway has no default flow.";
-          case IO_MAPPING_ERROR -> failure("An input or output mapping failed.");
-          case EXTRACT_VALUE_ERROR ->
-              failure("An expression has a result that the element cannot use.");
-          case CALLED_ELEMENT_ERROR -> unavailable("Called process", "start the process", facts);
-          case CALLED_DECISION_ERROR -> unavailable("Called decision", "find the decision", facts);
-          case FORM_NOT_FOUND -> unavailable("Form", "find the form", facts);
-          case RESOURCE_NOT_FOUND ->
-              unavailable("Linked resource", "find a linked resource", facts);
-          case DECISION_EVALUATION_ERROR -> {
-            addDecisions(facts);
-            yield "The evaluation of the decision failed.";
-          }
-          case JOB_NO_RETRIES -> "The job failed and has no retries left.";
-          case EXECUTION_LISTENER_NO_RETRIES ->
-              "The job of an execution listener failed and has no retries left.";
-          case TASK_LISTENER_NO_RETRIES ->
-              "The job of a task listener failed and has no retries left.";
-          case AD_HOC_SUB_PROCESS_NO_RETRIES ->
-              "The job of the ad-hoc sub-process failed and has no retries left.";
-          case UNHANDLED_ERROR_EVENT -> {
-            addResults("Error code", facts);
-            yield "No boundary event or event sub-process catches the error.";
-          }
-          case SECRET_RESOLUTION_ERROR -> {
-            addSecrets(facts);
-            yield "The job refers to a secret that could not be resolved.";
-          }
-          case MESSAGE_SIZE_EXCEEDED -> {
-            addLargestVariables(facts);
-            yield "The variables exceed a size limit.";
-          }
-          case UNKNOWN, UNSPECIFIED -> {
-            addResults("Signal name", facts);
-            add(
-                facts,
-                "Imported from",
-                ProcessInstanceFields.IMPORT_SOURCE.of(view.past().instance()));
-            addMostRepeated(facts);
-            yield "The instance was stopped by a limit or an internal error, or was imported with this incident. The message says which.";
-          }
+          case CONDITION_ERROR -> expressions.ofConditions(gateway());
+          case IO_MAPPING_ERROR, EXTRACT_VALUE_ERROR -> expressions.ofFailure();
+          default -> null;
         };
-    return new Cause(incident.id(), type, text, facts.stream().limit(MAX_FACTS).toList());
+    if (diagnosis == null) {
+      var facts = new ArrayList<Fact>();
+      addJob(incident, facts);
+      String text = describe(type, facts);
+      expressions.addFaultyInputs(facts);
+      if (IncidentFields.JOB_KEY.of(incident) == null) expressions.addExpressions(facts);
+      diagnosis = new ExpressionCauses.Diagnosis(text, facts, List.of(), false);
+    }
+    return new Cause(
+        incident.id(),
+        type,
+        diagnosis.text(),
+        diagnosis.facts().stream().distinct().limit(MAX_FACTS).toList(),
+        diagnosis.flowIds(),
+        diagnosis.coversMessage());
   }
 
-  private String failure(String otherwise) {
-    for (Evaluated each : expressions)
-      if (each.outcome() == Outcome.FAILED) return "%s: %s".formatted(each.label(), each.problem());
-    return otherwise;
+  private String gateway() {
+    ProcessModel model = view.models().of(run);
+    Element element = view.models().elementOf(run);
+    return model == null || element == null
+        ? run.elementId()
+        : view.models().namesOf(run, model).phrase(element);
+  }
+
+  /// For an incident without a known faulty expression. Adds the facts of its type.
+  private String describe(IncidentErrorType type, List<Fact> facts) {
+    return switch (type) {
+      case IO_MAPPING_ERROR -> "An input or output mapping failed.";
+      case CONDITION_ERROR, EXTRACT_VALUE_ERROR ->
+          "An expression has a result that the element cannot use.";
+      case CALLED_ELEMENT_ERROR -> unavailable("Called process", "start the process", facts);
+      case CALLED_DECISION_ERROR -> unavailable("Called decision", "find the decision", facts);
+      case FORM_NOT_FOUND -> unavailable("Form", "find the form", facts);
+      case RESOURCE_NOT_FOUND -> unavailable("Linked resource", "find a linked resource", facts);
+      case DECISION_EVALUATION_ERROR -> {
+        addDecisions(facts);
+        yield "The evaluation of the decision failed.";
+      }
+      case JOB_NO_RETRIES -> "The job failed and has no retries left.";
+      case EXECUTION_LISTENER_NO_RETRIES ->
+          "The job of an execution listener failed and has no retries left.";
+      case TASK_LISTENER_NO_RETRIES -> "The job of a task listener failed and has no retries left.";
+      case AD_HOC_SUB_PROCESS_NO_RETRIES ->
+          "The job of the ad-hoc sub-process failed and has no retries left.";
+      case UNHANDLED_ERROR_EVENT -> {
+        addResults("Error code", facts);
+        yield "No boundary event or event sub-process catches the error.";
+      }
+      case SECRET_RESOLUTION_ERROR -> {
+        addSecrets(facts);
+        yield "The job refers to a secret that could not be resolved.";
+      }
+      case MESSAGE_SIZE_EXCEEDED -> {
+        addLargestVariables(facts);
+        yield "The variables exceed a size limit.";
+      }
+      case UNKNOWN, UNSPECIFIED -> {
+        addResults("Signal name", facts);
+        add(facts, "Imported from", ProcessInstanceFields.IMPORT_SOURCE.of(view.past().instance()));
+        addMostRepeated(facts);
+        yield "The instance was stopped by a limit or an internal error, or was imported with this incident. The message says which.";
+      }
+    };
   }
 
   private String unavailable(String label, String action, List<Fact> facts) {
@@ -109,8 +129,8 @@ record IncidentCauses(InstanceView view, ElementRun run, List<Evaluated> express
   }
 
   private void addResults(String label, List<Fact> facts) {
-    for (Evaluated each : expressions)
-      if (each.label().equals(label)) add(facts, label, each.result());
+    for (Finding each : findings)
+      if (each.slot().label().equals(label)) add(facts, label, each.evaluated().result());
   }
 
   private void addJob(Hit incident, List<Fact> facts) {
@@ -125,8 +145,8 @@ record IncidentCauses(InstanceView view, ElementRun run, List<Evaluated> express
   }
 
   private void addSecrets(List<Fact> facts) {
-    expressions.stream()
-        .flatMap(each -> each.reads().stream())
+    findings.stream()
+        .flatMap(each -> each.evaluated().reads().stream())
         .filter(read -> read.state() == ReadState.SECRET)
         .distinct()
         .forEach(read -> add(facts, "Secret", read.name()));
@@ -189,7 +209,15 @@ record IncidentCauses(InstanceView view, ElementRun run, List<Evaluated> express
                 add(
                     facts,
                     "Most repeated element",
-                    "%s, %d times".formatted(most.getKey(), most.getValue())));
+                    "%s, %d times".formatted(titleOf(most.getKey()), most.getValue())));
+  }
+
+  private String titleOf(String elementId) {
+    return view.past().runs().values().stream()
+        .filter(each -> each.elementId().equals(elementId))
+        .findFirst()
+        .map(view.models()::titleOf)
+        .orElse(elementId);
   }
 
   private Map<String, VariableVersion> visible() {

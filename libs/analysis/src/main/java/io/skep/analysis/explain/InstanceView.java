@@ -15,10 +15,12 @@ import io.skep.port.in.query.InstanceExplanations.Change;
 import io.skep.port.in.query.InstanceExplanations.Step;
 import io.skep.port.in.query.InstanceExplanations.StepKind;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +46,15 @@ record InstanceView(HistoryReader reader, Past past, Models models, Timeline tim
     Map<Moment, List<VariableVersion>> changes =
         timeline.versions().stream().collect(Collectors.groupingBy(VariableVersion::since));
     var actors = new Actors(reader, past.instance().id());
+    var resolved = new HashMap<Moment, List<Long>>();
+    var ordered = new TreeSet<>(moments);
+    timeline
+        .resolutions()
+        .forEach(
+            (key, at) -> {
+              Moment next = ordered.ceiling(at);
+              if (next != null) resolved.computeIfAbsent(next, _ -> new ArrayList<>()).add(key);
+            });
     var left = new HashSet<String>();
     var steps = new ArrayList<Step>();
     for (Moment moment : moments) {
@@ -58,7 +69,9 @@ record InstanceView(HistoryReader reader, Past past, Models models, Timeline tim
               run.elementId(),
               actorOf(moment, set, actors),
               moment.kind() == StepKind.STARTED ? flowsInto(run, left) : List.of(),
-              set.stream().map(InstanceView::change).toList()));
+              set.stream().map(InstanceView::change).toList(),
+              moment.kind() == StepKind.INCIDENT ? moment.afterKey() : 0,
+              resolved.getOrDefault(moment, List.of())));
     }
     return steps;
   }

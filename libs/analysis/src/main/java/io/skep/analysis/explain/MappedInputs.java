@@ -170,6 +170,7 @@ final class MappedInputs {
         name,
         run.key(),
         run.elementId(),
+        view.models().titleOf(run),
         state,
         stored == null ? null : shown(target, stored),
         current == null ? null : Reads.text(current),

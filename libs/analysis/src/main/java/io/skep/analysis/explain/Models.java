@@ -14,7 +14,9 @@ import io.skep.domain.view.field.Hit;
 import io.skep.domain.view.value.BpmnElementType;
 import io.skep.policy.access.PermissionBypass;
 import io.skep.port.in.TenantScope;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// The models that the elements of one instance ran in, compiled when they are first needed.
@@ -24,6 +26,8 @@ final class Models {
 
   /// Steps and incidents need the instance's own definitions, for any caller.
   private final ModelLibrary parts;
+
+  private final Map<Long, ElementNames> names = new HashMap<>();
 
   Models(HistoryReader reader, Hit instance, ProcessReader language) {
     library = new ModelLibrary(reader, language);
@@ -48,6 +52,19 @@ final class Models {
             && run.type() != BpmnElementType.MULTI_INSTANCE_BODY
         ? model.element(loop.inner())
         : element;
+  }
+
+  /// Only IDs, if the caller may not read the model of the element.
+  ElementNames namesOf(ElementRun run, ProcessModel model) {
+    return names.computeIfAbsent(
+        run.definitionKey(), key -> new ElementNames(model, () -> library.description(key)));
+  }
+
+  /// See [ElementNames#title].
+  String titleOf(ElementRun run) {
+    ProcessModel model = of(run);
+    Element element = elementOf(run);
+    return model == null || element == null ? run.elementId() : namesOf(run, model).title(element);
   }
 
   /// The multi-instance of which this is one iteration.

@@ -1,6 +1,7 @@
 package io.skep.analysis.explain;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 
 import io.skep.analysis.replay.PastEvaluations;
 import io.skep.domain.engine.HeapLimits;
@@ -36,6 +37,25 @@ final class PastScope implements EvaluationContext {
   private static final String TOO_LARGE =
       "Not evaluated: its values are too large, or the request has reached its limit.";
 
+  private static final int MAX_SUSPECTS = 5;
+
+  /// The warnings that only repeat that a variable is missing.
+  private static final String ABOUT_MISSING =
+      "(?s)\\[(NO_(VARIABLE|CONTEXT_ENTRY|PROPERTY)_FOUND|(NOT_COMPARABLE|INVALID_TYPE).*'null').*";
+
+  /// A value of one type.
+  ///
+  /// @param starts the first characters that JSON values of the type can have
+  private record Sample(String type, String json, String starts) {}
+
+  /// The likeliest first: most wrong types are numbers that were sent as texts.
+  private static final List<Sample> SAMPLES =
+      List.of(
+          new Sample("a number", "1", "-0123456789"),
+          new Sample("true or false", "true", "tf"),
+          new Sample("a text", "\"a\"", "\""),
+          new Sample("a list", "[1]", "["));
+
   private final Values values;
   private final Map<String, VariableVersion> visible;
   private final long timeMs;
@@ -52,6 +72,9 @@ final class PastScope implements EvaluationContext {
 
   /// What the current evaluation has used.
   private final Set<String> asked = new HashSet<>();
+
+  /// Replaces the value of one variable during [#mistyped].
+  private Map<String, byte[]> trial = Map.of();
 
   private boolean usesTime;
   private int draws;
@@ -107,6 +130,47 @@ final class PastScope implements EvaluationContext {
     return new Evaluated(slot.label(), slot.text(), outcome, result, problem, reads, notes);
   }
 
+  /// Finds the value whose type has made the last evaluation fail, by trying values of other types.
+  /// FEEL's warnings name the values of an operation, but not their variables.
+  ///
+  /// @return `null` if no single replacement helps
+  Finding.@Nullable Mistyped mistyped(Slot slot, Evaluated failed) {
+    List<Read> suspects =
+        failed.reads().stream()
+            .filter(read -> read.state() == ReadState.FOUND && !"null".equals(read.value()))
+            .limit(MAX_SUSPECTS)
+            .toList();
+    if (suspects.isEmpty() || values.isSpent()) return null;
+    Expression expression = slot.mapping() == null ? slot.expression() : slot.mapping().trace();
+    int allowedWarnings = Math.max(0, expression.evaluate(this).warnings().size() - 1);
+    try {
+      for (Sample sample : SAMPLES)
+        for (Read read : suspects) {
+          if (values.isSpent()) return null;
+          if (tryInstead(read, sample)
+              && expression.evaluate(this) instanceof Evaluation.Value value
+              && slot.expected().problemOf(value.type()) == null
+              && value.warnings().size() <= allowedWarnings)
+            return new Finding.Mistyped(read, sample.type());
+        }
+      return null;
+    } finally {
+      trial = Map.of();
+    }
+  }
+
+  /// @return false if the value has the type of the sample, or does not come from a variable
+  private boolean tryInstead(Read read, Sample sample) {
+    trial = Map.of();
+    List<String> path = List.of(read.name().split("\\.", -1));
+    byte[] json = valueOf(path.getFirst());
+    if (json == null || sample.starts().indexOf(requireNonNull(read.value()).charAt(0)) >= 0)
+      return false;
+    byte[] replaced = Reads.with(json, path.subList(1, path.size()), sample.json().getBytes(UTF_8));
+    trial = Map.of(path.getFirst(), replaced);
+    return true;
+  }
+
   /// The variables that mappings give together, after [#evaluate] has loaded the values of each;
   /// `null` if they fail.
   @Nullable JsonObject resultOf(Expression mappings) {
@@ -150,6 +214,7 @@ final class PastScope implements EvaluationContext {
   }
 
   private byte @Nullable [] valueOf(String name) {
+    if (trial.containsKey(name)) return trial.get(name);
     return seen != null && wasSeen(name) ? seen.variables().get(name) : loaded.get(name);
   }
 
@@ -185,10 +250,7 @@ final class PastScope implements EvaluationContext {
     boolean namesMissing = reads.stream().anyMatch(read -> read.state() == ReadState.MISSING);
     evaluation.warnings().stream()
         .filter(warning -> !earlierWarnings.contains(warning))
-        .filter(
-            warning ->
-                !namesMissing
-                    || !warning.matches("(?s)\\[NO_(VARIABLE|CONTEXT_ENTRY|PROPERTY)_FOUND.*"))
+        .filter(warning -> !namesMissing || !warning.matches(ABOUT_MISSING))
         .map(warning -> Reads.abbreviated(warning.replaceFirst("^\\[[A-Z_]+] ", "")))
         .distinct()
         .limit(MAX_WARNINGS)

@@ -10,6 +10,7 @@ import io.skep.port.in.query.InstanceExplanations.Read;
 import io.skep.port.in.query.InstanceExplanations.ReadState;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +52,17 @@ final class Reads {
     return Arrays.copyOfRange(json, start, reader.position());
   }
 
+  /// A copy of a value in which the member at an existing path is replaced.
+  static byte[] with(byte[] json, List<String> path, byte[] member) {
+    if (path.isEmpty() || json[0] != '{') return member;
+    JsonObject object = JsonObject.parse(json);
+    var members = new LinkedHashMap<String, byte[]>();
+    for (int i = 0; i < object.size(); i++) members.put(object.name(i), object.value(i));
+    members.computeIfPresent(
+        path.getFirst(), (_, inner) -> with(inner, path.subList(1, path.size()), member));
+    return JsonObject.of(members).text();
+  }
+
   private static Read missing(List<String> path, int index, Collection<String> names) {
     String name = path.get(index);
     String owner = index == 0 ? "" : String.join(".", path.subList(0, index)) + ".";
@@ -65,8 +77,12 @@ final class Reads {
   }
 
   static String abbreviated(String text) {
-    if (text.length() <= MAX_CHARS) return text;
-    int end = Character.isHighSurrogate(text.charAt(MAX_CHARS - 1)) ? MAX_CHARS - 1 : MAX_CHARS;
+    return abbreviated(text, MAX_CHARS);
+  }
+
+  static String abbreviated(String text, int maxChars) {
+    if (text.length() <= maxChars) return text;
+    int end = Character.isHighSurrogate(text.charAt(maxChars - 1)) ? maxChars - 1 : maxChars;
     return text.substring(0, end) + "…";
   }
 }

@@ -44,15 +44,18 @@ import org.jspecify.annotations.Nullable;
 /// Lists the expressions of an element, in the order in which the engine evaluates them.
 final class Slots {
   private final ProcessModel model;
+  private final ElementNames names;
   private final List<Slot> slots = new ArrayList<>();
 
-  private Slots(ProcessModel model) {
+  private Slots(ProcessModel model, ElementNames names) {
+    this.names = names;
     this.model = model;
   }
 
   /// @param loop the multi-instance of which the element is an iteration
-  static List<Slot> of(ProcessModel model, Element element, @Nullable MultiInstance loop) {
-    var all = new Slots(model);
+  static List<Slot> of(
+      ProcessModel model, ElementNames names, Element element, @Nullable MultiInstance loop) {
+    var all = new Slots(model, names);
     Node node = element.node();
     all.mappings(Phase.INPUT, "Input ", node.inputs());
     all.own(element);
@@ -119,13 +122,9 @@ final class Slots {
   private void flows(Node gateway, @Nullable Flow defaultFlow) {
     for (Flow flow : gateway.outgoing())
       if (!flow.equals(defaultFlow))
-        atStart("Condition of " + describe(flow), flow.condition(), Expected.BOOLEAN);
+        atStart("Condition of " + names.phrase(flow), flow.condition(), Expected.BOOLEAN);
     if (defaultFlow != null)
-      atStart("Default flow", StaticText.string(describe(defaultFlow)), Expected.ANYTHING);
-  }
-
-  private String describe(Flow flow) {
-    return flow.id() + " to " + model.element(flow.target()).id();
+      atStart("Default", StaticText.string(names.phrase(defaultFlow)), Expected.ANYTHING);
   }
 
   private void assignment(Assignment assignment) {
@@ -142,13 +141,14 @@ final class Slots {
   private void events(Element element) {
     for (AwaitedEvent awaited : element.awaitedEvents(model)) {
       boolean isOwn = awaited.index() == element.index();
-      event(awaited.definition(), isOwn ? "" : " of " + model.element(awaited.index()).id());
+      event(
+          awaited.definition(), isOwn ? "" : " of " + names.phrase(model.element(awaited.index())));
     }
     var attached = new ArrayList<>(element.node().boundaryEvents());
     if (element instanceof Container container) attached.addAll(container.handlers());
     for (int index : attached)
       if (model.element(index) instanceof AttachedEvent event)
-        event(event.event(), " of " + event.id());
+        event(event.event(), " of " + names.phrase(event));
   }
 
   private void event(EventDefinition definition, String owner) {

@@ -242,6 +242,34 @@ final class Timeline {
     return ends.get(run.key());
   }
 
+  /// For each incident that is no longer open, a place in the order by which it had ended: its
+  /// recorded resolution, or else the next incident or the end of its element.
+  Map<Long, Moment> resolutions() {
+    var resolutions = new LinkedHashMap<Long, Moment>();
+    var next = new HashMap<>(ends);
+    for (Hit incident : past.incidents().reversed()) {
+      long elementKey = Past.elementKeyOf(incident);
+      if (!past.runs().containsKey(elementKey)) continue;
+      Moment latest = next.put(elementKey, at(incident.id()));
+      if (latest != null && !Past.isActive(incident)) resolutions.put(incident.id(), latest);
+    }
+    for (Hit cause : causes.values()) {
+      if (CauseFields.TYPE.of(cause) != CauseType.INCIDENT_RESOLUTION) continue;
+      Moment raised = keyed.get(number(CauseFields.TARGET_KEY, cause));
+      if (raised == null) continue;
+      // The first kind, so that it precedes all steps of the same cause.
+      Moment resolved =
+          after(
+              before(cause.id()),
+              number(CauseFields.TIMESTAMP, cause),
+              cause.id(),
+              StepKind.STARTED,
+              past.run(raised.elementKey()));
+      resolutions.put(raised.afterKey(), resolved);
+    }
+    return resolutions;
+  }
+
   /// The time of the last start, incident or end, epoch milliseconds.
   long lastMs() {
     return all.last().timeMs();

@@ -326,6 +326,16 @@ public final class ModelLibrary {
         });
   }
 
+  /// The names and other descriptive parts of a deployed process, which are read anew for each
+  /// call.
+  ///
+  /// @return `null` if [#process] is empty
+  /// @throws NotReplayable if it does not fit into the memory
+  public @Nullable ModelDescription description(long key) {
+    Hit hit = process(key).isEmpty() ? null : history.find(Entity.PROCESS_DEFINITION, key);
+    return hit == null ? null : reader.describe(text(ProcessDefinitionFields.XML, hit));
+  }
+
   private Optional<DecisionModel> decisions(long key) {
     return decisions.computeIfAbsent(
         key,

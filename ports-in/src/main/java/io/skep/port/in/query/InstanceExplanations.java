@@ -43,6 +43,8 @@ public interface InstanceExplanations {
 
   /// An element instance with its incidents and expressions.
   ///
+  /// @param elementName its name. For an unnamed gateway or event a description such as `gateway
+  ///   after 'Check'`, and otherwise the ID
   /// @param incidents the active ones
   /// @param notes why a result may differ from what the engine had, or why there is none
   /// @param inputs the mapped variables that a plain retry keeps; empty unless it is active. With
@@ -50,6 +52,7 @@ public interface InstanceExplanations {
   record ExplainedElement(
       long elementInstanceKey,
       String elementId,
+      String elementName,
       List<Cause> incidents,
       List<Evaluated> expressions,
       List<String> notes,
@@ -59,6 +62,7 @@ public interface InstanceExplanations {
   /// A variable that an input mapping sets.
   ///
   /// @param elementId of the element instance `scopeKey`, which has the mapping
+  /// @param elementName as in [ExplainedElement]
   /// @param value JSON, abbreviated if long, or the mask; `null` if the variable does not exist
   /// @param currentValue what the mapping gives now; `null` if that is unknown
   /// @param changedSources the variables that it reads and that changed after it was set
@@ -67,6 +71,7 @@ public interface InstanceExplanations {
       String name,
       long scopeKey,
       String elementId,
+      String elementName,
       InputState state,
       @Nullable String value,
       @Nullable String currentValue,
@@ -86,8 +91,17 @@ public interface InstanceExplanations {
 
   /// The cause of an incident.
   ///
-  /// @param facts the values involved, besides those that the element's expressions have read
-  record Cause(long incidentKey, IncidentErrorType errorType, String text, List<Fact> facts) {}
+  /// @param text one or two sentences, which begin with the variables at fault if those are known
+  /// @param facts the expressions and values involved that the text does not name
+  /// @param flowIds the sequence flows whose conditions have failed or are false
+  /// @param coversMessage whether the incident's error message says nothing more
+  record Cause(
+      long incidentKey,
+      IncidentErrorType errorType,
+      String text,
+      List<Fact> facts,
+      List<String> flowIds,
+      boolean coversMessage) {}
 
   /// A value with its label.
   record Fact(String name, String value) {}
@@ -153,6 +167,9 @@ public interface InstanceExplanations {
   /// @param timeMs epoch milliseconds; 0 if the history does not have it
   /// @param actor the user, client or worker, if known
   /// @param flowIds the sequence flows by which a started element may have been reached
+  /// @param incidentKey the incident that this step raises; 0 for other kinds
+  /// @param resolvedIncidentKeys the incidents that were open at the previous step, and are no
+  ///   longer
   record Step(
       StepKind kind,
       long timeMs,
@@ -160,7 +177,9 @@ public interface InstanceExplanations {
       String elementId,
       @Nullable String actor,
       List<String> flowIds,
-      List<Change> changes) {}
+      List<Change> changes,
+      long incidentKey,
+      List<Long> resolvedIncidentKeys) {}
 
   /// What a [Step] is.
   enum StepKind {

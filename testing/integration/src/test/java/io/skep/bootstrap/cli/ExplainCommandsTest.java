@@ -16,6 +16,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.domain.engine.process.incident.IncidentType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -43,6 +44,68 @@ class ExplainCommandsTest {
   }
 
   @Test
+  void shouldLeadWithTheVariableAndNameElementsInsteadOfIds() {
+    skep.deploy(
+        definitions(
+            "p",
+            """
+            <startEvent id='Event_1' name='Order&#10;received'/><exclusiveGateway id='g' default='g-Gateway_2'/>
+            <exclusiveGateway id='Gateway_2'/><endEvent id='Event_2' name='Approved'/><endEvent id='Event_3' name='Review'/>"""
+                + flow("Event_1", "g")
+                + flow("g", "Gateway_2")
+                + flow("Gateway_2", "Event_2")
+                + condition("Flow_1", "Event_3", "=order.amount > limit")));
+    String heading = " at gateway after 'Order received': EXTRACT_VALUE_ERROR since ";
+    String consequence =
+        """
+        , so Skep cannot evaluate the condition of the flow to 'Review'.
+            Expression: =order.amount > limit
+            Other values: %s
+
+        """;
+    var causes =
+        Map.of(
+            "{'limit':100}",
+            "order is missing" + consequence.formatted("limit is 100"),
+            "{'limit':100,'order':{'amount':null}}",
+            "order.amount is null" + consequence.formatted("limit is 100"),
+            "{'limit':100,'order':{'amount':'sixty'}}",
+            "order.amount is the text \"sixty\", not a number"
+                + consequence.formatted("limit is 100"),
+            "{'limit':[1],'order':{'amount':60}}",
+            "limit is the list [1], not a number" + consequence.formatted("order.amount is 60"));
+
+    causes.forEach(
+        (variables, cause) -> {
+          String key = skep.start("p -v '" + variables.replace('\'', '"') + "'");
+          String shown = skep.ok("instance " + key);
+          assertContains(heading, shown);
+          assertContains("\n  Cause: " + cause, shown);
+          assertFalse(shown.contains("Expected result"), shown);
+          String whole = skep.ok("instance " + key + " --explain");
+          assertContains("Expected result of the expression", whole);
+          assertContains("Default: the flow to the gateway before 'Approved'", whole);
+          JsonNode answer = skep.json("instance " + key + " --explain").get("explanation");
+          assertEquals("[\"Flow_1\"]", answer.findValue("flowIds").toString());
+        });
+  }
+
+  @Test
+  void shouldNameAMissingSourceOfAFailedJobsInput() {
+    skep.deploy(
+        process(
+            "p",
+            job("<zeebe:ioMapping><zeebe:input source='=iban' target='to'/></zeebe:ioMapping>")));
+    String key = skep.start("p");
+    skep.ok("fail " + skep.jobOf(key) + " -m Refused");
+
+    String shown = skep.ok("instance " + key);
+
+    assertContains("\n  Refused\n", shown);
+    assertContains("\n    Input to: iban is missing\n", shown);
+  }
+
+  @Test
   void shouldStopWaitingAtAnIncident() {
     skep.deploy(IncidentCases.TYPOS);
     String earlier = skep.start("typos -s kind=b");
@@ -53,7 +116,7 @@ class ExplainCommandsTest {
     keys.remove(earlier);
     String key = keys.getFirst();
     assertContains("Instance " + key + " stopped with incident ", error);
-    assertContains("\n    knid does not exist. Did you mean kind?\n", error);
+    assertContains("\n  Cause: knid is missing (did you mean kind?)", error);
   }
 
   @Test
@@ -235,8 +298,9 @@ class ExplainCommandsTest {
 
     String error = skep.fails("start p -s Id=1 --wait=600 -b a*b --process-version 1");
 
-    assertContains("Correlation key of on: =id", error);
-    assertContains("id does not exist. Did you mean Id?", error);
+    assertContains(
+        "id is missing (did you mean Id?), so Skep cannot evaluate the correlation key of on.",
+        error);
   }
 
   @Test

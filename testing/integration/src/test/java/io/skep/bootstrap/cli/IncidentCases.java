@@ -41,28 +41,27 @@ final class IncidentCases {
               TYPOS,
               (_, _) -> {},
               List.of(
-                  "No condition is true",
-                  "=knid = \"b\"",
-                  "knid does not exist. Did you mean kind?",
-                  "uper case",
-                  "Result: false"));
+                  "Cause: knid is missing (did you mean kind?)",
+                  "so no condition of g is true, and it has no default flow.",
+                  "Condition of the flow to c: =knid = \"b\"",
+                  "Note: No function found with name 'uper case'"));
       case IO_MAPPING_ERROR ->
           atOnce(
               job(
                   "<zeebe:ioMapping><zeebe:input source='=assert(amount, amount > 0)' target='n'/></zeebe:ioMapping>"),
-              "Cause: Input n: ",
-              "amount = 0");
+              "Cause: amount is 0, so Skep cannot evaluate the input n.",
+              "Problem: Assertion failure");
       case EXTRACT_VALUE_ERROR ->
           atOnce(
               element("serviceTask", "t", "<zeebe:taskDefinition type='t' retries='=order.totl'/>"),
-              "Cause: Retries: Expected a number, but the result is null",
-              "order.totl does not exist. Did you mean order.total?");
+              "Cause: order.totl is missing (did you mean order.total?), so Skep cannot evaluate the retries.",
+              "Expression: =order.totl");
       case CALLED_ELEMENT_ERROR ->
           atOnce(
               element("callActivity", "t", "<zeebe:calledElement processId='=\"ship-\" + kind'/>"),
               "could not start the process",
               "Called process: \"ship-b\"",
-              "kind = \"b\"");
+              "Computed from: =\"ship-\" + kind, where kind is \"b\"");
       case CALLED_DECISION_ERROR ->
           atOnce(decision("rat"), "could not find the decision", "Called decision: \"rat\"");
       case DECISION_EVALUATION_ERROR ->
@@ -87,7 +86,7 @@ final class IncidentCases {
                       .formatted("x".repeat(450))),
               "exceed a size limit",
               "Size of order: 11 characters",
-              "kind = \"b\"");
+              "where kind is \"b\"");
       case JOB_NO_RETRIES -> failing(job(""), "", "The job failed", "Job type: t");
       case UNHANDLED_ERROR_EVENT ->
           failing(job(""), " --error E42", "catches the error", "Error code: E42");
@@ -97,8 +96,7 @@ final class IncidentCases {
                   "<zeebe:executionListeners><zeebe:executionListener eventType='start' type='=kind'/></zeebe:executionListeners>"),
               "",
               "execution listener failed",
-              "Job type: b",
-              "kind = \"b\"");
+              "Job type: b");
       case TASK_LISTENER_NO_RETRIES ->
           failing(
               element(
