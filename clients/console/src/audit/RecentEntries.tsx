@@ -16,7 +16,7 @@ import { action, details } from './wording';
 interface Props {
   /** What is searched, such as `audit-logs`. */
   source: string;
-  filter?: Record<string, string>;
+  filter?: Record<string, unknown>;
   /** The link to all of them. */
   all: string;
 }

@@ -5,6 +5,8 @@ import type ElementRegistry from 'diagram-js/lib/core/ElementRegistry';
 import type Overlays from 'diagram-js/lib/features/overlays/Overlays';
 import type { Root, Shape } from 'diagram-js/lib/model/Types';
 import { bindGestures, zoomBy } from './gestures';
+import { drawIcons } from './icons';
+import { type LabeledDefinitions, textStyles, widenLabels } from './labels';
 import { type Definitions, dropLooseEnds } from './loose-ends';
 import type { Badge, Look } from './looks';
 import { elementsOf, type Model, type ModelNode } from './model';
@@ -37,7 +39,8 @@ export class Drawing {
   constructor(container: HTMLElement, model: Model) {
     this.#container = container;
     this.#model = model;
-    this.#viewer = new NavigatedViewer({ container });
+    this.#viewer = new NavigatedViewer({ container, textRenderer: textStyles() });
+    drawIcons(this.#viewer, model);
     this.#canvas = this.#viewer.get('canvas');
     this.#elements = this.#viewer.get('elementRegistry');
     this.#overlays = this.#viewer.get('overlays');
@@ -45,8 +48,9 @@ export class Drawing {
 
   /** Draws the model. Rejects if bpmn-js cannot. */
   async open(label: string, choose: Choose) {
-    this.#viewer.on('import.parse.complete', ({ definitions }: { definitions?: Definitions }) => {
+    this.#viewer.on('import.parse.complete', ({ definitions }: { definitions?: Definitions & LabeledDefinitions }) => {
       dropLooseEnds(definitions ?? {});
+      widenLabels(definitions ?? {}, this.#viewer.get('textRenderer'));
     });
     await this.#viewer.importXML(this.#model.xml);
     if (this.#model.diagram > 0) await this.#viewer.open(this.#viewer.getDefinitions().diagrams[this.#model.diagram]);

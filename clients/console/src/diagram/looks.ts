@@ -17,6 +17,8 @@ export type Marks = {
   ended?: 'always' | 'repeated' | undefined;
   /** The sequence flows that were taken. */
   taken?: ReadonlySet<string> | undefined;
+  /** The sequence flows whose conditions have caused an incident. */
+  faulty?: ReadonlySet<string> | undefined;
   heat?: ReadonlyMap<string, Heat> | undefined;
   roles?: ReadonlyMap<string, Role> | undefined;
   /** The messages of a deployment. */
@@ -69,6 +71,7 @@ export function looksOf(marks: Marks, nodes: ReadonlyMap<string, ModelNode>): Ma
     if (marks.ended && canceled) badges.push(badge('canceled', canceled, 'canceled'));
   }
   for (const id of marks.taken ?? []) of(id).classes.push('is-taken');
+  for (const id of marks.faulty ?? []) of(id).classes.push('is-faulty');
   for (const [id, { value, label }] of marks.heat ?? []) {
     const look = of(id);
     look.heat = Math.min(1, Math.max(0, value || 0));

@@ -26,6 +26,8 @@ export type ModelNode = {
   /** Null unless it is a multi-instance. */
   loop: { inputElement: string } | null;
   details: Details;
+  /** The picture of its element template as a `data:` URL. Any other URL is left out, so that nothing is fetched. */
+  icon: string;
 };
 
 export type Model = {
@@ -39,6 +41,8 @@ export type Model = {
 };
 
 const BPMN = 'http://www.omg.org/spec/BPMN/20100524/MODEL';
+const ZEEBE = 'http://camunda.org/schema/zeebe/1.0';
+const EMBEDDED_IMAGE = /^data:image\/(svg\+xml|png|jpeg|gif|webp)[;,]/i;
 const NODE = /(Event|Task|Gateway|SubProcess)$|^(task|process|subProcess|callActivity|transaction)$/;
 
 const attribute = (element: Element | undefined, name: string) => element?.getAttribute(name) ?? '';
@@ -53,7 +57,7 @@ const reference = (element: Element | undefined, name: string) => attribute(elem
 /** Reads a file. Without `processId` its first executable process is meant. Throws if the text is no XML. */
 export function readModel(xml: string, processId = ''): Model {
   const file = new DOMParser().parseFromString(xml, 'text/xml');
-  if (file.querySelector('parsererror')) throw new Error('Expected a BPMN model, but the file is not valid XML');
+  if (file.querySelector('parsererror')) throw new Error('The file is not valid XML.');
   const all = [...file.getElementsByTagNameNS(BPMN, '*')];
   const byId = new Map(all.map((one) => [attribute(one, 'id'), one]));
   byId.delete('');
@@ -68,6 +72,7 @@ export function readModel(xml: string, processId = ''): Model {
 function nodeOf(element: Element, before: Map<string, ModelNode>, byId: Map<string, Element>): ModelNode {
   const parent = before.get(element.parentElement?.id ?? '');
   const loop = child(element, 'multiInstanceLoopCharacteristics');
+  const icon = element.getAttributeNS(ZEEBE, 'modelerTemplateIcon') ?? '';
   return {
     id: element.id,
     type: element.localName,
@@ -81,6 +86,7 @@ function nodeOf(element: Element, before: Map<string, ModelNode>, byId: Map<stri
     isEventSubProcess: attribute(element, 'triggeredByEvent') === 'true',
     loop: loop ? { inputElement: attribute(extension(loop, 'loopCharacteristics'), 'inputElement') } : null,
     details: detailsOf(element, byId),
+    icon: EMBEDDED_IMAGE.test(icon) ? icon : '',
   };
 }
 

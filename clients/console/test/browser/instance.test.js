@@ -99,7 +99,7 @@ test('should have an incident repaired by keyboard alone', async () => {
   await press('Enter');
   await page.getByRole('alert').getByText('The retry raised a new incident').waitFor();
 
-  await tabTo(page, link(page, 'Show whole instance'));
+  await tabTo(page, link(page, 'Show whole instance'), 'Shift+Tab');
   await press('Enter');
   await tabTo(page, button(page, 'Edit amount'));
   await press('Enter');
@@ -147,11 +147,11 @@ test('should lead from a failed job to the end of its instance, and delete it', 
     await link(page, 'Find instances with this error').getAttribute('href'),
     /incident=yes&error=PolicyException/,
   );
-  await button(page, 'Copy message').click();
-  await copied(page, trace);
+
   await button(page, 'View message').click();
   assert.equal(await dialog(page).locator('pre').textContent(), trace);
   await button(dialog(page), 'Copy').click();
+  await copied(page, trace);
   await confirm(page, 'Close');
   await button(page, 'Retry').click();
   await marked(page, 'check-policy', 'running');
@@ -478,7 +478,10 @@ test('should refuse broken JSON, keep digits and markup, and give variables away
   await until(async () => JSON.parse(await page.evaluate(() => navigator.clipboard.readText())).long === long);
   await page.getByLabel('Filter variables').fill('bern');
   await until(async () => (await variables.locator('li').count()) === 1);
-  assert.equal(await link(page, 'Find instances').getAttribute('href'), '#/instances?variable=city%3D%22Bern%22');
+  assert.equal(
+    await link(page, 'Find instances with the same city').getAttribute('href'),
+    '#/instances?variable=city%3D%22Bern%22',
+  );
   assert.match((await saved(page, variables)).slice(1).join(), /^city,"""Bern""",\d+,\d+$/);
 });
 
@@ -625,14 +628,13 @@ test('should explain an incident and its elements, and step back through the ins
   const [job] = await find('jobs', { processInstanceKey: key });
   await fail(job, 'No quote');
   const page = await skep.open(`#/instance/${key}`);
-  await rows(page).getByText('Cause: The job failed and has no retries left.').waitFor();
-  await rows(page).locator('.incident-cause').getByText('quote', { exact: true }).waitFor();
+  await rows(page).getByText('The job failed and has no retries left.').waitFor();
+  await rows(page).locator('.facts').getByText('quote', { exact: true }).waitFor();
 
   await button(rows(page), 'Retry').click();
   await until(async () => !(await find('incidents', { processInstanceKey: key, state: 'ACTIVE' })).length);
   await api('POST', `jobs/${job.jobKey}/completion`, { variables: { total: 40 } });
-  await rows(page).getByText('knid does not exist. Did you mean kind?').waitFor();
-  await rows(page).getByText('total = 40').waitFor();
+  await rows(page).getByText('knid is missing (did you mean kind?) and total is 40, so no condition of').waitFor();
 
   await drawn(page);
   await shape(page, 'fee').click();
@@ -641,9 +643,9 @@ test('should explain an incident and its elements, and step back through the ins
 
   await button(page, 'Step through').click();
   const past = page.getByRole('region', { name: 'Variables at this step' });
-  await past.getByRole('row', { name: /total 10 The instance started/ }).waitFor();
+  await past.locator('li', { hasText: /total10Step 1: The instance started/ }).waitFor();
   await page.getByRole('slider', { name: 'Step' }).fill('5');
-  await past.getByRole('row', { name: /total 15 “Add fee” completed/ }).waitFor();
+  await past.locator('li', { hasText: /total15Step 5: “Add fee” completed/ }).waitFor();
   await marked(page, 'quote', 'running');
 
   const prompt = page.getByRole('region', { name: 'FEEL prompt' });
@@ -653,7 +655,7 @@ test('should explain an incident and its elements, and step back through the ins
   await expectAccessible(page);
   await screenshots(page, 'instance-explained');
 
-  await button(page, 'Step through').click();
+  await button(page, 'Back to the present').click();
   await marked(page, 'choice', 'incident');
   await prompt.getByRole('textbox').fill('total *');
   await button(prompt, 'Evaluate').click();

@@ -19,6 +19,17 @@ function shapesIn(xml) {
   return all('process').map((one) => [one.id, [...one.children].filter(isShown).map(({ id }) => id)]);
 }
 
+/** The labels that have a line break within a word, with a slash for each line break. */
+function brokenLabels(diagram) {
+  const words = (text) => text.split(/[\s\u00AD-]+/).filter(Boolean);
+  return [...diagram.querySelectorAll('.diagram-element')].flatMap((element) => {
+    const label =
+      diagram.querySelector(`[data-element-id="${CSS.escape(element.dataset.elementId)}_label"]`) ?? element;
+    const lines = [...label.querySelectorAll(':scope > .djs-visual tspan')].map((one) => one.textContent);
+    return words(lines.join(' ')).length > words(element.ariaLabel).length ? lines.join('/') : [];
+  });
+}
+
 function decode(bytes) {
   const declared = /^<\?xml[^>]*encoding=["']([^"']+)/.exec(bytes.toString('latin1', 0, 100))?.[1];
   const marked = { fffe: 'utf-16le', feff: 'utf-16be' }[bytes.toString('hex', 0, 2)];
@@ -85,6 +96,8 @@ test('should draw every model that has a diagram', { skip: !folder && 'MODELS na
         context.diagnostic(`${name} has the process ${id} only inside another one`);
         continue;
       }
+      const broken = await outcome.evaluate(brokenLabels);
+      if (broken.length) context.diagnostic(`${name} has labels with a broken word: ${broken.join('; ')}`);
       faults.push(...[missing, page.problems.splice(0)].flat().map((fault) => `${name}, process ${id}: ${fault}`));
       drawn.processes++;
       drawn[keys.size ? 'deployed' : 'refused'].add(name);

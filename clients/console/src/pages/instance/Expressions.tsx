@@ -22,7 +22,7 @@ function Read({ read: { name, state, value, closestName } }: { read: ExplainedVa
       )}
       {state === 'MASKED' && ' is masked'}
       {state === 'SECRET' && ' is a secret'}
-      {state === 'MISSING' && ' does not exist'}
+      {state === 'MISSING' && ' is missing'}
       {closestName && (
         <>
           . Did you mean <code>{closestName}</code>?
@@ -35,6 +35,9 @@ function Read({ read: { name, state, value, closestName } }: { read: ExplainedVa
 export function Result({ of: { outcome, result, problem, reads, notes, isOutdated } }: { of: ExplainedExpression }) {
   return (
     <ul class="expression-result">
+      {reads.map((one) => (
+        <Read key={one.name} read={one} />
+      ))}
       {result !== null && (
         <li>
           {isOutdated ? 'Earlier result' : 'Result'}:{' '}
@@ -45,9 +48,6 @@ export function Result({ of: { outcome, result, problem, reads, notes, isOutdate
       )}
       {outcome === 'MASKED' && <li>Result: hidden, because it involves a masked variable</li>}
       {problem && <li class="is-missing">{problem}</li>}
-      {reads.map((one) => (
-        <Read key={one.name} read={one} />
-      ))}
       {notes.map((note) => (
         <li key={note} class="quiet">
           {note}

@@ -7,6 +7,7 @@ import { lacks } from '../../app/user';
 import { Button } from '../../ui/Button';
 import { Field } from '../../ui/Field';
 import { Result } from './Expressions';
+import { labelOf } from './lineage';
 
 interface PromptProps {
   instanceKey: string;
@@ -38,7 +39,7 @@ export function FeelPrompt({ instanceKey, element, step }: PromptProps) {
     }
   }
 
-  const scope = element ? `“${element.elementName || element.elementId}”` : 'the whole instance';
+  const scope = element ? `“${labelOf(element)}”` : 'the whole instance';
   return (
     <section class="card" aria-label="FEEL prompt">
       <form class="feel-prompt" onSubmit={(event) => void evaluate(event)}>

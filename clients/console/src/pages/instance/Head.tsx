@@ -22,13 +22,14 @@ import { KeyText } from '../../ui/Copy';
 import { download } from '../../ui/csv';
 import { Dialog, show } from '../../ui/Dialog';
 import { Field } from '../../ui/Field';
-import { lasted } from '../../ui/format';
+
 import { PageHead } from '../../ui/Page';
 import { State } from '../../ui/State';
 import { tenantInLink } from '../../ui/TenantChoice';
 import { Time } from '../../ui/Time';
 import { RESTART_TAG, restartedFrom, useRestarts } from '../instances/related';
-import { obstacleOf, runs } from './standing';
+import { durationOf, obstacleOf, runs, type Standing } from './standing';
+import { AtStep } from './StepSlider';
 import { Trace } from './Trace';
 
 export const Fact = ({ name, children }: { name: string; children: ComponentChildren }) =>
@@ -40,13 +41,13 @@ export const Fact = ({ name, children }: { name: string; children: ComponentChil
   ) : null;
 
 export interface HeadProps {
-  instance: ProcessInstance;
+  standing: Standing;
   isModifying: boolean;
   onModify: () => void;
 }
 
 export function Head(props: HeadProps) {
-  const { instance } = props;
+  const { instance, past } = props.standing;
   const { processDefinitionId: id, parentProcessInstanceKey: parent, rootProcessInstanceKey: root } = instance;
   const name = instance.processDefinitionName || id;
   const nowMs = useNow();
@@ -54,9 +55,11 @@ export function Head(props: HeadProps) {
   const restarts = useRestarts([instance])(instance.processInstanceKey);
   return (
     <PageHead
+      class="instance-head"
       title={
         <>
           {name} <State state={instance.state} hasIncident={instance.hasIncident} />
+          <AtStep standing={props.standing} />
         </>
       }
       crumbs={
@@ -69,9 +72,9 @@ export function Head(props: HeadProps) {
       }
       actions={
         <>
-          {!runs(instance) && <SaveAsTest instance={instance} />}
-          {!runs(instance) && !parent && <Restart instance={instance} />}
-          {runs(instance) ? <Commands {...props} /> : <Delete instance={instance} />}
+          {!past && !runs(instance) && <SaveAsTest instance={instance} />}
+          {!past && !runs(instance) && !parent && <Restart instance={instance} />}
+          {!past && (runs(instance) ? <Commands {...props} /> : <Delete instance={instance} />)}
           {parent && (
             <a class="button" href={to(['instance', root ?? parent])}>
               Open root instance
@@ -89,7 +92,7 @@ export function Head(props: HeadProps) {
           {instance.processDefinitionVersionTag && ` (${instance.processDefinitionVersionTag})`}
         </Fact>
         <Fact name="Business ID">
-          {instance.businessId ?? (instance.state === 'ACTIVE' && !parent && <AssignId instance={instance} />)}
+          {instance.businessId ?? (instance.state === 'ACTIVE' && !parent && !past && <AssignId instance={instance} />)}
         </Fact>
         <Fact name="Imported from">
           {instance.importSource && [instance.importSource, instance.importId].filter(Boolean).join(', as ')}
@@ -99,15 +102,14 @@ export function Head(props: HeadProps) {
           <Time iso={instance.startDate} />
         </Fact>
         <Fact name="Ended">{instance.endDate && <Time iso={instance.endDate} />}</Fact>
-        <Fact name={instance.endDate ? 'Duration' : 'Running for'}>
-          {lasted(instance.startDate, instance.endDate, nowMs)}
-        </Fact>
+        <Fact name={instance.endDate ? 'Duration' : 'Running for'}>{durationOf(instance, past, nowMs)}</Fact>
         <Fact name="Called by">
           {parent && <a href={to(['instance', parent], { element: instance.parentElementInstanceKey })}>{parent}</a>}
         </Fact>
         <Fact name="Restart of">{original && <a href={to(['instance', original])}>{original}</a>}</Fact>
         <Fact name="Restarted as">
           {restarts.length > 0 &&
+            !past &&
             restarts.map((key, at) => (
               <span key={key}>
                 {at > 0 && ', '}
@@ -124,7 +126,7 @@ export function Head(props: HeadProps) {
   );
 }
 
-function Commands({ instance, isModifying, onModify }: HeadProps) {
+function Commands({ standing: { instance }, isModifying, onModify }: HeadProps) {
   const { processInstanceKey: key, processDefinitionKey, parentProcessInstanceKey: parent } = instance;
   const { run, busy } = useCommand();
   const isSuspended = instance.state === 'SUSPENDED';

@@ -1,39 +1,117 @@
-// An incident, with what can be done about it.
+// An incident: its cause as the server words it, and what can be done about it.
+import type { ComponentChildren } from 'preact';
+import type { ExplainedElement, Incident } from '../../api/types';
 import { to } from '../../app/address';
 import { useCommand } from '../../app/command';
+import { useLive } from '../../app/live';
 import { REPAIR_INSTANCE } from '../../app/needs';
 import { lacks } from '../../app/user';
 import { nameIn } from '../../diagram/model';
 import { useModel } from '../../diagram/models';
 import { Button } from '../../ui/Button';
-import { CopyButton } from '../../ui/Copy';
 import { show } from '../../ui/Dialog';
 import { incidentType } from '../../ui/format';
-import { IncidentCause, useExplanation } from './IncidentCause';
-import { isStale, ownInputs } from './Inputs';
+import { readExplanation, Unexplained } from './Expressions';
+import { useBlame } from './faulty';
+import { Fact } from './Head';
+import { Inputs, isStale, ownInputs } from './Inputs';
 import type { PlacedIncident } from './reasons';
 import { retry } from './repair';
+import { obstacleOf, type Standing } from './standing';
 import { WideText } from './WideText';
+
+/** The cause of an incident does not change, but what its element would receive follows the variables. */
+const useExplanation = ({ incidentKey, processInstanceKey, elementInstanceKey }: Incident) =>
+  useLive((signal) => readExplanation(processInstanceKey, elementInstanceKey, signal), [incidentKey], {
+    quiet: true,
+    concerns: (change) =>
+      change.entities.includes('variables') && change.processInstanceKeys.includes(processInstanceKey),
+    everyMs: 30_000,
+  });
 
 interface IncidentProps {
   incident: PlacedIncident;
   /** Of the page's instance. */
-  processId: string;
-  /** Why the page's instance takes no command. */
-  obstacle: string | undefined;
-  /** Whether the element's expressions are shown next to the box anyway. */
-  isBesideExpressions?: boolean;
+  standing: Standing;
 }
 
-export function IncidentBox({ incident, processId, obstacle, isBesideExpressions }: IncidentProps) {
-  const { errorType, errorMessage, within, elementId, elementInstanceKey } = incident;
-  const { run, busy } = useCommand();
+export function IncidentBox({ incident, standing }: IncidentProps) {
+  const { incidentKey, errorType, errorMessage, within, elementId, elementInstanceKey, jobKey } = incident;
   const model = useModel(within?.processDefinitionKey, within?.processDefinitionId);
+  const { data: element, error } = useExplanation(incident);
+  const found = element?.incidents.find((one) => one.incidentKey === incidentKey);
+  useBlame(found && !within ? found.flowIds : []);
   const title = incidentType(errorType);
+  // The message of an expression would only flash up before its cause replaces it.
+  const hasMessage = found ? !found.coversMessage : Boolean(jobKey || error || element !== undefined);
+  const view = errorMessage && (
+    <Button kind="plain" onClick={() => show(<WideText title={title} text={errorMessage} what="Message" />)}>
+      View message
+    </Button>
+  );
+
+  return (
+    <div class="reason incident">
+      <strong class="user-text">{found?.cause ?? title}</strong>
+      {within && (
+        <p>
+          In the called process{' '}
+          <a href={to(['instance', within.processInstanceKey], { element: elementInstanceKey })}>
+            {within.processDefinitionName || within.processDefinitionId}, at{' '}
+            {element?.elementName ?? nameIn(model, elementId)}
+          </a>
+        </p>
+      )}
+      {hasMessage && <p class="user-text instance-clamped">{errorMessage || 'No error message.'}</p>}
+      {found && found.facts.length > 0 && (
+        <dl class="facts small">
+          {found.facts.map(({ name, value }, at) => (
+            <Fact key={at} name={name}>
+              {value.startsWith('=') ? <code>{value}</code> : value}
+            </Fact>
+          ))}
+        </dl>
+      )}
+      {found &&
+        element?.notes.map((note) => (
+          <p key={note} class="hint">
+            {note}
+          </p>
+        ))}
+      {!element && <Unexplained error={error} />}
+      {element && !standing.past && <Inputs element={element} instanceKey={incident.processInstanceKey} />}
+      {standing.past ? (
+        <div class="row-actions">{view}</div>
+      ) : (
+        <Repair incident={incident} standing={standing} element={element}>
+          {view}
+          {errorMessage && (
+            <a
+              class="button plain"
+              href={to('instances', { state: 'active', incident: 'yes', error: errorMessage.slice(0, 100) })}
+            >
+              Find instances with this error
+            </a>
+          )}
+        </Repair>
+      )}
+    </div>
+  );
+}
+
+interface RepairProps extends IncidentProps {
+  element: ExplainedElement | null | undefined;
+  /** Further actions. */
+  children: ComponentChildren;
+}
+
+function Repair({ incident, standing: { instance }, element, children }: RepairProps) {
+  const { within } = incident;
+  const { run, busy } = useCommand();
   const ofCalled = within?.state === 'SUSPENDED' ? 'The called instance is suspended. Resume it first.' : undefined;
-  const disabled = lacks(REPAIR_INSTANCE, within?.processDefinitionId ?? processId) ?? (within ? ofCalled : obstacle);
-  const explanation = useExplanation(incident);
-  const inputs = explanation.data?.canRetryWithCurrentInputs ? ownInputs(explanation.data) : [];
+  const disabled =
+    lacks(REPAIR_INSTANCE, (within ?? instance).processDefinitionId) ?? (within ? ofCalled : obstacleOf(instance));
+  const inputs = element?.canRetryWithCurrentInputs ? ownInputs(element) : [];
   const stale = inputs.filter(isStale).map((one) => one.name);
 
   async function click({ currentTarget }: MouseEvent, withCurrentInputs: boolean) {
@@ -44,21 +122,10 @@ export function IncidentBox({ incident, processId, obstacle, isBesideExpressions
   }
 
   return (
-    <div class="reason incident">
-      <strong>{title}</strong>
-      {within && (
-        <p>
-          In the called process{' '}
-          <a href={to(['instance', within.processInstanceKey], { element: elementInstanceKey })}>
-            {within.processDefinitionName || within.processDefinitionId}, at {nameIn(model, elementId)}
-          </a>
-        </p>
-      )}
-      <p class="user-text instance-clamped">{errorMessage || 'No error message.'}</p>
+    <>
       {stale.length > 0 && (
-        <p class="user-text" role="status">
-          <strong>“Retry” keeps the old value of {stale.join(', ')}.</strong> To use the changed variables, click “Retry
-          with current inputs”.
+        <p class="user-text incident-stale" role="status">
+          “Retry” keeps the old value of {stale.join(', ')}.
         </p>
       )}
       <div class="row-actions">
@@ -80,24 +147,8 @@ export function IncidentBox({ incident, processId, obstacle, isBesideExpressions
             Retry with current inputs
           </Button>
         )}
-        {errorMessage && (
-          <>
-            <Button kind="plain" onClick={() => show(<WideText title={title} text={errorMessage} what="Message" />)}>
-              View message
-            </Button>
-            <CopyButton text={errorMessage} what="Message">
-              Copy message
-            </CopyButton>
-            <a
-              class="button plain"
-              href={to('instances', { state: 'active', incident: 'yes', error: errorMessage.slice(0, 100) })}
-            >
-              Find instances with this error
-            </a>
-          </>
-        )}
+        {children}
       </div>
-      <IncidentCause incident={incident} explanation={explanation} withExpressions={!isBesideExpressions} />
-    </div>
+    </>
   );
 }

@@ -27,7 +27,7 @@ export function Inputs({ element, instanceKey }: { element: ExplainedElement; in
   if (!element.inputs.length) return null;
   return (
     <div class="element-inputs">
-      <strong>The next attempt receives</strong>
+      <span class="quiet">The next attempt receives</span>
       <ul class="expression-result" aria-label="Inputs of the next attempt">
         {element.inputs.map((input) => (
           <li key={`${input.scopeKey} ${input.name}`}>
@@ -38,7 +38,7 @@ export function Inputs({ element, instanceKey }: { element: ExplainedElement; in
             {input.scopeKey !== element.elementInstanceKey && (
               <div>
                 No retry changes it.{' '}
-                <a href={to(['instance', instanceKey], { element: input.scopeKey })}>Edit it in {input.elementId}</a>
+                <a href={to(['instance', instanceKey], { element: input.scopeKey })}>Edit it in {input.elementName}</a>
               </div>
             )}
           </li>

@@ -1,47 +1,31 @@
 // One instance: where it stands, what it waits for, its variables, and how it got there.
 import './instance.css';
-import { useState } from 'preact/hooks';
+import { useMemo, useState } from 'preact/hooks';
 import { explain, Problem } from '../../api/client';
-import type { ElementInstance } from '../../api/types';
-import { address as addressNow, changed, go, to, useAddress } from '../../app/address';
+import { address as addressNow, changed, go, useAddress } from '../../app/address';
 import { useLive } from '../../app/live';
 import { notify } from '../../app/notice';
 import type { PageProps } from '../../app/routes';
 import { useTitle } from '../../app/title';
-import { user } from '../../app/user';
-import { RecentEntries } from '../../audit/RecentEntries';
 import { Diagram } from '../../diagram/Diagram';
 import { nameIn } from '../../diagram/model';
-import type { Columns } from '../../ui/csv';
 import { Empty, Loading } from '../../ui/Empty';
-import { SaveButton } from '../../ui/SaveButton';
-import { Tabs } from '../../ui/Tabs';
 import { AgentConversations } from './AgentConversations';
 import { hasAgent } from './conversations';
 import { Details } from './Details';
+import { useFaultyFlows } from './faulty';
 import { FeelPrompt } from './FeelPrompt';
 import { Head } from './Head';
 import { choose, type Modification, rolesOf } from './modification';
 import { Modify } from './Modify';
-import { stateAt } from './replay';
-import { meantBy, readSelection } from './selection';
+import { PastVariables } from './PastVariables';
+import { standingAt } from './replay';
+import { meantBy, readSelection, selectionAt } from './selection';
 import { concernsInstance, readStanding, runs, type Standing } from './standing';
-import { PastVariables, StepSlider, useSteps } from './StepSlider';
-import { Timeline } from './Timeline';
-import { elementSearch, Tree } from './Tree';
+import { StepSlider, useHistory } from './StepSlider';
+import { StepViews } from './StepViews';
 import { Variables } from './Variables';
 import { WaitingFor } from './WaitingFor';
-
-const COLUMNS: Columns<ElementInstance> = [
-  ['Key', (one) => one.elementInstanceKey],
-  ['Element', (one) => one.elementId],
-  ['Name', (one) => one.elementName],
-  ['Type', (one) => one.type],
-  ['State', (one) => one.state],
-  ['Incident', (one) => (one.hasIncident ? 'yes' : 'no')],
-  ['Started', (one) => one.startDate],
-  ['Ended', (one) => one.endDate],
-];
 
 export default function InstancePage({ id }: PageProps) {
   const live = useLive((signal) => readStanding(id, signal), [id], {
@@ -58,7 +42,7 @@ export default function InstancePage({ id }: PageProps) {
       />
     );
   if (standing === undefined) return <Loading />;
-  if (standing) return <Instance standing={standing} />;
+  if (standing) return <Instance present={standing} />;
   return (
     <Empty title="Instance not found" action={<a href="#/instances">Show all instances</a>}>
       The instance does not exist, or it has ended and was removed from the history.
@@ -66,105 +50,80 @@ export default function InstancePage({ id }: PageProps) {
   );
 }
 
-function Instance({ standing }: { standing: Standing }) {
-  const { instance, model, counts, taken } = standing;
-  const key = instance.processInstanceKey;
-  const address = useAddress();
-  const elementKey = address.query.get('element') ?? '';
-  const { data: selection } = useLive((signal) => readSelection(standing, elementKey, signal), [elementKey], {
+function Instance({ present }: { present: Standing }) {
+  const key = present.instance.processInstanceKey;
+  const elementKey = useAddress().query.get('element') ?? '';
+  const { data: latestSelection } = useLive((signal) => readSelection(present, elementKey, signal), [elementKey], {
     keep: true,
-    concerns: concernsInstance(key, standing),
+    concerns: concernsInstance(key, present),
   });
   const [planned, setPlanned] = useState<Modification | null>(null);
-  const modification = instance.state === 'ACTIVE' ? planned : null;
+  const modification = present.instance.state === 'ACTIVE' ? planned : null;
   const [chosenStep, setStep] = useState<number>();
   const step = modification ? undefined : chosenStep;
-  const { data: steps, error: stepsError } = useSteps(key, step !== undefined);
-  const past = steps && step !== undefined ? stateAt(steps, step, standing, elementKey) : undefined;
-  const isTimeline = address.query.get('show') === 'history';
-  const isAudit = address.query.get('show') === 'audit';
+  const { data: history, error: historyError } = useHistory(present, step !== undefined);
+  // Every panel reads only these two, so all of them show the same moment.
+  const standing = useMemo(
+    () => (history && step !== undefined ? standingAt(present, history, step) : present),
+    [present, history, step],
+  );
+  const { instance, model, counts, taken, past } = standing;
+  const selection = latestSelection && past ? selectionAt(latestSelection, past) : latestSelection;
+  const faulty = useFaultyFlows();
   const hasDiagram = (model?.diagram ?? -1) >= 0;
+  const scope =
+    selection && (!past || past.elements.has(selection.element.elementInstanceKey)) ? selection.element : undefined;
 
   async function select(id: string) {
     const isActive = Boolean(counts.get(id)?.active || counts.get(id)?.incidents);
     if (modification) return setPlanned(choose(modification, id, isActive));
     const meant = await meantBy(id, standing);
-    if (!meant) notify(`The instance has not reached “${nameIn(model, id)}”.`);
+    if (!meant) notify(`The instance ${past ? 'had' : 'has'} not reached “${nameIn(model, id)}”.`);
     const now = addressNow();
     if (now.path[1] === key) go(changed(now, { element: meant === now.query.get('element') ? null : meant }));
   }
   const onSelect = (id: string) => void select(id).catch((error: unknown) => notify(explain(error), true));
 
-  const tabs = [
-    { label: 'Elements', href: changed(address, { show: null }), current: !isTimeline && !isAudit },
-    { label: 'Timeline', href: changed(address, { show: 'history', state: null }), current: isTimeline },
-  ];
-  if (user().name !== null)
-    tabs.push({ label: 'Audit log', href: changed(address, { show: 'audit', state: null }), current: isAudit });
   return (
     <>
       <Head
-        instance={instance}
+        standing={standing}
         isModifying={Boolean(modification)}
         onModify={() => setPlanned(modification ? null : { steps: [], chosen: null })}
       />
-      <div class={`split ${runs(instance) && hasDiagram ? 'with-now' : ''}`}>
-        <section class={`card instance-diagram ${hasDiagram ? '' : 'missing'}`}>
-          <Diagram
-            model={model}
-            processId={instance.processDefinitionId}
-            label="Instance diagram"
-            counts={past?.counts ?? counts}
-            ended="repeated"
-            taken={past?.taken ?? taken}
-            selected={modification ? null : selection?.element.elementId}
-            roles={modification ? rolesOf(modification) : undefined}
-            selectsCollapsed={Boolean(modification)}
-            onSelect={onSelect}
-          />
-        </section>
-        {modification && (
-          <Modify standing={standing} modification={modification} onChange={setPlanned} onChoose={onSelect} />
-        )}
-        {!modification && runs(instance) && <WaitingFor standing={standing} />}
-      </div>
-      {!modification && (
-        <StepSlider standing={standing} steps={steps} error={stepsError} index={step} onChange={setStep} />
-      )}
-      <div class="split even instance-below">
-        <section class="card instance-steps" aria-label="Steps">
-          <div class="instance-tabs">
-            <Tabs label="Step views" tabs={tabs} />
-            {!isAudit && (
-              <SaveButton
-                entity="element-instances"
-                source={() => elementSearch(key, address.query)}
-                columns={COLUMNS}
-              />
-            )}
-          </div>
-          {isAudit ? (
-            <RecentEntries
-              source="audit-logs"
-              filter={{ processInstanceKey: key }}
-              all={to('audit', { instance: key })}
+      <div class="instance-panels">
+        <div class={`card instance-top ${hasDiagram ? '' : 'missing'}`}>
+          {!modification && <StepSlider history={history} error={historyError} index={step} onChange={setStep} />}
+          <div class="instance-diagram">
+            <Diagram
+              model={model}
+              processId={instance.processDefinitionId}
+              label="Instance diagram"
+              counts={counts}
+              ended="repeated"
+              taken={taken}
+              faulty={faulty}
+              selected={modification ? null : selection?.element.elementId}
+              roles={modification ? rolesOf(modification) : undefined}
+              selectsCollapsed={Boolean(modification)}
+              onSelect={onSelect}
             />
-          ) : isTimeline ? (
-            <Timeline standing={standing} />
-          ) : (
-            <Tree standing={standing} selected={selection?.path ?? new Map()} />
-          )}
-        </section>
+          </div>
+        </div>
         <div class="stack">
-          {past && steps && step !== undefined && (
-            <PastVariables standing={standing} steps={steps} index={step} variables={past.variables} />
+          {modification && (
+            <Modify standing={standing} modification={modification} onChange={setPlanned} onChoose={onSelect} />
           )}
           {selection && <Details selection={selection} standing={standing} />}
-          {!past && (selection !== undefined || !elementKey) && (
-            <Variables standing={standing} element={selection?.element} />
-          )}
+          {!modification && runs(instance) && <WaitingFor standing={standing} shown={selection?.incidents ?? []} />}
+          <StepViews standing={standing} selected={selection?.path ?? new Map()} />
+        </div>
+        <div class="stack">
+          {past && <PastVariables past={past} scopeKey={scope?.elementInstanceKey} />}
+          {!past && scope && <Variables standing={standing} element={scope} />}
+          {!past && <Variables standing={standing} element={undefined} />}
           {!past && hasAgent(model) && <AgentConversations standing={standing} />}
-          <FeelPrompt instanceKey={key} element={selection?.element} step={past && step} />
+          <FeelPrompt instanceKey={key} element={scope} step={past?.index} />
         </div>
       </div>
     </>

@@ -1,129 +1,80 @@
-// Steps through an instance, and shows its variables as they were.
-import { explain, get } from '../../api/client';
-import type { InstanceStep, InstanceSteps } from '../../api/types';
+// Steps through an instance.
+import { explain } from '../../api/client';
 import { useLive } from '../../app/live';
-import { nameIn } from '../../diagram/model';
 import { Button } from '../../ui/Button';
-import { Empty, Loading } from '../../ui/Empty';
+import { Loading } from '../../ui/Empty';
 import { count } from '../../ui/format';
-import { Table } from '../../ui/Table';
+import { Icon } from '../../ui/Icon';
 import { Time } from '../../ui/Time';
-import { describeStep, type PastVariable } from './replay';
+import { describeStep, type History, readHistory } from './replay';
 import { concernsInstance, type Standing } from './standing';
 
-const MOST_VARIABLES = 200;
-
 /** Reads nothing until the user asks for the steps. */
-export function useSteps(instanceKey: string, isWanted: boolean) {
-  const path = `process-instances/${instanceKey}/steps`;
-  return useLive(
-    async (signal) => (isWanted ? (await get<InstanceSteps>(path, signal)).items : null),
-    [path, isWanted],
-    { quiet: true, concerns: concernsInstance(instanceKey) },
-  );
-}
-
-const nameOf = ({ instance, model }: Standing, step: InstanceStep) =>
-  step.elementInstanceKey === instance.processInstanceKey ? 'the instance' : `“${nameIn(model, step.elementId)}”`;
-
-function titleOf(standing: Standing, step: InstanceStep) {
-  const text = describeStep(step, nameOf(standing, step));
-  return text.charAt(0).toUpperCase() + text.slice(1);
+export function useHistory(standing: Standing, isWanted: boolean) {
+  const key = standing.instance.processInstanceKey;
+  return useLive(async (signal) => (isWanted ? readHistory(standing, signal) : null), [key, isWanted], {
+    quiet: true,
+    concerns: concernsInstance(key),
+  });
 }
 
 interface SliderProps {
-  standing: Standing;
-  steps: InstanceStep[] | null | undefined;
+  history: History | null | undefined;
   error: unknown;
   /** Undefined while the page shows the present. */
   index: number | undefined;
   onChange: (index: number | undefined) => void;
 }
 
-export function StepSlider({ standing, steps, error, index, onChange }: SliderProps) {
-  const step = index === undefined ? undefined : steps?.[index];
+export function StepSlider({ history, error, index, onChange }: SliderProps) {
+  const isOn = index !== undefined;
+  const step = isOn ? history?.steps[index] : undefined;
+  const total = history?.steps.length ?? 0;
   return (
-    <section class="step-slider" aria-label="Step through">
-      <Button pressed={index !== undefined} onClick={() => onChange(index === undefined ? 0 : undefined)}>
-        Step through
-      </Button>
-      {index !== undefined && !step && (error ? <p class="problem user-text">{explain(error)}</p> : <Loading />)}
-      {index !== undefined && steps && step && (
+    <section class={`step-slider ${isOn ? 'on' : ''}`} aria-label="Step through">
+      {isOn && !step && (error ? <p class="wrong user-text">{explain(error)}</p> : <Loading />)}
+      {isOn && history && step && (
         <>
-          <input
-            type="range"
-            aria-label="Step"
-            aria-valuetext={`${index + 1} of ${steps.length}: ${titleOf(standing, step)}`}
-            min={0}
-            max={steps.length - 1}
-            value={index}
-            onInput={({ currentTarget }) => onChange(currentTarget.valueAsNumber)}
-          />
+          <div class="step-controls">
+            <Button
+              aria-label="Previous step"
+              title="Previous step"
+              busy={index === 0}
+              onClick={() => onChange(index - 1)}
+            >
+              <Icon name="previous" />
+            </Button>
+            <input
+              type="range"
+              aria-label="Step"
+              aria-valuetext={`${index + 1} of ${total}: ${describeStep(history, step)}`}
+              min={0}
+              max={total - 1}
+              value={index}
+              onInput={({ currentTarget }) => onChange(currentTarget.valueAsNumber)}
+            />
+            <Button
+              aria-label="Next step"
+              title="Next step"
+              busy={index === total - 1}
+              onClick={() => onChange(index + 1)}
+            >
+              <Icon name="next" />
+            </Button>
+          </div>
           <p class="user-text">
             <span class="quiet number">
-              {count(index + 1)} of {count(steps.length)}
+              {count(index + 1)} of {count(total)}
             </span>{' '}
-            <strong>{titleOf(standing, step)}</strong> {step.time && <Time iso={step.time} />}
+            <strong>{describeStep(history, step)}</strong> {step.time && <Time iso={step.time} />}
           </p>
         </>
       )}
+      <Button onClick={() => onChange(isOn ? undefined : 0)}>{isOn ? 'Back to the present' : 'Step through'}</Button>
     </section>
   );
 }
 
-interface PastProps {
-  standing: Standing;
-  steps: InstanceStep[];
-  index: number;
-  variables: PastVariable[];
-}
-
-export function PastVariables({ standing, steps, index, variables }: PastProps) {
-  const row = ({ variableKey, scopeKey, name, value, setAt, isInferred }: PastVariable) => {
-    const cause = steps[setAt];
-    const scope = steps.find((one) => one.elementInstanceKey === scopeKey);
-    return (
-      <tr key={variableKey}>
-        <td class="user-text">
-          {setAt === index ? <strong>{name}</strong> : name}
-          {scope && scope !== steps[0] && <span class="quiet"> in {nameOf(standing, scope)}</span>}
-        </td>
-        <td class="mono wraps">{value}</td>
-        <td class="wraps">
-          {cause && titleOf(standing, cause)}{' '}
-          <span class="quiet">
-            ({isInferred && 'probably '}step {setAt + 1})
-          </span>
-        </td>
-      </tr>
-    );
-  };
-  return (
-    <section class="card" aria-label="Variables at this step">
-      <div class="card-head">
-        <h2>
-          Variables <span class="quiet">at step {index + 1}</span>
-        </h2>
-      </div>
-      {variables.length ? (
-        <Table label="Values">
-          <thead>
-            <tr>
-              <th>Name</th>
-              <th>Value</th>
-              <th>Last change</th>
-            </tr>
-          </thead>
-          <tbody>{variables.slice(0, MOST_VARIABLES).map(row)}</tbody>
-        </Table>
-      ) : (
-        <Empty title="No variables at this step" />
-      )}
-      {variables.length > MOST_VARIABLES && (
-        <p class="quiet">
-          Showing the first {MOST_VARIABLES} of {count(variables.length)}.
-        </p>
-      )}
-    </section>
-  );
-}
+/** Follows a heading, while its panel shows the past. */
+export const AtStep = ({ standing: { past } }: { standing: Standing }) =>
+  past ? <span class="at-step"> at step {count(past.index + 1)}</span> : null;

@@ -1,16 +1,16 @@
 // What happened in an instance, in order: a bar for each step, how long it took, and what went wrong.
 import { useState } from 'preact/hooks';
 import { about } from '../../api/changes';
-import { search, searchAll, unlessMissing } from '../../api/client';
+import { searchAll, unlessMissing } from '../../api/client';
 import type { BatchOperationItem, ElementInstance, Incident, Job } from '../../api/types';
 import { changed, to, useAddress } from '../../app/address';
 import { useLive, useNow } from '../../app/live';
 import { Loading } from '../../ui/Empty';
 import { counted, lasted, span, when, words } from '../../ui/format';
 import { Time } from '../../ui/Time';
-import { readItems } from './lineage';
+import { labelOf, readItems } from './lineage';
 import { ShowMore } from './ShowMore';
-import { concernsInstance, type Standing } from './standing';
+import { concernsInstance, durationOf, findElements, type Standing } from './standing';
 
 const FIRST = 200;
 const MORE = 1000;
@@ -28,37 +28,43 @@ const OPERATIONS: Record<string, string> = {
   TRIGGER_TIMER: 'Timer fired manually',
 };
 
-async function read({ instance: { processInstanceKey }, model }: Standing, limit: number, signal: AbortSignal) {
+async function read(standing: Standing, limit: number, signal: AbortSignal) {
+  const { instance, model, past } = standing;
+  const { processInstanceKey } = instance;
   const filter = { processInstanceKey };
-  const sort = [{ field: 'startDate' }, { field: 'elementInstanceKey' }];
-  const { items: steps, page } = await search<ElementInstance>('element-instances', { filter, sort, limit, signal });
+  const { items: steps, total, isMore } = await findElements(standing, {}, limit, signal);
   const $in = [processInstanceKey, ...steps.map((one) => one.elementInstanceKey)];
   const theirs = { filter: { ...filter, elementInstanceKey: { $in } }, signal };
   const done = { filter: { ...filter, state: { $in: ['COMPLETED', 'FAILED'] } }, signal };
   const [jobs, incidents, operations, items] = await Promise.all([
     searchAll<Job>('jobs', theirs, 5 * limit),
-    searchAll<Incident>('incidents', theirs, 5 * limit),
+    past?.incidents ?? searchAll<Incident>('incidents', theirs, 5 * limit),
     unlessMissing(searchAll<BatchOperationItem>('batch-operation-items', done, MORE), []),
     readItems(steps, model, signal),
   ]);
+  // The history has only the latest state of a job, which was that of a step only if its element had ended.
+  const isKnown = ({ elementInstanceKey }: Job) => !past || past.elements.get(elementInstanceKey)?.endDate;
+  const isDone = ({ processedDate }: BatchOperationItem) =>
+    !past || Date.parse(processedDate ?? '') <= Date.parse(past.time ?? '');
   return {
     steps: steps.filter((one) => one.type !== 'PROCESS'),
-    left: page.totalItems - steps.length,
-    isMore: page.hasMoreTotalItems,
-    jobs: Map.groupBy(jobs, (one) => one.elementInstanceKey),
+    left: total - steps.length,
+    isMore,
+    jobs: Map.groupBy(jobs.filter(isKnown), (one) => one.elementInstanceKey),
     incidents: Map.groupBy(incidents, (one) => one.elementInstanceKey),
-    operations,
+    operations: operations.filter(isDone),
     items,
   };
 }
 
 export function Timeline({ standing }: { standing: Standing }) {
-  const { instance } = standing;
+  const { instance, past } = standing;
   const address = useAddress();
-  const nowMs = useNow();
+  const presentMs = useNow();
+  const nowMs = past?.time ? Date.parse(past.time) : presentMs;
   const [limit, setLimit] = useState(FIRST);
   const own = concernsInstance(instance.processInstanceKey, standing);
-  const { data } = useLive((signal) => read(standing, limit, signal), [limit], {
+  const { data } = useLive((signal) => read(standing, limit, signal), [limit, past?.history, past?.index], {
     keep: true,
     concerns: (change) => own(change) || about('batch-operations')(change),
   });
@@ -108,10 +114,10 @@ export function Timeline({ standing }: { standing: Standing }) {
       <li key={key}>
         <div class="step">
           <a href={changed(address, { element: key })}>
-            {one.elementName || one.elementId} <span class="instance-item">{data.items.get(key)}</span>
+            {labelOf(one)} <span class="instance-item">{data.items.get(key)}</span>
           </a>
           <span class="number quiet" title={when(one.startDate)}>
-            {lasted(one.startDate, one.endDate, nowMs)}
+            {durationOf(one, past, nowMs)}
           </span>
           <span class="step-track">
             <span class={`step-bar ${kind}`} style={{ left: percent(from), width: percent(until - from) }} />

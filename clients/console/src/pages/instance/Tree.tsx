@@ -1,25 +1,25 @@
 // The tree of element instances. What is in a scope is read while it is open.
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
-import { search } from '../../api/client';
+
 import type { ElementInstance } from '../../api/types';
 import { changed, useAddress } from '../../app/address';
 import { useLive, useNow } from '../../app/live';
 import { Button } from '../../ui/Button';
 import { Empty } from '../../ui/Empty';
-import { lasted, words } from '../../ui/format';
+import { words } from '../../ui/format';
 import { State } from '../../ui/State';
 import { Tabs } from '../../ui/Tabs';
-import { type Elements, isScope, readItems, readOwnItems } from './lineage';
+import { type Elements, isScope, labelOf, readItems, readOwnItems } from './lineage';
+import type { Past } from './replay';
 import { ShowMore } from './ShowMore';
-import { concernsInstance, type Standing } from './standing';
+import { concernsInstance, durationOf, findElements, IN_ORDER, type Standing } from './standing';
 
 const FIRST = 100;
 const FIRST_ITEMS = 20;
 const MORE = 200;
 /** Of the scopes in one, so many open by themselves. */
 const MOST_OPEN = 3;
-const IN_ORDER = [{ field: 'startDate' }, { field: 'elementInstanceKey' }];
 
 /** By the query `state` of the address. */
 const STATES = new Map([
@@ -62,7 +62,7 @@ export function Tree(props: TreeProps) {
 /** What is in a scope; without one, whatever has the chosen state, at any depth. */
 function Level({ scope, first, ...props }: TreeProps & { scope: string | null; first: number }) {
   const { standing, selected } = props;
-  const { troubled, model } = standing;
+  const { troubled, model, past } = standing;
   const key = standing.instance.processInstanceKey;
   const { query } = useAddress();
   const [limit, setLimit] = useState(first);
@@ -72,26 +72,20 @@ function Level({ scope, first, ...props }: TreeProps & { scope: string | null; f
   );
 
   async function read(signal: AbortSignal) {
-    const filter = scope
-      ? { processInstanceKey: key, elementInstanceScopeKey: scope }
-      : elementSearch(key, query).filter;
-    const { items, page } = await search<ElementInstance>('element-instances', {
-      filter,
-      sort: IN_ORDER,
-      limit,
-      signal,
-    });
+    const filter = scope ? { elementInstanceScopeKey: scope } : elementSearch(key, query).filter;
+    const { items, total, isMore } = await findElements(standing, filter, limit, signal);
     const all = [
       ...wanted.filter((one) => !items.some((it) => it.elementInstanceKey === one.elementInstanceKey)),
       ...items,
     ];
     const labels = await (scope ? readOwnItems : readItems)(all, model, signal);
-    return { all, labels, left: page.totalItems - all.length, isMore: page.hasMoreTotalItems };
+    return { all, labels, left: total - all.length, isMore };
   }
-  const { data } = useLive(read, [scope, limit, model, wanted.map((one) => one.elementInstanceKey).join()], {
-    keep: true,
-    concerns: concernsInstance(key, standing),
-  });
+  const { data } = useLive(
+    read,
+    [scope, limit, model, past?.history, past?.index, wanted.map((one) => one.elementInstanceKey).join()],
+    { keep: true, concerns: concernsInstance(key, standing) },
+  );
   if (!data) return null;
 
   const { labels, left, isMore } = data;
@@ -102,6 +96,7 @@ function Level({ scope, first, ...props }: TreeProps & { scope: string | null; f
   const busy = rows.filter((one) => isScope(one) && one.state === 'ACTIVE');
   const opening = busy.length > MOST_OPEN ? busy.filter(hasStopped).slice(0, MOST_OPEN) : busy;
   if (!rows.length && !scope) return <Empty title="No elements in this state" />;
+  if (!rows.length && past && scope === key) return <p class="quiet">No element had started yet.</p>;
 
   return (
     <ul>
@@ -111,10 +106,10 @@ function Level({ scope, first, ...props }: TreeProps & { scope: string | null; f
         const isOpen = opens && (toggled.get(own) ?? (opening.includes(one) || selected.has(own)));
         return (
           <li key={own}>
-            <Row element={one} item={labels.get(own)} hasStopped={hasStopped(one)}>
+            <Row element={one} item={labels.get(own)} hasStopped={hasStopped(one)} past={past}>
               {opens && (
                 <Button
-                  aria-label={`Contents of ${one.elementName || one.elementId}`}
+                  aria-label={`Contents of ${labelOf(one)}`}
                   aria-expanded={isOpen}
                   onClick={() => setToggled(new Map(toggled).set(own, !isOpen))}
                 >
@@ -141,11 +136,12 @@ interface RowProps {
   element: ElementInstance;
   item: string | undefined;
   hasStopped: boolean;
+  past: Past | undefined;
   /** What opens it. */
   children: ComponentChildren;
 }
 
-function Row({ element, item, hasStopped, children }: RowProps) {
+function Row({ element, item, hasStopped, past, children }: RowProps) {
   const { elementInstanceKey: key, type } = element;
   const address = useAddress();
   const nowMs = useNow();
@@ -156,11 +152,11 @@ function Row({ element, item, hasStopped, children }: RowProps) {
       <span class="tree-twist">{children}</span>
       <span class={`tree-shape ${shape}`} title={words(type)} />
       <a href={changed(address, { element: isSelected ? null : key })} aria-current={isSelected || undefined}>
-        {element.elementName || element.elementId}
+        {labelOf(element)}
         {type === 'MULTI_INSTANCE_BODY' && <span class="quiet"> (all items)</span>}
         {item && <span class="instance-item"> {item}</span>}
       </a>
-      <span class="quiet number wide-only">{lasted(element.startDate, element.endDate, nowMs)}</span>
+      <span class="quiet number wide-only">{durationOf(element, past, nowMs)}</span>
       <State state={element.state} hasIncident={hasStopped} />
     </div>
   );

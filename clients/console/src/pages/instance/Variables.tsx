@@ -12,15 +12,17 @@ import { Button } from '../../ui/Button';
 import { copy } from '../../ui/Copy';
 import type { Columns } from '../../ui/csv';
 import { show } from '../../ui/Dialog';
-import { Empty, Loading } from '../../ui/Empty';
+import { Loading } from '../../ui/Empty';
 import { count, pretty } from '../../ui/format';
+import { Icon } from '../../ui/Icon';
 import { MOST_ROWS, SaveButton } from '../../ui/SaveButton';
 import { EditVariable } from './EditVariable';
+import { labelOf } from './lineage';
 import { concernsInstance, runs, type Standing } from './standing';
 import { VariableHistory } from './VariableHistory';
+import { labeled, VariableRow } from './VariableRow';
 import { WideText } from './WideText';
 
-const SHORT = 160;
 const MOST = 1000;
 const COLUMNS: Columns<Variable> = [
   ['Name', (one) => one.name],
@@ -67,57 +69,52 @@ export function Variables({ standing, element }: { standing: Standing; element: 
 
   const row = (variable: Variable) => {
     const { name, value, isTruncated } = variable;
-    const isLong = isTruncated || value.length > SHORT;
+
     const view = (whole: string) => show(<WideText title={name} text={pretty(whole)} what={name} />);
     const edit = async (whole: string) =>
       show(<EditVariable scopeKey={scopeKey} variable={{ name, value: whole }} masks={await readMasks()} />);
     return (
-      <li key={variable.variableKey}>
-        <div class="variable-name">{name}</div>
-        <div class="variable-value mono">{isLong ? `${value.slice(0, SHORT)}…` : value}</div>
-        <div class="row-actions">
-          {(isLong || /^[[{]/.test(value)) && (
-            <Button kind="plain" aria-label={`View ${name}`} onClick={() => withWhole(variable, view)}>
-              View
-            </Button>
-          )}
-          <Button kind="plain" aria-label={`Copy ${name}`} onClick={() => withWhole(variable, (it) => copy(it, name))}>
-            Copy
-          </Button>
+      <VariableRow key={variable.variableKey} name={name} value={value}>
+        {!isTruncated && value.length <= 300 && (
+          <a
+            class="button plain"
+            {...labeled(`Find instances with the same ${name}`)}
+            href={to('instances', { variable: `${name}=${value}` })}
+          >
+            <Icon name="search" />
+          </a>
+        )}
+        <Button
+          kind="plain"
+          {...labeled(`History of ${name}`)}
+          onClick={() => show(<VariableHistory variable={variable} model={model} />)}
+        >
+          <Icon name="timers" />
+        </Button>
+        <Button kind="plain" {...labeled(`Copy ${name}`)} onClick={() => withWhole(variable, (it) => copy(it, name))}>
+          <Icon name="copy" />
+        </Button>
+        <Button kind="plain" {...labeled(`View ${name}`)} onClick={() => withWhole(variable, view)}>
+          <Icon name="maximize" />
+        </Button>
+        {isEditable && (
           <Button
             kind="plain"
-            aria-label={`History of ${name}`}
-            onClick={() => show(<VariableHistory variable={variable} model={model} />)}
+            {...labeled(`Edit ${name}`)}
+            disabled={lacks(UPDATE_INSTANCE, instance.processDefinitionId)}
+            onClick={() => withWhole(variable, edit)}
           >
-            History
+            <Icon name="edit" />
           </Button>
-          {isEditable && (
-            <Button
-              kind="plain"
-              aria-label={`Edit ${name}`}
-              disabled={lacks(UPDATE_INSTANCE, instance.processDefinitionId)}
-              onClick={() => withWhole(variable, edit)}
-            >
-              Edit
-            </Button>
-          )}
-          {!isTruncated && value.length <= 300 && (
-            <a class="button plain" href={to('instances', { variable: `${name}=${value}` })}>
-              Find instances
-            </a>
-          )}
-        </div>
-      </li>
+        )}
+      </VariableRow>
     );
   };
 
   return (
-    <section class="card instance-variables" aria-label="Instance variables">
+    <section class="card instance-variables" aria-label={element ? 'Element variables' : 'Instance variables'}>
       <div class="card-head">
-        <h2>
-          Variables{' '}
-          <span class="quiet">of {element ? element.elementName || element.elementId : 'the whole instance'}</span>
-        </h2>
+        <h2>Variables {element && <span class="quiet">of {labelOf(element)}</span>}</h2>
         {(all.length > 5 || typed) && (
           <input
             type="search"
@@ -146,7 +143,9 @@ export function Variables({ standing, element }: { standing: Standing; element: 
         )}
       </div>
       {!data && <Loading />}
-      {data && !shown.length && <Empty title={all.length ? 'No variable matches' : 'No variables in this scope'} />}
+      {data && !shown.length && (
+        <p class="quiet">{all.length ? 'No variable matches' : 'No variables in this scope'}</p>
+      )}
       {shown.length > 0 && <ul class="variable-list">{shown.map(row)}</ul>}
       {data && data.page.totalItems > all.length && (
         <p class="quiet">

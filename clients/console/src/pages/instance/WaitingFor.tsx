@@ -1,6 +1,6 @@
 // What an instance is doing: what has stopped, what its elements wait for, and what can be done about it.
 import { post } from '../../api/client';
-import type { ElementInstance, WaitReason } from '../../api/types';
+import type { ElementInstance, Incident, WaitReason } from '../../api/types';
 import { changed, to, useAddress } from '../../app/address';
 import { useCommand } from '../../app/command';
 import { mayOpen } from '../../app/entrance';
@@ -11,17 +11,19 @@ import { nameIn } from '../../diagram/model';
 import { Button } from '../../ui/Button';
 import { show } from '../../ui/Dialog';
 import { Empty } from '../../ui/Empty';
-import { count, counted, lasted } from '../../ui/format';
+import { count, counted, words } from '../../ui/format';
 import { TimerActions } from '../timers/TimerActions';
 import { CompleteJob, SendMessage } from './ByHand';
 import { IncidentBox } from './IncidentBox';
 import { JobTries } from './JobTries';
-import { isScope } from './lineage';
+import { isScope, labelOf } from './lineage';
 import { sentenceOf, USER_TASK_JOB, waitsOf } from './reasons';
-import { obstacleOf, type Standing } from './standing';
+import { durationOf, obstacleOf, type Standing } from './standing';
+import { AtStep } from './StepSlider';
 
-export function WaitingFor({ standing }: { standing: Standing }) {
-  const { instance, model, counts, active, items, waits, incidentCount } = standing;
+/** The incidents in `shown` are in another panel already. */
+export function WaitingFor({ standing, shown }: { standing: Standing; shown: Incident[] }) {
+  const { instance, model, counts, active, items, waits, incidentCount, past } = standing;
   const address = useAddress();
   const nowMs = useNow();
   const { run, busy } = useCommand();
@@ -51,8 +53,10 @@ export function WaitingFor({ standing }: { standing: Standing }) {
       <div class="card-head">
         <h2 id="waiting-for" tabIndex={-1}>
           {instance.state === 'SUSPENDED' ? 'Suspended at' : 'Waiting for'}
-        </h2>
+          <AtStep standing={standing} />
+        </h2>{' '}
         {incidentCount > 1 &&
+          !past &&
           [false, true].map((withCurrentInputs) => (
             <Button
               key={withCurrentInputs}
@@ -79,20 +83,26 @@ export function WaitingFor({ standing }: { standing: Standing }) {
             <div class="now-title">
               {element ? (
                 <a href={changed(address, { element: element.elementInstanceKey })}>
-                  {element.elementName || element.elementId}
+                  {labelOf(element)}
                   {element.type === 'MULTI_INSTANCE_BODY' && ' (all items)'}
                 </a>
               ) : (
                 <strong>The whole process</strong>
               )}
-              <span class="quiet number">for {lasted((element ?? instance).startDate, null, nowMs)}</span>
+              <span class="quiet number">for {durationOf(element ?? instance, past, nowMs)}</span>
             </div>
             {element && items.get(element.elementInstanceKey) && (
               <p class="instance-item">{items.get(element.elementInstanceKey)}</p>
             )}
-            {incidents.map((incident) => (
-              <IncidentBox key={incident.incidentKey} incident={incident} processId={processId} obstacle={obstacle} />
-            ))}
+            {incidents.map((incident) =>
+              shown.some((one) => one.incidentKey === incident.incidentKey) ? (
+                <p key={incident.incidentKey} class="reason">
+                  The incident is shown above.
+                </p>
+              ) : (
+                <IncidentBox key={incident.incidentKey} incident={incident} standing={standing} />
+              ),
+            )}
             {reasons.map((reason, at) => (
               <div class="reason" key={at}>
                 <p class="user-text instance-clamped">{sentenceOf(reason, model?.nodes, nowMs)}</p>
@@ -101,7 +111,9 @@ export function WaitingFor({ standing }: { standing: Standing }) {
                 </div>
               </div>
             ))}
-            {!incidents.length && !reasons.length && <p class="reason">In progress</p>}
+            {!incidents.length && !reasons.length && (
+              <p class="reason">{past && element ? `${words(element.type)}, running` : 'In progress'}</p>
+            )}
           </li>
         ))}
         {incidentCount > waits.incidents.length && (

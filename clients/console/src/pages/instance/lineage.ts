@@ -2,11 +2,17 @@
 import { search, searchAll } from '../../api/client';
 import type { ElementInstance, Variable } from '../../api/types';
 import { ancestors, type Model } from '../../diagram/model';
-import { count } from '../../ui/format';
+import { count, words } from '../../ui/format';
 
 const SHORT = 60;
 
 export const isScope = ({ type }: ElementInstance) => /SUB_PROCESS|MULTI_INSTANCE_BODY|^PROCESS$/.test(type);
+
+/** The name of an element. Without one, its ID, or its type if a modeler has generated the ID. */
+export function labelOf({ elementName, elementId, type }: ElementInstance) {
+  if (elementName && elementName !== elementId) return elementName;
+  return /^[A-Z][A-Za-z]+_([01][0-9a-z]{6}|\d+)$/.test(elementId) ? words(type) : elementId;
+}
 
 /** By their keys. */
 export type Elements = ReadonlyMap<string, ElementInstance>;
@@ -67,6 +73,6 @@ export async function readItems(elements: ElementInstance[], model: Model | null
   const inLoops = await withScopes(elements.filter(isInLoop), signal);
   const known = new Map([...elements.map((one) => [one.elementInstanceKey, one] as const), ...inLoops]);
   const own = await readOwnItems([...known.values()], model, signal);
-  const labelOf = (key: string) => pathTo(key, known).flatMap((one) => own.get(one.elementInstanceKey) ?? []);
-  return new Map(elements.map(({ elementInstanceKey: key }) => [key, labelOf(key).join(' › ')]));
+  const itemsOf = (key: string) => pathTo(key, known).flatMap((one) => own.get(one.elementInstanceKey) ?? []);
+  return new Map(elements.map(({ elementInstanceKey: key }) => [key, itemsOf(key).join(' › ')]));
 }

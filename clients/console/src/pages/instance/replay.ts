@@ -1,58 +1,151 @@
 // The state of an instance at one of its steps.
-import type { InstanceStep, InstanceStepChange } from '../../api/types';
+import { get, searchAll } from '../../api/client';
+import type { ElementInstance, Incident, InstanceStep, InstanceStepChange, InstanceSteps } from '../../api/types';
+import { countItems, statisticsOf } from './counts';
+import { type Elements, labelOf, pathTo, readItems } from './lineage';
+import { MOST_ALIKE, MOST_INCIDENTS, type Standing } from './standing';
+
+/** An instance with more items has no steps. */
+const MOST_ITEMS = 10_000;
+
+/** The steps of an instance, and by their keys the elements and incidents that they refer to. */
+export interface History {
+  steps: InstanceStep[];
+  elements: Elements;
+  incidents: ReadonlyMap<string, Incident>;
+  items: ReadonlyMap<string, string>;
+}
 
 export interface PastVariable extends InstanceStepChange {
   /** The index of the step that set this value. */
   setAt: number;
 }
 
-type Tally = { active: number; incidents: number; completed: number; canceled: number };
+export interface Past {
+  history: History;
+  /** Into the steps. */
+  index: number;
+  time: string | null;
+  /** Those that had started, in that order and in the state of that time. */
+  elements: Elements;
+  /** Those that had been raised, in the state of that time. */
+  incidents: Incident[];
+  /** Of all scopes, also those that had ended. */
+  variables: PastVariable[];
+}
 
-/** The flows that the instance has taken by now, and the keys of its multi-instance bodies. */
-type Present = { taken: ReadonlySet<string>; bodies: ReadonlySet<string> };
-
-/** `scopeKey` stays visible after it has ended. */
-export function stateAt(steps: InstanceStep[], index: number, { taken, bodies }: Present, scopeKey?: string) {
-  const elements = new Map<string, { elementId: string; state: keyof Tally }>();
-  const variables = new Map<string, PastVariable>();
-  const flows = new Set<string>();
-  const states = { STARTED: 'active', INCIDENT: 'incidents', COMPLETED: 'completed', TERMINATED: 'canceled' } as const;
-  steps.slice(0, index + 1).forEach(({ kind, elementInstanceKey, elementId, flowIds, changes }, setAt) => {
-    if (kind !== 'VARIABLES_SET') elements.set(elementInstanceKey, { elementId, state: states[kind] });
-    for (const id of flowIds) if (taken.has(id)) flows.add(id);
-    for (const change of changes) variables.set(change.variableKey, { ...change, setAt });
-  });
-  const counts = new Map<string, Tally>();
-  for (const { elementId, state } of elements.values()) {
-    const tally = counts.get(elementId) ?? { active: 0, incidents: 0, completed: 0, canceled: 0 };
-    tally[state]++;
-    counts.set(elementId, tally);
-  }
-  // As on the instance page, a multi-instance counts by its items if it has any.
-  for (const key of bodies) {
-    const body = elements.get(key);
-    const tally = body && counts.get(body.elementId);
-    if (!tally || body.state === 'incidents') continue;
-    if (tally[body.state] + (body.state === 'active' ? tally.incidents : 0) > 1) tally[body.state]--;
-  }
-  const kept = [steps[0]?.elementInstanceKey, steps[index]?.elementInstanceKey, scopeKey];
-  const isVisible = (one: PastVariable) =>
-    kept.includes(one.scopeKey) || ['active', 'incidents'].includes(elements.get(one.scopeKey)?.state ?? '');
+export async function readHistory({ instance, model }: Standing, signal: AbortSignal): Promise<History> {
+  const { processInstanceKey } = instance;
+  // The steps come first, so that the searches find everything that they refer to.
+  const { items: steps } = await get<InstanceSteps>(`process-instances/${processInstanceKey}/steps`, signal);
+  const query = { filter: { processInstanceKey }, signal };
+  const [elements, incidents] = await Promise.all([
+    searchAll<ElementInstance>('element-instances', query, MOST_ITEMS),
+    searchAll<Incident>('incidents', query, MOST_ITEMS),
+  ]);
   return {
-    counts,
-    taken: flows,
-    variables: [...variables.values()].filter(isVisible).sort((a, b) => a.name.localeCompare(b.name)),
+    steps,
+    elements: new Map(elements.map((one) => [one.elementInstanceKey, one])),
+    incidents: new Map(incidents.map((one) => [one.incidentKey, one])),
+    items: await readItems(elements, model, signal),
   };
 }
 
-/** `name` is that of the step's element. */
-export function describeStep({ kind, actor }: InstanceStep, name: string) {
-  const by = actor ? ` by ${actor}` : '';
+function pastAt(history: History, index: number, instanceKey: string): Past {
+  const elements = new Map<string, ElementInstance>();
+  const incidents = new Map<string, Incident>();
+  const variables = new Map<string, PastVariable>();
+  let time: string | null = null;
+  const setIncident = (key: string, state: Incident['state']) => {
+    const incident = history.incidents.get(key);
+    if (incident) incidents.set(key, { ...incident, state });
+  };
+  history.steps.slice(0, index + 1).forEach((step, setAt) => {
+    const { kind, elementInstanceKey: key } = step;
+    const latest = key === instanceKey ? undefined : history.elements.get(key);
+    time = step.time ?? time;
+    if (latest && kind === 'STARTED')
+      elements.set(key, { ...latest, state: 'ACTIVE', endDate: null, hasIncident: false });
+    if (latest && (kind === 'COMPLETED' || kind === 'TERMINATED'))
+      elements.set(key, { ...latest, state: kind, hasIncident: false });
+    for (const resolved of step.resolvedIncidentKeys) setIncident(resolved, 'RESOLVED');
+    if (step.incidentKey) setIncident(step.incidentKey, 'ACTIVE');
+    for (const change of step.changes) variables.set(change.variableKey, { ...change, setAt });
+  });
+  for (const { elementInstanceKey, state } of incidents.values()) {
+    const element = elements.get(elementInstanceKey);
+    if (element?.state === 'ACTIVE' && state === 'ACTIVE') element.hasIncident = true;
+  }
+  return { history, index, time, elements, incidents: [...incidents.values()], variables: [...variables.values()] };
+}
+
+/** What the page shows instead of the present. The history does not say what active elements were waiting for. */
+export function standingAt(present: Standing, history: History, index: number): Standing {
+  const key = present.instance.processInstanceKey;
+  const past = pastAt(history, index, key);
+  const steps = history.steps.slice(0, index + 1);
+  const hasEnded = steps.some(
+    ({ kind, elementInstanceKey }) => elementInstanceKey === key && /^(COMPLETED|TERMINATED)$/.test(kind),
+  );
+  const open = past.incidents.filter((one) => one.state === 'ACTIVE');
+  const incidents = open.slice(0, MOST_INCIDENTS).map((one) => ({ ...one, at: one.elementInstanceKey }));
+  const all = [...past.elements.values()];
+  const stopped = all.filter((one) => incidents.some(({ at }) => at === one.elementInstanceKey));
+  const alike = new Map<string, number>();
+  const healthy = all.filter(({ state, hasIncident, elementId }) => {
+    if (state !== 'ACTIVE' || hasIncident) return false;
+    const earlier = alike.get(elementId) ?? 0;
+    alike.set(elementId, earlier + 1);
+    // One more, for the body of a multi-instance.
+    return earlier <= MOST_ALIKE;
+  });
+  const around = stopped.flatMap((one) => pathTo(one.elementInstanceKey, past.elements));
   return {
+    instance: hasEnded
+      ? present.instance
+      : { ...present.instance, state: 'ACTIVE', endDate: null, hasIncident: open.length > 0 },
+    model: present.model,
+    counts: countItems(
+      statisticsOf(all),
+      all.filter((one) => one.type === 'MULTI_INSTANCE_BODY'),
+    ),
+    taken: new Set(steps.flatMap((one) => one.flowIds).filter((id) => present.taken.has(id))),
+    active: [...stopped, ...healthy],
+    troubled: new Map(around.map((one) => [one.elementInstanceKey, one])),
+    incidentCount: open.length,
+    items: history.items,
+    waits: { incidents, reasons: [] },
+    past,
+  };
+}
+
+/** Those of the process, of active scopes, of the step's element and of `scopeKey`, by name. */
+export function variablesAt({ history: { steps }, index, elements, variables }: Past, scopeKey?: string) {
+  const kept = [steps[0]?.elementInstanceKey, steps[index]?.elementInstanceKey, scopeKey];
+  return variables
+    .filter((one) => kept.includes(one.scopeKey) || elements.get(one.scopeKey)?.state === 'ACTIVE')
+    .sort((a, b) => a.name.localeCompare(b.name));
+}
+
+/** Whether nothing has happened to an element since. */
+export const isFinal = ({ history, index }: Past, key: string) =>
+  !history.steps.some((one, at) => at > index && one.elementInstanceKey === key && one.kind !== 'VARIABLES_SET');
+
+/** What a step calls its element. */
+export function nameAt({ steps, elements }: History, key: string) {
+  const element = elements.get(key);
+  return key === steps[0]?.elementInstanceKey ? 'the instance' : element ? `“${labelOf(element)}”` : 'an element';
+}
+
+export function describeStep(history: History, { kind, actor, elementInstanceKey }: InstanceStep) {
+  const name = nameAt(history, elementInstanceKey);
+  const by = actor ? ` by ${actor}` : '';
+  const text = {
     STARTED: `${name} started`,
     INCIDENT: `Incident at ${name}`,
     COMPLETED: `${name} completed${by}`,
     TERMINATED: `${name} canceled`,
     VARIABLES_SET: actor ? `Variables set${by}` : `Variables set in ${name}`,
   }[kind];
+  return text.charAt(0).toUpperCase() + text.slice(1);
 }

@@ -12,12 +12,15 @@ import type {
 import { type Found, get, post, Problem, search, unlessMissing } from '../../api/client';
 import type { Model } from '../../diagram/model';
 import { modelOf } from '../../diagram/models';
+import { lasted } from '../../ui/format';
+import { countItems } from './counts';
 import { type Elements, readElements, readItems, withScopes } from './lineage';
 import type { Waits } from './reasons';
+import type { Past } from './replay';
 
-const MOST_INCIDENTS = 50;
+export const MOST_INCIDENTS = 50;
 /** Of one element of the model. */
-const MOST_ALIKE = 5;
+export const MOST_ALIKE = 5;
 const MOST_CROWDS = 10;
 const MOST_ACTIVE = 100;
 /** The server's limit for one request for wait reasons. */
@@ -27,9 +30,9 @@ export interface Standing extends Now {
   instance: ProcessInstance;
   model: Model | null;
   counts: Map<string, ElementStatistics>;
-  /** The keys of multi-instance bodies. */
-  bodies: ReadonlySet<string>;
   taken: Set<string>;
+  /** Set while the user steps through the instance. All other members then describe that step. */
+  past?: Past;
 }
 
 interface Now {
@@ -68,27 +71,45 @@ export async function readStanding(key: string, signal: AbortSignal): Promise<St
     itemsOf<ElementStatistics>('statistics/element-instances'),
     itemsOf<SequenceFlow>('sequence-flows'),
   ]);
-  const [now, counted] = await Promise.all([
+  const [now, bodies] = await Promise.all([
     runs(instance) ? readNow(instance, model, statistics, signal) : ENDED,
-    countItems(key, model, statistics, signal),
+    readBodies(key, model, statistics, signal),
   ]);
-  return { instance, model, taken: new Set(flows.map((one) => one.elementId)), ...counted, ...now };
+  const taken = new Set(flows.map((one) => one.elementId));
+  return { instance, model, taken, counts: countItems(statistics, bodies), ...now };
 }
 
-/** The statistics count the whole of a multi-instance beside its items; people count the items. */
-async function countItems(key: string, model: Model | null, statistics: ElementStatistics[], signal: AbortSignal) {
-  const counts = new Map(statistics.map((one) => [one.elementId, { ...one }]));
-  if (!statistics.some(({ elementId }) => model?.nodes.get(elementId)?.loop))
-    return { counts, bodies: new Set<string>() };
+async function readBodies(key: string, model: Model | null, statistics: ElementStatistics[], signal: AbortSignal) {
+  if (!statistics.some(({ elementId }) => model?.nodes.get(elementId)?.loop)) return [];
   const filter = { processInstanceKey: key, type: 'MULTI_INSTANCE_BODY' };
-  const bodies = await search<ElementInstance>('element-instances', { filter, limit: 1000, signal });
-  for (const { elementId, state, hasIncident } of bodies.items) {
-    const own = counts.get(elementId);
-    const kind = state === 'ACTIVE' ? 'active' : state === 'COMPLETED' ? 'completed' : 'canceled';
-    if (own && !hasIncident && own[kind] + (kind === 'active' ? own.incidents : 0) > 1 && own[kind]) own[kind]--;
-  }
-  return { counts, bodies: new Set(bodies.items.map((one) => one.elementInstanceKey)) };
+  return (await search<ElementInstance>('element-instances', { filter, limit: 1000, signal })).items;
 }
+
+export const IN_ORDER = [{ field: 'startDate' }, { field: 'elementInstanceKey' }];
+
+/** The first elements whose fields equal those of the filter, at the moment that the page shows. */
+export async function findElements({ instance, past }: Standing, filter: object, limit: number, signal: AbortSignal) {
+  if (past) {
+    const matches = (one: ElementInstance) =>
+      Object.entries(filter).every(([field, value]) => one[field as keyof ElementInstance] === value);
+    const all = [...past.elements.values()].filter(matches);
+    return { items: all.slice(0, limit), total: all.length, isMore: false };
+  }
+  const { items, page } = await search<ElementInstance>('element-instances', {
+    filter: { processInstanceKey: instance.processInstanceKey, ...filter },
+    sort: IN_ORDER,
+    limit,
+    signal,
+  });
+  return { items, total: page.totalItems, isMore: page.hasMoreTotalItems };
+}
+
+/** How long an element or the instance has lasted by the moment that the page shows. */
+export const durationOf = (
+  { startDate, endDate }: Pick<ElementInstance, 'startDate' | 'endDate'>,
+  past: Past | undefined,
+  nowMs: number,
+) => lasted(startDate, endDate ?? past?.time, nowMs);
 
 async function readNow(
   { processInstanceKey: key }: ProcessInstance,

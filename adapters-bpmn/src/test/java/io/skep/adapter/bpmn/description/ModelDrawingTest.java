@@ -22,7 +22,8 @@ class ModelDrawingTest {
             <extensionElements><x:header value="secret"><text>secret</text></x:header></extensionElements>
             <script><![CDATA[secret]]></script>
           </scriptTask>
-          <callActivity id="b" calledElement="secret"/>
+          <callActivity id="b" calledElement="secret" x:modelerTemplateIcon="https://secret"/>
+          <serviceTask id="c" x:modelerTemplateIcon="data:image/png;base64,AA"/>
           <sequenceFlow id="f" sourceRef="a" targetRef="b"><conditionExpression>=secret</conditionExpression></sequenceFlow>
           <textAnnotation id="n"><text>a &lt; b</text></textAnnotation>
         </process>
@@ -47,6 +48,7 @@ class ModelDrawingTest {
         List.of(
             "<scriptTask id=\"a\" name=\"Tom &amp; Jerry\">",
             "<timerEventDefinition>",
+"x:modelerTemplateIcon=\"data:image/png;base64,AA\"",
             "sourceRef=\"a\" targetRef=\"b\"><conditionExpression>",
             "<text>a &lt; b</text>",
             "<dc:Bounds x=\"1\" y=\"2\" width=\"3\" height=\"4\">"))
