@@ -105,6 +105,11 @@ test('the templates are valid, and their conditions refer to existing choices', 
   }
 });
 
+test('each connector has an embedded icon', () => {
+  for (const [name, content] of Object.entries(files))
+    if (!name.startsWith('retry-policy')) assert.match(JSON.parse(content).icon?.contents ?? '', /^data:image\/svg\+xml;base64,/, name);
+});
+
 const prefixed = (prefix, values) => Object.fromEntries(Object.entries(values).map(([key, value]) => [`${prefix}.${key}`, value]));
 
 test('REST: sends a GET by default, and a POST with a body', async () => {

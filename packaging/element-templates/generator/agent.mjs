@@ -1,5 +1,6 @@
 // The AI agent connector, as an ad-hoc sub-process and as a task, and the MCP client.
 import { bound, DOCUMENTS, element, EXPRESSION, flag, group, hidden, input, REQUIRED, REQUIRED_SECRET, SECRET, SERVICE_TASK, template, when } from './fields.mjs';
+import { ICONS } from './icons.mjs';
 import { job, result } from './jobs.mjs';
 
 /** The fields of one provider, each given as the arguments of `input`. */
@@ -105,7 +106,7 @@ function transport(type) {
 }
 
 const mcpClient = template(
-  { id: 'mcp-client', name: 'MCP client', description: 'Lists and calls the tools of a remote MCP server', ...SERVICE_TASK },
+  { id: 'mcp-client', version: 2, icon: ICONS.mcp, name: 'MCP client', description: 'Lists and calls the tools of a remote MCP server', ...SERVICE_TASK },
   group('Server', input(TRANSPORT, 'Transport', { choices: { http: 'Streamable HTTP', sse: 'HTTP with SSE' } }), transport('http'), transport('sse')),
   group(
     'Operation',
@@ -139,7 +140,8 @@ export default [
   template(
     {
       id: 'ai-agent-subprocess',
-      version: 2,
+      version: 3,
+      icon: ICONS.agent,
       name: 'AI agent (sub-process)',
       description: 'Lets a language model use the activities inside as tools',
       ...element('AdHocSubProcess', { from: ['SubProcess'] }),
@@ -164,7 +166,7 @@ export default [
     job('io.camunda.agenticai:aiagent:subprocess:2'),
   ),
   template(
-    { id: 'ai-agent-task', version: 2, name: 'AI agent (task)', description: 'Calls a language model once', ...SERVICE_TASK },
+    { id: 'ai-agent-task', version: 3, icon: ICONS.agent, name: 'AI agent (task)', description: 'Calls a language model once', ...SERVICE_TASK },
     model,
     prompt,
     group(

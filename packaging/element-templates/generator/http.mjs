@@ -1,5 +1,6 @@
 // The REST and GraphQL connectors.
 import { EXPRESSION, flag, group, input, REQUIRED, REQUIRED_SECRET, SECRET, SERVICE_TASK, template, when } from './fields.mjs';
+import { ICONS } from './icons.mjs';
 import { job, result } from './jobs.mjs';
 
 const TYPE = 'authentication.type';
@@ -61,7 +62,7 @@ const methods = ['GET', 'POST', 'PUT', 'PATCH', 'DELETE', 'HEAD', 'OPTIONS'];
 
 export default [
   template(
-    { id: 'rest', name: 'REST', description: 'Sends an HTTP request', ...SERVICE_TASK },
+    { id: 'rest', version: 2, icon: ICONS.rest, name: 'REST', description: 'Sends an HTTP request', ...SERVICE_TASK },
     group(
       'Request',
       input('method', 'Method', { choices: Object.fromEntries(methods.map((method) => [method, method])) }),
@@ -84,7 +85,7 @@ export default [
     job('io.camunda:http-json:1'),
   ),
   template(
-    { id: 'graphql', name: 'GraphQL', description: 'Runs a GraphQL query or mutation', ...SERVICE_TASK },
+    { id: 'graphql', version: 2, icon: ICONS.graphql, name: 'GraphQL', description: 'Runs a GraphQL query or mutation', ...SERVICE_TASK },
     group(
       'Request',
       input('graphql.method', 'Method', { choices: { post: 'POST', get: 'GET' } }),

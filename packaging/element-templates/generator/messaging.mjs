@@ -1,12 +1,13 @@
 // The connectors that send BPMN messages, email and Slack messages.
 import { DOCUMENTS, element, EXPRESSION, group, hidden, input, REQUIRED, REQUIRED_SECRET, SERVICE_TASK, template, when } from './fields.mjs';
+import { ICONS } from './icons.mjs';
 import { job, result } from './jobs.mjs';
 
 const LONG_TEXT = { ...REQUIRED, type: 'Text' };
 
 const sendMessage = (id, name, target) =>
   template(
-    { id: `send-message-${id}`, name: `Send message (${name})`, description: 'Publishes or correlates a message', ...target },
+    { id: `send-message-${id}`, version: 2, icon: ICONS.message, name: `Send message (${name})`, description: 'Publishes or correlates a message', ...target },
     group(
       'Message',
       input('messageName', 'Message name', REQUIRED),
@@ -28,7 +29,7 @@ const mail = (name, label, options) => input(`data.smtpAction.${name}`, label, o
 const CONTENT_TYPE = 'data.smtpAction.contentType';
 
 const email = template(
-  { id: 'email', name: 'Email', description: 'Sends an email by SMTP', ...SERVICE_TASK },
+  { id: 'email', version: 2, icon: ICONS.email, name: 'Email', description: 'Sends an email by SMTP', ...SERVICE_TASK },
   group(
     'Server',
     hidden({ type: 'zeebe:input', name: 'protocol' }, 'smtp'),
@@ -62,7 +63,7 @@ const email = template(
 );
 
 const sendGrid = template(
-  { id: 'sendgrid', name: 'SendGrid', description: 'Sends an email through SendGrid', ...SERVICE_TASK },
+  { id: 'sendgrid', version: 2, icon: ICONS.sendgrid, name: 'SendGrid', description: 'Sends an email through SendGrid', ...SERVICE_TASK },
   group('Authentication', input('apiKey', 'API key', REQUIRED_SECRET)),
   group(
     'Email',
@@ -89,7 +90,7 @@ const sendGrid = template(
 const ON_A_MESSAGE = ['reactions.add', 'pins.add', 'pins.remove'];
 
 const slack = template(
-  { id: 'slack', name: 'Slack', description: 'Posts to Slack, or manages channels', ...SERVICE_TASK },
+  { id: 'slack', version: 2, icon: ICONS.slack, name: 'Slack', description: 'Posts to Slack, or manages channels', ...SERVICE_TASK },
   group('Authentication', input('token', 'Bot token', REQUIRED_SECRET)),
   group(
     'Action',

@@ -1,5 +1,6 @@
 // The generic webhook and Slack's, on each kind of element.
 import { bound, element, EXPRESSION, group, hidden, property, REQUIRED, REQUIRED_SECRET, SECRET, template, when } from './fields.mjs';
+import { ICONS } from './icons.mjs';
 
 const context = property('inbound.context', 'Context', {
   ...REQUIRED,
@@ -142,12 +143,12 @@ const elements = [
   ['receive', 'receive task', element('ReceiveTask', { from: ['Task'] }), message(keys)],
 ];
 
-const onEachElement = (id, version, name, description, groups) =>
+const onEachElement = (id, version, icon, name, description, groups) =>
   elements.map(([suffix, kind, target, effect]) =>
-    template({ id: `${id}-${suffix}`, version, name: `${name} (${kind})`, description, ...target }, ...groups, effect, ...handling),
+    template({ id: `${id}-${suffix}`, version, icon, name: `${name} (${kind})`, description, ...target }, ...groups, effect, ...handling),
   );
 
 export default [
-  ...onEachElement('webhook', 2, 'Webhook', 'Receives an HTTP request', generic),
-  ...onEachElement('slack-webhook', 1, 'Slack webhook', "Receives Slack's events and slash commands", slack),
+  ...onEachElement('webhook', 3, ICONS.webhook, 'Webhook', 'Receives an HTTP request', generic),
+  ...onEachElement('slack-webhook', 2, ICONS.slack, 'Slack webhook', "Receives Slack's events and slash commands", slack),
 ];
