@@ -88,7 +88,7 @@ export const de: Strings = {
     instance: 'Instanz',
     state: 'Status',
     businessId: 'Business-ID',
-    assignee: 'Zugewiesen an',
+    assignee: 'Bearbeiter',
     unassigned: 'Nicht zugewiesen',
     whose: 'Zuweisung oder Kandidaten',
     groups: 'Gruppen',

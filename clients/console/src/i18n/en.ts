@@ -69,9 +69,9 @@ export const en = {
     remove: 'Remove',
     name: 'Name',
     invalidInteger: (label: string, min: string, max: string, text: string) =>
-      `Expected “${label}” to be a whole number from ${min} to ${max}, but it was “${text}”.`,
+      `“${label}” cannot be “${text}”. Enter a whole number from ${min} to ${max}.`,
     invalidNumber: (label: string, min: string, max: string, example: string, text: string) =>
-      `Expected “${label}” to be a number from ${min} to ${max}, such as ${example}, but it was “${text}”.`,
+      `“${label}” cannot be “${text}”. Enter a number from ${min} to ${max}, such as ${example}.`,
     nameRequired: 'A name is required.',
     loading: 'Loading…',
     pages: 'Pages',
@@ -164,8 +164,7 @@ export const en = {
     columnsHint: 'Separate names with commas.',
     columnsExample: 'customer, amount',
     apply: 'Apply',
-    tooManyColumns: (most: number, given: number) =>
-      `Expected at most ${most} variables as columns, but there are ${given}.`,
+    tooManyColumns: (most: number, given: number) => `Choose at most ${most} variables as columns, not ${given}.`,
     masked: (name: string) =>
       `The variable “${name}” is masked for you, so a search by its value finds nothing. Searching by it requires the permission REVEAL on PERSONAL_DATA.`,
     more: 'More filters',
@@ -430,10 +429,10 @@ export const en = {
     },
     changeType: (from: string, to: string) => `Change the type from ${from} to ${to}`,
     otherType: (before: string, now: string) =>
-      `Expected ${before} as before, but this is ${now}. Correct the value, or confirm the type change below.`,
+      `The value was ${before}, and is now ${now}. Correct it, or confirm the type change below.`,
     brokenJson: ({ expected, line, column, found }: Fault) =>
-      `Expected ${expected} in line ${line}, column ${column}, but ${found}.`,
-    fixJson: 'Fix the JSON, or enclose a string in double quotes.',
+      `The JSON needs ${expected} in line ${line}, column ${column}, where ${found}.`,
+    fixJson: 'Fix it, or enclose a string in double quotes.',
     fixString: 'Inside double quotes, write \\" for a quote and \\n for a new line.',
   },
   form: {
@@ -443,14 +442,13 @@ export const en = {
     noDocument: 'No document',
     notUploaded: (name: string, reason: string) => `${name} was not uploaded. ${reason}`,
     datePattern: 'yyyy-mm-dd',
-    invalidNumber: (example: string, text: string) => `Expected a number such as ${example}, but it was “${text}”.`,
-    tooManyDigits: (text: string) => `Expected at most 15 digits in a number with decimals, but it was “${text}”.`,
-    invalidDate: (format: string, text: string) =>
-      `Expected an existing date in the format ${format}, but it was “${text}”.`,
-    pastDate: (text: string) => `Expected today or a later date, but it was “${text}”.`,
-    invalidTime: (example: string, text: string) => `Expected a time such as ${example}, but it was “${text}”.`,
+    invalidNumber: (example: string, text: string) => `“${text}” is not a number. Enter one such as ${example}.`,
+    tooManyDigits: (text: string) => `“${text}” is too long. Use at most 15 digits in a number with decimals.`,
+    invalidDate: (format: string, text: string) => `“${text}” is not a valid date. Enter one in the format ${format}.`,
+    pastDate: (text: string) => `“${text}” is in the past. Enter today or a later date.`,
+    invalidTime: (example: string, text: string) => `“${text}” is not a time. Enter one such as ${example}.`,
     offInterval: (minutes: number, text: string) =>
-      `Expected a time in steps of ${minutes} minutes, but it was “${text}”.`,
+      `“${text}” is not available. Enter a time in steps of ${minutes} minutes.`,
     skippedTime: (text: string) => `The time ${text} does not exist on this day, because the clocks go forward.`,
     enterAgain: 'Enter this value again.',
     image: (name: string): string => (name ? `The image “${name}”` : 'An image'),
@@ -458,7 +456,7 @@ export const en = {
     blockedHost: (what: string, host: string, setting: string) =>
       `${what} from ${host} is not shown. An administrator can allow that host with the setting ${setting}.`,
     blockedUrl: (what: string, schemes: string[], url: string) =>
-      `${what} is not shown. Expected a URL that starts with ${schemes.join(' or ')}, but it is “${url}”.`,
+      `${what} is not shown. Replace “${url}” with a URL that starts with ${schemes.join(' or ')} to show it.`,
     blockedElement: (tag: string) => `The <${tag}> of this HTML view is not shown.`,
     masked: (name: string) => `${name}, masked`,
     hidden: 'Hidden',

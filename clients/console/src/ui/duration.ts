@@ -8,7 +8,7 @@ export const DURATION_HINT = 'A duration such as 30s, 15m, 12h or 7d';
 /** In milliseconds. Throws an error that names the field's `label` if the text is not a duration. */
 export function parseDuration(label: string, text: string) {
   const match = /^([1-9]\d{0,8})(ms|s|m|h|d)$/.exec(text.trim());
-  if (!match) throw new Error(`Expected “${label}” to be a duration such as 30s, 15m, 12h or 7d, but got “${text}”.`);
+  if (!match) throw new Error(`“${label}” cannot be “${text}”. Enter a duration such as 30s, 15m, 12h or 7d.`);
   return Number(match[1]) * UNITS[match[2] as keyof typeof UNITS];
 }
 

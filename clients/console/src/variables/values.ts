@@ -30,7 +30,7 @@ export function parseValue(text: string): unknown {
 export function parseVariables(text: string): Record<string, unknown> {
   if (!text.trim()) return {};
   if (/^\s*\{/.test(text)) return strictly(text, '') as Record<string, unknown>;
-  throw new BrokenJson('Expected a JSON object such as {"amount": 20}, but it does not begin with {.', 0);
+  throw new BrokenJson('Enter a JSON object such as {"amount": 20}.', 0);
 }
 
 export type ValueType = 'null' | 'a boolean' | 'a number' | 'a string' | 'a list' | 'an object';

@@ -211,7 +211,7 @@ describe('an administrator', () => {
     await page.getByText('With a token').click();
     await fill(page, { 'Token claims': 'team' });
     await button(page, 'Check').click();
-    await page.getByText('Expected a JSON object').waitFor();
+    await page.getByText('Enter a JSON object').waitFor();
     await fill(page, { 'Token claims': '{"team": ["it"]}' });
     const [asked] = await Promise.all([page.waitForRequest('**/explanation'), button(page, 'Check').click()]);
 

@@ -451,7 +451,7 @@ test('should refuse broken JSON, keep digits and markup, and give variables away
   await button(page, 'Edit cfg').click();
   await value.fill('{"a": 1, "b": 2,}');
   await button(page, 'Save').click();
-  await dialog(page).getByText('Expected a name in double quotes in line 1, column 17').waitFor();
+  await dialog(page).getByText('The JSON needs a name in double quotes in line 1, column 17').waitFor();
   assert.equal(await value.evaluate((field) => field.selectionStart), 16);
   assert.equal(await valueOf(key, 'cfg'), '{"a":1}');
   await expectAccessible(page);

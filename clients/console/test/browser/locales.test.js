@@ -199,7 +199,7 @@ test('should not start an instance with a text that is still being typed and can
   await type(field('amount'), '1.250');
   await type(field('day'), '31.02.2027');
   await start();
-  await page.getByText('Expected an existing date in the format dd.mm.yyyy, but it was “31.02.2027”.').waitFor();
+  await page.getByText('“31.02.2027” is not a valid date. Enter one in the format dd.mm.yyyy.').waitFor();
   await page.locator('input[aria-invalid="true"]:focus').waitFor();
   await type(field('day'), '28.2.2027');
   await until(async () => (await page.locator('dialog [aria-busy="true"]').count()) === 0);
@@ -221,7 +221,7 @@ test('should refuse a priority or a due date that would be stored as another', a
 
   await type(field('Priority'), '1,5');
   await save();
-  await page.getByText('Expected “Priority” to be a whole number from 0 to 100, but it was “1,5”.').waitFor();
+  await page.getByText('“Priority” cannot be “1,5”. Enter a whole number from 0 to 100.').waitFor();
   await type(field('Priority'), '15');
   await field('Due').fill('0027-03-28T12:00');
   assert.equal(await field('Due').evaluate((input) => input.checkValidity()), false);

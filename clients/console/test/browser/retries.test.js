@@ -33,7 +33,7 @@ test('should set a policy, show the next try and the errors, and try at once', a
   await click(page, 'Set retry policy');
   await page.getByLabel('Backoff', { exact: true }).fill('soon');
   await click(page, 'Save');
-  await page.getByText('Expected “Backoff” to be a duration').waitFor();
+  await page.getByText('“Backoff” cannot be “soon”. Enter a duration').waitFor();
   await page.getByLabel('Backoff', { exact: true }).fill('2h');
   await page.getByLabel('Multiplier').fill('2');
   await page.getByLabel('No retry on').fill('NoSuchAccount\n');

@@ -490,7 +490,7 @@ describe('with accounts', () => {
     await page.getByText('Diagramm', { exact: true }).click();
     await page.locator('[data-element-id="plan"].is-selected').waitFor({ state: 'attached' });
     await button(page, 'Übernehmen').click();
-    await fact(page, 'Zugewiesen an', 'clara');
+    await fact(page, 'Bearbeiter', 'clara');
     await fact(page, 'Fällig', '6. Mai 2031, 12:00');
     assert.equal(await lang(), 'de');
     await expectAccessible(page);

@@ -19,5 +19,5 @@ test('should read the durations that the command line reads', () => {
 
 test('should name the field of a text that is not a duration', () => {
   for (const text of ['', '10', '0s', '-1s', '1.5h', '10 s', '10S', '1h30m', '1000000000s'])
-    assert.throws(() => parseDuration('Period', text), /Expected “Period” to be a duration such as 30s/);
+    assert.throws(() => parseDuration('Period', text), /“Period” cannot be “.*”. Enter a duration such as 30s/);
 });

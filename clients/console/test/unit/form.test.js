@@ -88,5 +88,8 @@ test('should allow the hosts that the security policy allows', () => {
     allowed,
   );
   assert.deepEqual([isAllowed('https://any.test', ['https://*']), isAllowed('https://any.test', [])], [true, false]);
-  assert.match(blockedText('frame', '', 'http://old.test'), /^A frame is not shown. Expected .* https:, but/);
+  assert.match(
+    blockedText('frame', '', 'http://old.test'),
+    /^A frame is not shown. Replace “http:..old.test” with .* https: to show it/,
+  );
 });

@@ -62,18 +62,18 @@ test('should take as JSON exactly what JSON.parse takes, and never make text of 
 
 test('should say where JSON is broken', () => {
   const faults = {
-    '{"a": 1, "b": 2,}': 'a name in double quotes in line 1, column 17, but there is “}”',
-    '[\n  1\n  2\n]': 'a comma or ] in line 3, column 3, but there is “2”',
+    '{"a": 1, "b": 2,}': 'a name in double quotes in line 1, column 17, where there is “}”',
+    '[\n  1\n  2\n]': 'a comma or ] in line 3, column 3, where there is “2”',
     '{"a" 1}': 'a colon in line 1, column 6',
-    ' {"a": ': 'a value in line 1, column 8, but the text ends',
+    ' {"a": ': 'a value in line 1, column 8, where the text ends',
     '"C:\\data"': 'an escape such as \\n or \\\\ in line 1, column 4',
-    '"two\nlines"': 'the closing " in line 1, column 5, but the line ends',
+    '"two\nlines"': 'the closing " in line 1, column 5, where the line ends',
     '{} {}': 'the end in line 1, column 4',
   };
   for (const [text, fault] of Object.entries(faults))
     assert.throws(
       () => parseValue(text),
-      ({ message }) => message.startsWith(`Expected ${fault}`),
+      ({ message }) => message.startsWith(`The JSON needs ${fault}`),
       text,
     );
   assert.equal(jsonFault('['.repeat(100_000)).offset, 100_000);
@@ -91,7 +91,7 @@ test('should take only an object for variables', () => {
 test('should ask about a change of type', () => {
   const typo = { ...draftOf(20), text: '2o' };
 
-  assert.match(judge(typo).fault, /^Expected a number as before, but this is a string/);
+  assert.match(judge(typo).fault, /^The value was a number, and is now a string/);
   assert.deepEqual(judge({ ...typo, agreed: 'a string' }), { value: '2o', becomes: 'a string' });
   assert.ok(judge({ ...typo, text: '[]', agreed: 'a string' }).fault);
   assert.deepEqual(judge({ ...draftOf(null), text: '1' }), { value: 1 });

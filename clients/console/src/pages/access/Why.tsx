@@ -72,7 +72,7 @@ function QuestionForm({ asked, claims, onClaims }: FormProps) {
       typedIn(event.currentTarget as HTMLFormElement, name),
     );
     const given = text ? claimsIn(text) : undefined;
-    setFault(given === null ? 'Expected a JSON object, such as {"team": "sales"}.' : '');
+    setFault(given === null ? 'Enter a JSON object, such as {"team": "sales"}.' : '');
     if (given === null) return;
     onClaims(given);
     go(to(['access', 'why'], { ownerType, owner, type, permission, resource }));

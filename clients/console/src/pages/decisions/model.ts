@@ -42,7 +42,7 @@ export function readModel(xml: string): Model {
   const file = new DOMParser().parseFromString(asVersion13(xml), 'text/xml');
   const root = file.documentElement;
   if (root.localName !== 'definitions' || file.querySelector('parsererror')) {
-    throw new Error('Expected a DMN file, but the browser cannot read it.');
+    throw new Error('The browser cannot read this file as DMN.');
   }
   const nodes: GraphNode[] = childrenOf(root, ...NODES).map((element) => ({
     id: element.id,

@@ -25,7 +25,7 @@ export function ColumnChoice({ keys }: { keys: string[] }) {
       .map((one) => one.trim());
     const column = [...new Set([...said.getAll('column').map(String), ...others])].filter(Boolean);
     if (column.length > MOST_COLUMNS)
-      throw new Error(`Expected at most ${MOST_COLUMNS} variables as columns, but got ${column.length}.`);
+      throw new Error(`Choose at most ${MOST_COLUMNS} variables as columns, not ${column.length}.`);
     go(changed(address(), { column }));
   }
 

@@ -22,7 +22,7 @@ async function look(file: DeployedFile) {
       filter: { decisionRequirementsKey: key },
       limit: 1,
     });
-    if (!items[0]) throw new Error('Expected a decision in this file, but it has none.');
+    if (!items[0]) throw new Error('This file has no decision.');
     return go(to(['decision-definition', items[0].decisionDefinitionKey]));
   }
   const content =

@@ -122,31 +122,25 @@ public final class ConnectorWarnings implements DeploymentWarnings {
   }
 
   private String unserved(ConnectorElement element) {
-    String found =
-        element.isInbound()
-            ? "Expected a connector of type '%s' to trigger it, but this gateway runs none"
-            : "Expected a worker for jobs of type '%s', but none has requested them";
-    String advice;
-    if (!isBuiltIn(element)) {
-      advice =
-          element.isInbound()
-              ? "run a connector runtime that provides it, or publish the message through the API"
-              : "run a connector runtime that provides it, or your own job worker";
-    } else {
-      advice =
-          howToEnable(element.type()) + ", unless another gateway or a connector runtime serves it";
-    }
-    return found.formatted(element.type()) + ": " + advice;
+    String type = element.type();
+    if (isBuiltIn(element))
+      return howToEnable(type) + ", unless another gateway or a connector runtime serves it.";
+    return element.isInbound()
+        ? "Skep has no connector of type '%s'. Run a connector runtime that provides it, or publish the message through the API."
+            .formatted(type)
+        : "No worker has requested jobs of type '%s'. Run a connector runtime that provides it, or your own job worker."
+            .formatted(type);
   }
 
   private String howToEnable(String type) {
     OptionalConnector optional = OptionalConnector.of(type);
     if (settings == null)
-      return "set skep.connectors.enabled=true"
-          + (optional == null ? "" : " and " + optional.key() + "=true");
+      return "Connectors are disabled. Set skep.connectors.enabled=true%s to run '%s'"
+          .formatted(optional == null ? "" : " and " + optional.key() + "=true", type);
+    String disabled = "The connector '%s' is disabled. ".formatted(type);
     if (optional != null && !settings.enabled().contains(optional))
-      return "set " + optional.key() + "=true";
-    return "remove it from skep.connectors.disabledTypes";
+      return disabled + "Set " + optional.key() + "=true";
+    return disabled + "Remove it from skep.connectors.disabledTypes";
   }
 
   private static List<Warning> logged(List<Warning> all) {

@@ -186,7 +186,7 @@ class ProgramIT {
       // then
       assertEquals(1, broker.exitCode());
       assertEquals(
-          "Expected SKEP_MEMORY to be 256m or more, such as 512m or 2g, but it is '%s'"
+          "SKEP_MEMORY cannot be '%s'. Set it to 256m or more, such as 512m or 2g."
               .formatted(memory),
           broker.output());
     }
@@ -403,7 +403,7 @@ class ProgramIT {
       // then
       assertEquals(1, search.exitCode(), search.output());
       assertTrue(
-          search.output().startsWith("Expected a JDK of version 25 or newer"), search.output());
+          search.output().startsWith("Skep needs a JDK of version 25 or newer"), search.output());
       assertTrue(search.output().contains(old + "/bin/java (version 17)"), search.output());
     }
   }

@@ -48,7 +48,7 @@ class ModelDrawingTest {
         List.of(
             "<scriptTask id=\"a\" name=\"Tom &amp; Jerry\">",
             "<timerEventDefinition>",
-"x:modelerTemplateIcon=\"data:image/png;base64,AA\"",
+            "x:modelerTemplateIcon=\"data:image/png;base64,AA\"",
             "sourceRef=\"a\" targetRef=\"b\"><conditionExpression>",
             "<text>a &lt; b</text>",
             "<dc:Bounds x=\"1\" y=\"2\" width=\"3\" height=\"4\">"))

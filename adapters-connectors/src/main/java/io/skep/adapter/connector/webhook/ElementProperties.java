@@ -63,13 +63,13 @@ final class ElementProperties {
     if (!value.startsWith("=")) return value;
     JsonNode constant = constant(name, value);
     if (constant.isNull() || constant.isContainerNode())
-      throw wrong(name, "to give a text without any variables", "it does not");
+      throw wrong(name, "must give a text, and cannot use variables.");
     return constant.asText();
   }
 
   String required(String name) {
     String text = text(name);
-    if (text.isBlank()) throw wrong(name, "to have a value", "it has none");
+    if (text.isBlank()) throw wrong(name, "is not set. Enter a value.");
     return text;
   }
 
@@ -90,7 +90,7 @@ final class ElementProperties {
     if (!FEEL_LIST.matcher(element.property(name)).lookingAt())
       return List.of(credential(name).strip());
     List<String> all = texts(name);
-    if (all.isEmpty()) throw wrong(name, "to have a value", "it is an empty list");
+    if (all.isEmpty()) throw wrong(name, "is an empty list. Enter a value.");
     return all.stream().map(text -> noted(spelledRight(name, text))).toList();
   }
 
@@ -118,7 +118,7 @@ final class ElementProperties {
     if (said.isEmpty()) return words[0];
     String word = said.toLowerCase(Locale.ROOT);
     if (List.of(words).contains(word)) return word;
-    throw wrong(name, "to be one of " + String.join(", ", words), "it is '%s'".formatted(said));
+    throw wrong(name, "cannot be '%s'. Use one of %s.".formatted(said, String.join(", ", words)));
   }
 
   boolean flag(String name) {
@@ -134,7 +134,7 @@ final class ElementProperties {
     var texts = new ArrayList<String>();
     for (JsonNode item : list) if (item.isTextual()) texts.add(item.textValue());
     if (!list.isArray() || texts.size() < list.size())
-      throw wrong(name, "to give a list of texts", "it does not");
+      throw wrong(name, "must give a list of texts.");
     return texts;
   }
 
@@ -147,7 +147,7 @@ final class ElementProperties {
     } catch (DateTimeParseException | ArithmeticException _) {
       // Refused below, like a negative one.
     }
-    throw wrong(name, "to be a duration such as PT1H", "it is '%s'".formatted(said));
+    throw wrong(name, "cannot be '%s'. Use a duration such as PT1H.".formatted(said));
   }
 
   /// FEEL whose value stays in the gateway or goes to the sender, so its strings may name secrets.
@@ -165,7 +165,7 @@ final class ElementProperties {
   Formula loggedFormula(String name) {
     String text = element.property(name);
     if (!Formulas.secretNames(text).isEmpty() || MISSPELT_SECRET.matcher(text).find())
-      throw wrong(name, "to name no secret, since its value is stored", "it names one");
+      throw wrong(name, "cannot use a secret, because its value is stored. Remove the secret.");
     return formula(name);
   }
 
@@ -173,7 +173,7 @@ final class ElementProperties {
     try {
       feel.check(text);
     } catch (InputException e) {
-      throw wrong(name, "to be FEEL", "it is not: " + e.getMessage());
+      throw wrong(name, "is not valid FEEL: " + e.getMessage());
     }
   }
 
@@ -181,15 +181,16 @@ final class ElementProperties {
     try {
       return feel.evaluate(text, Trees.object());
     } catch (InputException _) {
-      throw wrong(name, "to be FEEL that needs no variables", "it cannot be evaluated");
+      throw wrong(name, "cannot be evaluated. Use FEEL without variables.");
     }
   }
 
   private static InputException misspelt(String name, String spelling) {
-    return wrong(name, "to name a secret as " + spelling, "it has another spelling");
+    return wrong(name, "has a misspelled secret. Write it as " + spelling + ".");
   }
 
-  static InputException wrong(String name, String expected, String found) {
-    return new InputException("Expected '%s' %s, but %s".formatted(name, expected, found));
+  /// @param advice continues a sentence that begins with the property's name
+  static InputException wrong(String name, String advice) {
+    return new InputException("'%s' %s".formatted(name, advice));
   }
 }

@@ -62,8 +62,7 @@ record Formulas(JsonFeel feel, SecretStore secrets, String tenantId) {
   String fill(String text) {
     for (String name : SecretText.names(text)) {
       if (fillAddress(reference(name)).isBlank())
-        throw new Unusable(
-            "Expected the secret '%s' to have a value, but it is empty".formatted(name));
+        throw new Unusable("The secret '%s' is empty. Give it a value.".formatted(name));
     }
     return fillAddress(text);
   }

@@ -59,13 +59,12 @@ final class GuardProperties {
       if (!KNOWN.contains(name)) {
         throw wrong(
             name,
-            "to be an authentication or signature property that Skep can check",
-            "it is unknown: correct or remove it");
+            "is not an authentication or signature property that Skep can check. Correct or remove it.");
       }
       if (!property.value().equals(element.property(name)))
-        throw wrong(name, "to have one value", "it has several");
+        throw wrong(name, "has several values. Keep one.");
       if (name.equals(SLACK_SECRET) && !isSigned)
-        throw wrong(name, "only on a Slack webhook", "this is none: use 'inbound.hmacSecret'");
+        throw wrong(name, "works only on a Slack webhook. Use 'inbound.hmacSecret'.");
     }
   }
 

@@ -128,15 +128,14 @@ record Inspection(ConnectorCore core, Registry registry, WebhookReader reader) {
       target = GuardedHttp.hostOf(new URI(url));
     } catch (URISyntaxException | InputException _) {
       throw ElementProperties.wrong(
-          name, "to be an address that begins with https:// or http://", "it is none");
+          name, "must be an address that begins with https:// or http://.");
     }
     String host = target.getHostName().toLowerCase(Locale.ROOT);
     int port = target.getPort();
     if (core.settings().http().allowedHosts().stream().noneMatch(each -> each.mayAllow(host, port)))
       throw ElementProperties.wrong(
           name,
-          "to have a host of " + HttpSettings.ALLOWED_HOSTS_KEY,
-          "it has another: add it there");
+          "has a host that is not allowed. Add it to " + HttpSettings.ALLOWED_HOSTS_KEY + ".");
   }
 
   /// Why an element cannot work beside the others of its context; empty if it can.
@@ -147,11 +146,11 @@ record Inspection(ConnectorCore core, Registry registry, WebhookReader reader) {
       if (!each.element().context().equals(own.element().context())) continue;
       Webhook other = each.webhook();
       if (other == null) {
-        return "Expected all elements of the context to work, but '%s' does not"
+        return "The element '%s' has the same context and does not work. Correct it first."
             .formatted(each.element().elementId());
       }
       if (takeTheSameRequests(webhook, other) && !Selection.doTheSame(webhook, other)) {
-        return "Expected an 'activationCondition' that distinguishes its requests from those of '%s', but both accept the same requests"
+        return "The element '%s' accepts the same requests. Add an 'activationCondition' that distinguishes them."
             .formatted(other.elementId());
       }
     }
@@ -170,9 +169,9 @@ record Inspection(ConnectorCore core, Registry registry, WebhookReader reader) {
     if (context == null || context.isHeldBy(version)) return "";
     InboundVersion holder = context.holder();
     return holder.tenantId().equals(version.tenantId())
-        ? "Expected the context '%s' to be free, but process '%s' holds it: choose another, or delete all versions of that process that name it"
+        ? "The context '%s' is taken: process '%s' holds it. Choose another, or delete all versions of that process that use it."
             .formatted(context.name(), holder.bpmnProcessId())
-        : "Expected the context '%s' to be free, but a process of another tenant holds it: choose another"
+        : "The context '%s' is taken: a process of another tenant holds it. Choose another."
             .formatted(context.name());
   }
 }

@@ -66,7 +66,7 @@ enum ProviderScheme implements SignatureScheme {
         // Rejected below, without the decoder's message, which quotes a part of the secret.
       }
       throw new Unusable(
-          "Expected a Standard Webhooks secret to be Base64, with or without the prefix 'whsec_', but it is not");
+          "A Standard Webhooks secret has to be Base64, with or without the prefix 'whsec_'. Correct the secret.");
     }
   },
 

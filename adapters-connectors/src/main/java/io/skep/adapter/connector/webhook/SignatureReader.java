@@ -85,8 +85,8 @@ record SignatureReader(ElementProperties properties) {
       default ->
           throw wrong(
               "inbound.hmacScopes",
-              "to be BODY, or URL with BODY, PARAMETERS or both, and perhaps TIMESTAMP",
-              "it has " + sorted);
+              "cannot be %s. Use BODY, or URL with BODY, PARAMETERS or both. You can add TIMESTAMP."
+                  .formatted(sorted));
     };
   }
 }

@@ -90,14 +90,13 @@ record WebhookReader(JsonFeel feel, Duration usualTtl, Predicate<String> serves)
   private static void checkPlace(ConnectorElement element) {
     if (element.trigger() == Trigger.UNSUPPORTED) {
       throw new InputException(
-          "Expected a webhook on the none start event of a process or on an element that waits for a message, but this is neither");
+          "A webhook does not work on this element. Put it on the none start event of a process, or on an element that waits for a message.");
     }
     if (isContext(element.context())) return;
     throw wrong(
         ConnectorElement.CONTEXT,
-        "to be up to %d letters and digits, with single '-' or '_' between them"
-            .formatted(MAX_CONTEXT_LENGTH),
-        "it is '%s'".formatted(element.context()));
+        "cannot be '%s'. Use up to %d letters and digits, with single '-' or '_' between them."
+            .formatted(element.context(), MAX_CONTEXT_LENGTH));
   }
 
   private static Formula correlationKey(Trigger trigger, ElementProperties properties) {
@@ -107,7 +106,8 @@ record WebhookReader(JsonFeel feel, Duration usualTtl, Predicate<String> serves)
         trigger == Trigger.MESSAGE_CATCH
             || (trigger == Trigger.MESSAGE_START && need.equals("required"));
     if (isNeeded && !properties.has(name))
-      throw wrong(name, "to find the correlation key in a request", "there is none");
+      throw wrong(
+          name, "is not set. Enter an expression that finds the correlation key in a request.");
     if (!isNeeded && (trigger == Trigger.NONE_START || need.equals("notRequired")))
       return new Formula(name, "");
     return properties.loggedFormula(name);
@@ -135,7 +135,9 @@ record WebhookReader(JsonFeel feel, Duration usualTtl, Predicate<String> serves)
       String name = property.name();
       if (!name.startsWith("inbound.auth") && !name.startsWith("inbound.jwt")) continue;
       if (property.value().isBlank() || property.value().equalsIgnoreCase("none")) continue;
-      throw wrong(AUTH + "type", "beside '%s'".formatted(name), "there is none");
+      throw wrong(
+          AUTH + "type",
+          "is not set, although '%s' is. Choose the type of authentication.".formatted(name));
     }
   }
 
@@ -143,7 +145,9 @@ record WebhookReader(JsonFeel feel, Duration usualTtl, Predicate<String> serves)
     List<String> required = properties.texts(AUTH + "jwt.requiredPermissions");
     Formula permissions = properties.formula(AUTH + "jwt.permissionsExpression");
     if (!required.isEmpty() && !permissions.isSet())
-      throw wrong(permissions.property(), "to find the required permissions", "there is none");
+      throw wrong(
+          permissions.property(),
+          "is not set. Enter an expression that finds the permissions in a token.");
     String issuer = AUTH + "jwt.issuer";
     return new Authentication.Jwt(
         properties.unfilled(AUTH + "jwt.jwkUrl"),

@@ -39,17 +39,17 @@ class WebhookReaderTest {
           NONE_START    | inbound.hmacPreviousSecret hunter2                         | inbound.hmacSecret
           NONE_START    | inbound.hmacProvider stripe                                | inbound.hmacSecret
           NONE_START    | inbound.hmacProvider paypal;inbound.hmacSecret hunter2     | inbound.hmacProvider
-          NONE_START    | inbound.hmacProvider github;inbound.hmacSecret k;inbound.hmacPreviousSecret {{secret.A}} | another spelling
+          NONE_START    | inbound.hmacProvider github;inbound.hmacSecret k;inbound.hmacPreviousSecret {{secret.A}} | misspelled secret
           NONE_START    | activationCondition =request.body.a ==                     | activationCondition
           NONE_START    | resultExpression ={a: "{{secrets.A}}"}                     | resultExpression
-          NONE_START    | resultExpression ={a: camunda.secrets.A}                   | to name no secret
-          NONE_START    | inbound.auth.type APIKEY;inbound.auth.apiKey camunda.secrets.A     | another spelling
-          NONE_START    | inbound.auth.type APIKEY;inbound.auth.apiKey ="camunda.secrets.A"  | another spelling
-          NONE_START    | inbound.auth.type APIKEY;inbound.auth.apiKey {{camunda.secrets.A}} | another spelling
-          NONE_START    | inbound.hmacSecret {{secret.A}};inbound.hmacHeader h               | another spelling
-          NONE_START    | inbound.hmacSecret {{ Secrets.A }};inbound.hmacHeader h            | another spelling
-          NONE_START    | activationCondition =request.params.key = camunda.secrets.A        | another spelling
-          NONE_START    | activationCondition =request.params.key = "{{secret.A}}"           | another spelling
+          NONE_START    | resultExpression ={a: camunda.secrets.A}                   | cannot use a secret
+          NONE_START    | inbound.auth.type APIKEY;inbound.auth.apiKey camunda.secrets.A     | misspelled secret
+          NONE_START    | inbound.auth.type APIKEY;inbound.auth.apiKey ="camunda.secrets.A"  | misspelled secret
+          NONE_START    | inbound.auth.type APIKEY;inbound.auth.apiKey {{camunda.secrets.A}} | misspelled secret
+          NONE_START    | inbound.hmacSecret {{secret.A}};inbound.hmacHeader h               | misspelled secret
+          NONE_START    | inbound.hmacSecret {{ Secrets.A }};inbound.hmacHeader h            | misspelled secret
+          NONE_START    | activationCondition =request.params.key = camunda.secrets.A        | misspelled secret
+          NONE_START    | activationCondition =request.params.key = "{{secret.A}}"           | misspelled secret
           NONE_START    | inbound.auth.type JWT;inbound.auth.jwt.jwkUrl https://id/keys;inbound.auth.jwt.subject hunter2 | inbound.auth.jwt.subject
           NONE_START    | inbound.auth.type JWT;inbound.auth.jwt.jwkUrl https://id/keys;inbound.auth.jwt.Issuer a | inbound.auth.jwt.Issuer
           NONE_START    | inbound.auth.type JWT;inbound.auth.jwt.jwkUrl https://id/keys;inbound.auth.audience a | inbound.auth.audience

@@ -91,7 +91,7 @@ public final class BpmnConversion {
     if (definitions.uses(FLOWABLE)) {
       report.error(
           definitions,
-          "Expected a model of Camunda 7 or Operaton, but it has settings of Flowable.",
+          "The model has settings of Flowable. Only models of Camunda 7 and Operaton are converted.",
           "Replace the Flowable namespace with http://camunda.org/schema/1.0/bpmn: most settings have the same names.");
       return false;
     }

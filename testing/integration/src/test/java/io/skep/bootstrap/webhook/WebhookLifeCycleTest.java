@@ -29,7 +29,10 @@ class WebhookLifeCycleTest {
       List<String> warnings = off.deploy(MODEL).warnings();
 
       // then
-      assertTrue(warnings.getFirst().contains("set skep.connectors.enabled=true"));
+      assertTrue(
+          warnings
+              .getFirst()
+              .contains("Connectors are disabled. Set skep.connectors.enabled=true"));
       assertEquals(404, off.status("orders", ""));
       assertFalse(off.json("GET /v2/webhooks", "").path("isEnabled").asBoolean());
     }
