@@ -143,10 +143,7 @@ test('should lead from a failed job to the end of its instance, and delete it', 
   await marked(page, 'check-policy', 'incident');
   await expectAccessible(page);
   await screenshots(page, 'instance');
-  assert.match(
-    await link(page, 'Find instances with this error').getAttribute('href'),
-    /incident=yes&error=PolicyException/,
-  );
+  assert.match(await link(page, 'Find similar').getAttribute('href'), /incident=yes&error=PolicyException/);
 
   await button(page, 'View message').click();
   assert.equal(await dialog(page).locator('pre').textContent(), trace);

@@ -88,9 +88,10 @@ export function IncidentBox({ incident, standing }: IncidentProps) {
           {errorMessage && (
             <a
               class="button plain"
+              title="Find instances with this error"
               href={to('instances', { state: 'active', incident: 'yes', error: errorMessage.slice(0, 100) })}
             >
-              Find instances with this error
+              Find similar
             </a>
           )}
         </Repair>
