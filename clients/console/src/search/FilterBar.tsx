@@ -36,6 +36,8 @@ export interface FilterBarProps extends FindFormProps {
   more?: MoreFiltersProps;
   /** The labels of the filters that have no control in the bar, by their names in the query. */
   chips?: Record<string, string>;
+  /** How chips show their values, by the same names; as they are by default. */
+  chipTexts?: Record<string, (value: string) => string>;
   /** Saved views, at the end of the bar. */
   views?: ComponentChildren;
   /** Why the page cannot use the address, see `understood`. */
@@ -72,7 +74,7 @@ export function FilterBar(props: FilterBarProps) {
         {views && <div class="filter-views">{views}</div>}
       </div>
       {more && isOpen && <MoreFilters {...more} />}
-      <Chips labels={chips} />
+      <Chips labels={chips} texts={props.chipTexts} />
       {fault && (
         <p class="problem user-text" role="alert">
           {fault}

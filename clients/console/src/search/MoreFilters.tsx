@@ -15,6 +15,8 @@ export interface MoreField {
   label: string;
   hint?: string;
   placeholder?: string;
+  /** The ID of a `datalist` with suggestions. */
+  list?: string;
   /** Whether the filter can be repeated. The field is then empty, and adds a value. */
   adds?: boolean;
 }
@@ -50,9 +52,9 @@ export function MoreFilters({ fields, check }: MoreFiltersProps) {
 
   return (
     <form class="more-filters" onSubmit={apply}>
-      {Object.entries(fields).map(([name, { label, hint, placeholder }]) => (
+      {Object.entries(fields).map(([name, { label, hint, placeholder, list }]) => (
         <Field key={`${name}=${query.getAll(name)}`} label={label} hint={hint}>
-          <input name={name} placeholder={placeholder} defaultValue={shown(name)} autocomplete="off" />
+          <input name={name} placeholder={placeholder} list={list} defaultValue={shown(name)} autocomplete="off" />
         </Field>
       ))}
       {fault && (
@@ -70,12 +72,23 @@ export function MoreFilters({ fields, check }: MoreFiltersProps) {
 }
 
 /** `labels` has the names of the query that get a chip. An empty label shows only the value. */
-export function Chips({ labels }: { labels: Record<string, string> }) {
+export function Chips({
+  labels,
+  texts = {},
+}: {
+  labels: Record<string, string>;
+  texts?: Record<string, (value: string) => string>;
+}) {
   const { query } = useAddress();
   const chips = Object.entries(labels).flatMap(([name, label]) => {
     const values = [...new Set(query.getAll(name))].filter(Boolean);
     if (values.length > MOST_CHIPS) return { name, label, text: t.filters.entries(values.length), rest: [] };
-    return values.map((text) => ({ name, label, text, rest: values.filter((one) => one !== text) }));
+    return values.map((value) => ({
+      name,
+      label,
+      text: texts[name]?.(value) ?? value,
+      rest: values.filter((one) => one !== value),
+    }));
   });
   if (!chips.length) return null;
   return (

@@ -43,6 +43,9 @@ export function displayName(username: string) {
   return names.get(username) || username;
 }
 
+/** The usernames whose display names are known. */
+export const knownUsers = () => [...names].filter(([, name]) => name).map(([username]) => username);
+
 export const useUserNames = () => void useStore(changes);
 
 interface Props {

@@ -28,7 +28,7 @@ test('should offer users by their names, and warn before assigning selected task
   const dialog = page.getByRole('dialog');
   await page.getByLabel('Select this page').check();
   await press(page, 'Assign');
-  await dialog.locator('option[value="kim"][label="Kim Lee (kim)"]').waitFor({ state: 'attached' });
+  await dialog.getByRole('radio', { name: 'Kim Lee (kim)' }).waitFor();
 
   await dialog.getByLabel('User', { exact: true }).fill('Kim');
   await press(dialog, 'Assign');

@@ -151,7 +151,7 @@ describe('without accounts', () => {
       lines[0],
       /^Key,Task,Process,Instance,State,Assignee,Groups,Created,Due,Completed,Priority,.*,amount$/,
     );
-    assert.match(lines[2], new RegExp(`^${second},Assess the claim,claims,.*,50,C-2,,Grace,1200$`));
+    assert.match(lines[2], new RegExp(`^${second},Assess the claim,claims,.*,50,C-2,,,Grace,1200$`));
     assert.equal(lines.length, 4);
 
     await find(page, 'amount=>5');

@@ -1,22 +1,15 @@
 // Choosing the user who gets one task or many, with a warning if there is no such user.
-import { useId, useState } from 'preact/hooks';
-import { get, searchAll, unlessForbidden } from '../../api/client';
-import type { Task, User } from '../../api/types';
+import { useState } from 'preact/hooks';
+import { get, unlessForbidden } from '../../api/client';
+import type { Task } from '../../api/types';
 import { useLive } from '../../app/live';
-import { manage } from '../../app/needs';
-import { may, user } from '../../app/user';
+import { user } from '../../app/user';
 import { t } from '../../i18n/strings';
 import { Dialog } from '../../ui/Dialog';
 import { Field } from '../../ui/Field';
+import { displayName, findUsers, mayFindUsers, UserName, useUserNames } from '../../ui/UserName';
 import { lacksOn } from './permitted';
 import { isOpen } from './task';
-
-const MOST_USERS = 5000;
-
-async function readUsers(signal: AbortSignal) {
-  if (user().name === null || !may(manage('USER', 'READ'))) return [];
-  return unlessForbidden(searchAll<User>('users', { signal }, MOST_USERS), []);
-}
 
 /** The server knows it also if the caller may not list users. It says no if users can exist without being stored. */
 async function isUnknown(assignee: string, tasks: Task[]) {
@@ -37,17 +30,34 @@ interface Props {
   onAssign(assignee: string): Promise<unknown>;
 }
 
+/** The users whose names contain a text: the candidates of the tasks, and those that the server finds. */
+function useUsers(text: string, tasks: Task[]) {
+  const { data } = useLive(async (signal) => (mayFindUsers() ? findUsers(text, signal) : undefined), [text], {
+    concerns: () => false,
+    quiet: true,
+    keep: true,
+  });
+  useUserNames();
+  const all = new Set([
+    ...tasks.flatMap((task) => task.candidateUsers),
+    ...(data?.items ?? []).map((one) => one.username),
+  ]);
+  const matches = (username: string) =>
+    `${displayName(username)} ${username}`.toLowerCase().includes(text.toLowerCase());
+  return { users: [...all].filter(matches), hasMore: !!data?.hasMore };
+}
+
 export function AssignDialog({ title, tasks, hint, done, onAssign }: Props) {
-  const list = useId();
-  const { data: users = [] } = useLive(readUsers, [], { concerns: () => false, quiet: true });
-  const [text, setText] = useState('');
+  const [typed, setTyped] = useState('');
+  const [picked, setPicked] = useState<string | null>(null);
   const [unknown, setUnknown] = useState<string | null>(null);
-  const assignee = text.trim();
+  const text = typed.trim();
+  const { users, hasMore } = useUsers(text, tasks);
+  const [named, namesake] = users.filter((one) => displayName(one) === text);
+  const assignee = picked ?? (named && !namesake && !users.includes(text) ? named : text);
   const isWarned = assignee === unknown;
-  const names = new Map(tasks.flatMap((task) => task.candidateUsers).map((one): [string, string] => [one, '']));
-  for (const { username, name } of users) names.set(username, name ?? '');
-  const similar = [...names].find(
-    (both) => both[0] !== assignee && both.some((one) => one.toLowerCase() === assignee.toLowerCase()),
+  const similar = users.find(
+    (one) => one !== assignee && [one, displayName(one)].some((name) => name.toLowerCase() === assignee.toLowerCase()),
   );
 
   async function confirm() {
@@ -70,22 +80,33 @@ export function AssignDialog({ title, tasks, hint, done, onAssign }: Props) {
     >
       <Field
         label={t.task.user}
-        hint={`${hint ?? ''} ${names.get(assignee) ? t.task.chosenUser(names.get(assignee)!) : t.task.userHint}`.trim()}
-        error={isWarned ? t.task.unknownUser(assignee, similar?.[0]) : null}
+        hint={`${hint ?? ''} ${users.length ? t.task.userSearchHint : t.task.userHint}`.trim()}
+        error={isWarned ? t.task.unknownUser(assignee, similar) : null}
       >
         <input
-          list={list}
           autocomplete="off"
-          required
-          value={text}
-          onInput={(event) => setText(event.currentTarget.value)}
+          value={typed}
+          onInput={({ currentTarget }) => (setTyped(currentTarget.value), setPicked(null))}
         />
       </Field>
-      <datalist id={list}>
-        {[...names].map(([username, name]) => (
-          <option key={username} value={username} label={name ? `${name} (${username})` : undefined} />
-        ))}
-      </datalist>
+      {users.length > 0 && (
+        <div class="user-choices" role="radiogroup" aria-label={t.task.matchingUsers}>
+          {users.map((username) => (
+            <label key={username} class="user-text">
+              <input
+                type="radio"
+                name="assignee"
+                checked={username === assignee}
+                onChange={() => setPicked(username)}
+              />
+              <span>
+                <UserName id={username} withLogin />
+              </span>
+            </label>
+          ))}
+        </div>
+      )}
+      {hasMore && <p class="hint">{t.task.moreUsers}</p>}
     </Dialog>
   );
 }

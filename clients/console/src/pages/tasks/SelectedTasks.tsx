@@ -7,6 +7,7 @@ import { t } from '../../i18n/strings';
 import { Button } from '../../ui/Button';
 import { close, Dialog, show } from '../../ui/Dialog';
 import { Table } from '../../ui/Table';
+import { displayName } from '../../ui/UserName';
 import { AssignDialog } from './AssignDialog';
 import { assign, type Change, changeAll, claim, type Failure, unassign } from './assignments';
 import { me, named } from './identity';
@@ -30,7 +31,9 @@ export function SelectedTasks({ selection, wanted, page }: { selection: Selectio
     const failed = new Set(failures.map(({ task }) => task));
     const changed = tasks.filter((task) => !failed.has(task));
     const { assignee } = change;
-    const summary = assignee ? t.selection.assigned(changed.length, assignee) : t.selection.unassigned(changed.length);
+    const summary = assignee
+      ? t.selection.assigned(changed.length, displayName(assignee))
+      : t.selection.unassigned(changed.length);
     selection.set(changed, false);
     if (failures.length) show(<Failures failures={failures} total={tasks.length} summary={summary} />);
     else notify(summary);
@@ -102,7 +105,7 @@ const Failures = ({ failures, total, summary }: { failures: Failure[]; total: nu
               <a href={to('tasks', { who: 'all', task: task.userTaskKey })} onClick={close}>
                 {nameOf(task)}
               </a>
-              <div class="hint">{task.businessId ?? task.userTaskKey}</div>
+              <div class="hint">{task.summary ?? task.businessId ?? task.userTaskKey}</div>
             </td>
             <td class="user-text">{reason}</td>
           </tr>

@@ -8,10 +8,12 @@ import { Button } from '../../ui/Button';
 import { Dialog, show } from '../../ui/Dialog';
 import { Field } from '../../ui/Field';
 import { numberInput, parseNumber } from '../../ui/number';
+import { displayName } from '../../ui/UserName';
 import { AssignDialog } from './AssignDialog';
 import { assign, claim, unassign } from './assignments';
 import { me, named } from './identity';
 import { lacksOn } from './permitted';
+import { PostponeButton } from './Postponement';
 import { nameOf, waitsFor } from './task';
 import { TIME_INPUT, toField, typedTime } from './times';
 
@@ -33,12 +35,13 @@ export function TaskActions({ task }: { task: Task }) {
       )}
       {task.assignee && (
         <Button disabled={disabled} busy={busy} onClick={() => run(t.field.unassigned, () => unassign(task))}>
-          {task.assignee === me() ? t.task.unassign : t.task.unassignUser(task.assignee)}
+          {task.assignee === me() ? t.task.unassign : t.task.unassignUser(displayName(task.assignee))}
         </Button>
       )}
       <Button disabled={disabled} onClick={() => show(<Assign task={task} />)}>
         {t.task.assign}
       </Button>
+      {task.implementation === 'USER_TASK' && !task.isPostponed && <PostponeButton task={task} />}
       {task.implementation === 'USER_TASK' && (
         <Button disabled={disabled} onClick={() => show(<Schedule task={task} />)}>
           {t.task.schedule}
@@ -55,7 +58,7 @@ const TakeOver = ({ task }: { task: Task }) => (
     done={t.task.claimed}
     onConfirm={() => claim(task, true)}
   >
-    <p class="user-text">{t.task.claimWarning(nameOf(task), task.assignee ?? '')}</p>
+    <p class="user-text">{t.task.claimWarning(nameOf(task), displayName(task.assignee!))}</p>
   </Dialog>
 );
 
@@ -63,7 +66,7 @@ const Assign = ({ task }: { task: Task }) => (
   <AssignDialog
     title={t.task.assignTitle}
     tasks={[task]}
-    hint={task.assignee && t.task.currentAssignee(task.assignee)}
+    hint={task.assignee && t.task.currentAssignee(displayName(task.assignee))}
     done={t.task.assigned}
     onAssign={(assignee) => assign(task, assignee)}
   />

@@ -1,5 +1,6 @@
 // What the filter bar offers for the inbox.
-import { useRef } from 'preact/hooks';
+import { useEffect, useId, useRef } from 'preact/hooks';
+import { about } from '../../api/changes';
 import { get, search } from '../../api/client';
 import type { Task, TaskProcesses } from '../../api/types';
 import { address, type Query, useAddress } from '../../app/address';
@@ -9,8 +10,20 @@ import { t } from '../../i18n/strings';
 import { Choice } from '../../search/Choice';
 import { FilterBar } from '../../search/FilterBar';
 import { readTerm } from '../../search/grammar';
-import { adding } from '../../search/query';
-import { MOST_COLUMNS, namesIn, setsAssignee, standardSort, taskDates, whoChoices, whoInLink, whoOf } from './filter';
+import { adding, understood, without } from '../../search/query';
+import { count } from '../../ui/format';
+import { displayName, findUsers, knownUsers, mayFindUsers, useUserNames } from '../../ui/UserName';
+import {
+  MOST_COLUMNS,
+  namesIn,
+  setsAssignee,
+  standardSort,
+  taskDates,
+  taskFilter,
+  whoChoices,
+  whoInLink,
+  whoOf,
+} from './filter';
 import { SavedFilters } from './SavedFilters';
 
 /** A long number may be the key of a task or of an instance. */
@@ -22,6 +35,24 @@ async function meaningOf(typed: string): Promise<Query> {
   if (await isKeyOf('userTaskKey')) return { task: text };
   if (await isKeyOf('processInstanceKey')) return { instance: text };
   return text.includes('*') ? { business: text } : { text };
+}
+
+/** How many tasks the view of postponed tasks has with the other filters. */
+async function countPostponed(query: URLSearchParams, signal: AbortSignal) {
+  const postponed = new URLSearchParams(query);
+  postponed.set('who', 'postponed');
+  const { value: filter } = understood(() => taskFilter(postponed, ''));
+  return filter && (await search('tasks', { filter, limit: 1, signal })).page;
+}
+
+/** A user may be typed by display name. */
+function checkUsers(typed: Record<string, string>, users: string[]): Query {
+  const chosen: Query = {};
+  for (const name of ['assignee', 'candidate']) {
+    const [named, namesake] = users.filter((one) => displayName(one) === typed[name]);
+    if (named && !namesake && !users.includes(typed[name]!)) chosen[name] = named;
+  }
+  return chosen;
 }
 
 function checkMore({ assignee, columns }: Record<string, string>): Query {
@@ -43,8 +74,18 @@ export function TaskFilters({ tasks, fault, class: more }: { tasks: Task[]; faul
   // The user's groups, and those that rows have shown.
   const groups = useRef(new Set(user().groups)).current;
   for (const group of tasks.flatMap((task) => task.candidateGroups)) groups.add(group);
+  const { data: postponed } = useLive(
+    (signal) => countPostponed(query, signal),
+    [String(without(query, 'who', 'task', 'page', 'sort', 'columns'))],
+    { concerns: about('user-tasks'), everyMs: 4000, poll: true, keep: true, quiet: true },
+  );
+  const total = postponed?.totalItems && ` (${count(postponed.totalItems)}${postponed.hasMoreTotalItems ? '+' : ''})`;
+  const userList = useId();
+  useUserNames();
+  useEffect(() => void (mayFindUsers() && findUsers('').catch(() => undefined)), []);
+  const users = knownUsers();
   const views = whoChoices().map(([who, label]) => ({
-    label,
+    label: who === 'postponed' && total ? label + total : label,
     changes: { who: whoInLink(who), task: null, ...(setsAssignee(who) && { assignee: null }) },
     current: who === whoOf(query),
   }));
@@ -59,12 +100,12 @@ export function TaskFilters({ tasks, fault, class: more }: { tasks: Task[]; faul
       more={{
         label: t.filters.moreAndColumns,
         fields: {
-          assignee: { label: t.field.assignee },
-          candidate: { label: t.filters.candidateUser },
+          assignee: { label: t.field.assignee, list: userList },
+          candidate: { label: t.filters.candidateUser, list: userList },
           group: { label: t.filters.candidateGroup },
           columns: { label: t.filters.columns, hint: t.filters.columnsHint, placeholder: t.filters.columnsExample },
         },
-        check: checkMore,
+        check: (typed) => ({ ...checkMore(typed), ...checkUsers(typed, users) }),
       }}
       chips={{
         text: t.filters.text,
@@ -75,8 +116,14 @@ export function TaskFilters({ tasks, fault, class: more }: { tasks: Task[]; faul
         var: '',
       }}
       views={<SavedFilters />}
+      chipTexts={{ assignee: displayName, candidate: displayName }}
       fault={fault}
     >
+      <datalist id={userList}>
+        {users.map((username) => (
+          <option key={username} value={username} label={displayName(username)} />
+        ))}
+      </datalist>
       <Choice
         name="group"
         label={t.filters.group}

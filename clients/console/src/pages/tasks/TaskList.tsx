@@ -7,10 +7,12 @@ import { t } from '../../i18n/strings';
 import { when } from '../../ui/format';
 import { Table } from '../../ui/Table';
 import { Time } from '../../ui/Time';
+import { useUserNames } from '../../ui/UserName';
 import { hasEnded } from './filter';
 import { me } from './identity';
 import type { Row } from './inbox';
 import type { Selection } from './selection';
+import { hasSummary, Summary } from './Summary';
 import { draftSubject, dueIn, isLate, isOpen, nameOf, placeOf, whose } from './task';
 
 const USUAL_PRIORITY = 50;
@@ -26,6 +28,7 @@ interface Props {
 const Marks = ({ task }: { task: Row }) => (
   <>
     {task.isSuspended && <span class="state paused">{t.inbox.suspended}</span>}{' '}
+    {task.isPostponed && <span class="inbox-mark plain">{t.postponement.mark(when(task.followUpDate))}</span>}{' '}
     {isOpen(task) && hasDraft(me(), draftSubject(task)) && <span class="inbox-mark">{t.inbox.draft}</span>}{' '}
     {task.hasUnknownCandidates && <span class="inbox-mark">{t.inbox.unknownCandidates}</span>}
     {task.hasUnknownAssignee && <span class="inbox-mark">{t.inbox.unknownAssignee}</span>}
@@ -57,6 +60,8 @@ export function TaskTable({ rows, columns, selection }: Props) {
   const isEnded = hasEnded(address.query);
   const isWhole = rows.every((task) => selection?.has(task));
   const hasIds = rows.some((task) => task.businessId);
+  const hasSummaries = rows.some(hasSummary);
+  useUserNames();
   return (
     <div class="wide-only">
       <Table label={t.inbox.title}>
@@ -73,6 +78,7 @@ export function TaskTable({ rows, columns, selection }: Props) {
               </th>
             )}
             <th>{t.field.task}</th>
+            {hasSummaries && <th>{t.field.summary}</th>}
             <th>{t.field.process}</th>
             {hasIds && <th>{t.field.businessId}</th>}
             {columns.map((name) => (
@@ -95,6 +101,11 @@ export function TaskTable({ rows, columns, selection }: Props) {
               <td class="main">
                 <a href={changed(address, { task: task.userTaskKey })}>{nameOf(task)}</a> <Marks task={task} />
               </td>
+              {hasSummaries && (
+                <td class="inbox-cell inbox-summary">
+                  <Summary task={task} />
+                </td>
+              )}
               <td class="inbox-cell">{placeOf(task)}</td>
               {hasIds && <td class="inbox-cell">{task.businessId}</td>}
               {columns.map((name) => (
@@ -102,7 +113,12 @@ export function TaskTable({ rows, columns, selection }: Props) {
                   {task.shown.get(name) ?? <span class="quiet">–</span>}
                 </td>
               ))}
-              <td class={`inbox-cell ${task.assignee || task.completedBy ? '' : 'quiet'}`}>{whose(task)}</td>
+              <td
+                class={`inbox-cell ${task.assignee || task.completedBy ? '' : 'quiet'}`}
+                title={task.completedBy ?? task.assignee ?? undefined}
+              >
+                {whose(task)}
+              </td>
               <td class="number">{task.priority}</td>
               <td>
                 <Due task={task} />
@@ -121,6 +137,7 @@ export function TaskTable({ rows, columns, selection }: Props) {
 export function TaskList({ rows, columns, selection, class: more }: Props & { class: string }) {
   const address = useAddress();
   const list = useRef<HTMLUListElement>(null);
+  useUserNames();
   useEffect(() => {
     const item = list.current?.querySelector<HTMLElement>('[aria-current]');
     item?.scrollIntoView({ block: 'nearest' });
@@ -144,6 +161,11 @@ export function TaskList({ rows, columns, selection, class: more }: Props & { cl
                 </span>
               )}
             </span>
+            {hasSummary(task) && (
+              <span class="inbox-line">
+                <Summary task={task} />
+              </span>
+            )}
             <span class="quiet inbox-line">{[placeOf(task), task.businessId].filter(Boolean).join(' · ')}</span>
             {columns
               .filter((name) => task.shown.has(name))

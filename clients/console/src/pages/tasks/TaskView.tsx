@@ -1,5 +1,5 @@
 // One task: what it is about, who has it, and the work on it.
-import type { ComponentChildren } from 'preact';
+import { type ComponentChildren, Fragment } from 'preact';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import type { Task } from '../../api/types';
 import { changed, to, useAddress } from '../../app/address';
@@ -14,10 +14,13 @@ import { t } from '../../i18n/strings';
 import { Loading } from '../../ui/Empty';
 import type { StateKind } from '../../ui/State';
 import { Time } from '../../ui/Time';
+import { UserName, useUserNames } from '../../ui/UserName';
 import { useContents } from './contents';
 import { Documentation } from './Documentation';
 import { me } from './identity';
 import { Outcome } from './Outcome';
+import { PostponedNote } from './Postponement';
+import { hasSummary, Summary } from './Summary';
 import { draftSubject, dueIn, isLate, isOpen, nameOf, placeOf } from './task';
 import { TaskActions } from './TaskActions';
 import { TaskDiagram } from './TaskDiagram';
@@ -35,6 +38,7 @@ export function TaskView({ task, next }: { task: Task; next?: string }) {
   const { data: contents, error } = useContents(task);
   const heading = useRef<HTMLHeadingElement>(null);
   const hasEnded = !!task.completionDate;
+  useUserNames();
   useLayoutEffect(() => (goesByRoles() ? undefined : keepFilesWith(task.userTaskKey)), [task.userTaskKey]);
   useEffect(() => {
     // The link that led here, or the button that ended the task, may be gone.
@@ -64,7 +68,14 @@ export function TaskView({ task, next }: { task: Task; next?: string }) {
           </a>
         )}
       </div>
+      {hasSummary(task) && (
+        <div class="task-summary user-text">
+          <Summary task={task} />
+          {task.summaryError && <p class="hint">{task.summaryError}</p>}
+        </div>
+      )}
       <Facts task={task} />
+      {task.isPostponed && <PostponedNote task={task} />}
       {task.hasUnknownCandidates && <p class="problem">{t.task.unknownCandidates}</p>}
       {task.hasUnknownAssignee && <p class="problem">{t.task.unknownAssignee}</p>}
       {contents?.documentation && <Documentation text={contents.documentation} />}
@@ -100,9 +111,19 @@ function Facts({ task }: { task: Task }) {
         )}
       </Fact>
       <Fact name={t.field.businessId}>{task.businessId}</Fact>
-      <Fact name={t.field.assignee}>{task.assignee ?? t.field.unassigned}</Fact>
+      <Fact name={t.field.assignee}>
+        {task.assignee ? <UserName id={task.assignee} withLogin /> : t.field.unassigned}
+      </Fact>
       <Fact name={t.field.candidateGroups}>{task.candidateGroups.join(', ')}</Fact>
-      <Fact name={t.field.candidateUsers}>{task.candidateUsers.join(', ')}</Fact>
+      <Fact name={t.field.candidateUsers}>
+        {task.candidateUsers.length > 0 &&
+          task.candidateUsers.map((one, index) => (
+            <Fragment key={one}>
+              {index > 0 && ', '}
+              <UserName id={one} />
+            </Fragment>
+          ))}
+      </Fact>
       <Fact name={t.field.created}>{time(task.creationDate)}</Fact>
       <Fact name={t.field.due}>
         {task.dueDate && (
@@ -115,7 +136,10 @@ function Facts({ task }: { task: Task }) {
       <Fact name={t.field.followUp}>{time(task.followUpDate)}</Fact>
       <Fact name={t.field.priority}>{String(task.priority)}</Fact>
       <Fact name={task.state === 'COMPLETED' ? t.field.completed : t.field.canceled}>{time(task.completionDate)}</Fact>
-      <Fact name={t.field.completedBy}>{task.state === 'COMPLETED' && (task.completedBy ?? t.field.unknown)}</Fact>
+      <Fact name={t.field.completedBy}>
+        {task.state === 'COMPLETED' &&
+          (task.completedBy ? <UserName id={task.completedBy} withLogin /> : t.field.unknown)}
+      </Fact>
     </dl>
   );
 }

@@ -29,7 +29,7 @@ import { SelectedTasks } from './SelectedTasks';
 import { useSelection } from './selection';
 import { type Started, StartedNote } from './StartedNote';
 import { mayStart, StartProcess } from './StartProcess';
-import { isOpen } from './task';
+import { isOpen, withNames } from './task';
 import { TaskFilters } from './TaskFilters';
 import { TaskList, TaskTable } from './TaskList';
 import { TaskView } from './TaskView';
@@ -44,7 +44,8 @@ function wantedBy(address: Address, name: string): Wanted {
 
 async function readTask(key: string | null, signal: AbortSignal) {
   if (!key || !isKey(key)) return null;
-  return (await search<Task>('tasks', { filter: { userTaskKey: key }, limit: 1, signal })).items[0] ?? null;
+  const { items } = await search<Task>('tasks', { filter: { userTaskKey: key }, limit: 1, signal });
+  return withNames(items)[0] ?? null;
 }
 
 export default function TasksPage() {
@@ -63,7 +64,7 @@ export default function TasksPage() {
   const found = list.isStale && list.error ? undefined : list.data;
   const rows = found?.items ?? [];
   const columns = columnsOf(address.query);
-  const next = rows.find((one) => one.userTaskKey !== key && isOpen(one));
+  const next = rows.find((one) => one.userTaskKey !== key && isOpen(one) && !one.isPostponed);
   const selected = useSelection(listOf('page', 'sort', 'columns'), rows);
   const isSelectable = !key && !hasEnded(address.query) && (selected.tasks.length > 0 || rows.some(mayAssign));
   const selection = isSelectable ? selected : undefined;
@@ -155,6 +156,7 @@ function Nothing({ address, name }: { address: Address; name: string }) {
       </Empty>
     );
   if (who === 'mine') return <Empty title={t.inbox.nothingToDo} action={link('', t.inbox.showUnassigned)} />;
+  if (who === 'postponed') return <Empty title={t.postponement.none}>{t.postponement.noneHint}</Empty>;
   if (who === 'me') return <Empty title={t.inbox.nothingToDo}>{t.inbox.nothingForYou}</Empty>;
   if (who === '') return <Empty title={t.inbox.noneUnassigned} action={link('all', t.inbox.showOpen)} />;
   return <Empty title={t.inbox.none}>{t.inbox.noneHint}</Empty>;

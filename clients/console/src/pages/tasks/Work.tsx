@@ -13,6 +13,7 @@ import { t } from '../../i18n/strings';
 import { Button } from '../../ui/Button';
 import { Dialog, show } from '../../ui/Dialog';
 import { Time } from '../../ui/Time';
+import { displayName } from '../../ui/UserName';
 import { withoutTypeVariables } from '../../variables/type-variables';
 import { type Edits, VariablesEditor, type VariablesHandle } from '../../variables/VariablesEditor';
 import { claim } from './assignments';
@@ -71,7 +72,7 @@ export function Work({ task, contents }: { task: Task; contents: Contents }) {
   const editor = useRef<VariablesHandle>(null);
   const isJob = task.implementation === 'JOB';
   const isOthers = !!task.assignee && task.assignee !== me();
-  const others = t.task.assignedTo(task.assignee ?? '');
+  const others = task.assignee && t.task.assignedTo(displayName(task.assignee));
   // Completing an unassigned task claims it first, if the user may claim it.
   const isClaimed = !task.assignee && !lacksOn(task, 'CLAIM_AND_COMPLETE');
   const lack = isClaimed ? undefined : lacksOn(task, 'COMPLETE');

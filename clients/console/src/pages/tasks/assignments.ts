@@ -2,9 +2,10 @@
 import { call, explain, post, Problem, search } from '../../api/client';
 import type { Task } from '../../api/types';
 import { t } from '../../i18n/strings';
+import { displayName } from '../../ui/UserName';
 import { me } from './identity';
 import { lacksOn } from './permitted';
-import { isOpen, waitsFor } from './task';
+import { isOpen, waitsFor, withNames } from './task';
 
 const REQUESTS_AT_ONCE = 4;
 
@@ -34,11 +35,11 @@ export interface Failure {
 async function reasonFor(error: unknown, { userTaskKey }: Task, change: Change) {
   if (!(error instanceof Problem) || error.offline) return explain(error);
   const found = await search<Task>('tasks', { filter: { userTaskKey }, limit: 1 }).catch(() => null);
-  const task = found?.items[0];
+  const [task] = withNames(found?.items ?? []);
   if (!task) return explain(error);
   if (!isOpen(task)) return t.selection.ended;
   if (task.assignee === change.assignee) return undefined;
-  if (change.action === 'CLAIM' && task.assignee) return t.task.assignedTo(task.assignee);
+  if (change.action === 'CLAIM' && task.assignee) return t.task.assignedTo(displayName(task.assignee));
   return lacksOn(task, change.action) ?? waitsFor(task) ?? explain(error);
 }
 

@@ -40,7 +40,14 @@ export const showingText = (text: string) =>
 
 export const hasEnded = (query: URLSearchParams) => whoOf(query) === 'done' || whoOf(query) === 'canceled';
 
-export const standardSort = (query: URLSearchParams) => (hasEnded(query) ? '-completionDate' : '-creationDate');
+export const standardSort = (query: URLSearchParams) =>
+  hasEnded(query) ? '-completionDate' : whoOf(query) === 'postponed' ? 'followUpDate' : '-creationDate';
+
+const SEARCHES = ['text', 'business', 'instance', 'var', 'assignee', 'candidate', 'period', 'from', 'to'];
+
+/** The lists to work from leave postponed tasks out, unless the user is searching. */
+const hidesPostponed = (query: URLSearchParams) =>
+  ['me', '', 'mine'].includes(whoOf(query)) && !SEARCHES.some((name) => query.get(name));
 
 export const namesIn = (text: string | null) =>
   [...new Set((text ?? '').split(',').map((name) => name.trim()))].filter(Boolean);
@@ -62,6 +69,7 @@ export function taskFilter(query: URLSearchParams, name: string) {
   else if (who === 'mine') filter.assignee = name;
   else if (text('assignee')) filter.assignee = text('assignee');
   if (who === 'me') filter.isForMe = true;
+  if (who === 'postponed' || hidesPostponed(query)) filter.isPostponed = who === 'postponed';
   if (text('group')) filter.candidateGroup = text('group');
   if (text('candidate')) filter.candidateUser = text('candidate');
   if (text('process')) filter.processDefinitionId = text('process');

@@ -7,7 +7,7 @@ import { t } from '../../i18n/strings';
 import type { Columns } from '../../ui/csv';
 import { MOST_ROWS } from '../../ui/SaveButton';
 import { PAGE } from '../../ui/Table';
-import { nameOf } from './task';
+import { nameOf, withNames } from './task';
 
 const TASKS_AT_ONCE = 100;
 
@@ -44,7 +44,7 @@ export async function readPage(wanted: Wanted, from: number, signal: AbortSignal
       limit: PAGE,
       signal,
     });
-    tasks.push(...found.items);
+    tasks.push(...withNames(found.items));
     page.totalItems += found.page.totalItems;
     page.hasMoreTotalItems = !!found.page.hasMoreTotalItems;
     if (page.hasMoreTotalItems) break;
@@ -94,5 +94,6 @@ export const csvColumns = (names: string[]): Columns<Row> => [
   [t.field.priority, (one) => one.priority],
   [t.inbox.csvBusinessId, (one) => one.businessId],
   [t.field.completedBy, (one) => one.completedBy],
+  [t.field.summary, (one) => one.summary],
   ...names.map((name): Columns<Row>[number] => [name, (one) => one.shown.get(name)]),
 ];

@@ -4,6 +4,7 @@ import { user } from '../../app/user';
 import { t } from '../../i18n/strings';
 import { relative } from '../../ui/format';
 import { DEFAULT_TENANT } from '../../ui/TenantChoice';
+import { displayName, rememberNames } from '../../ui/UserName';
 
 const WEEK_MS = 7 * 86_400_000;
 
@@ -31,11 +32,22 @@ export function dueIn(task: Task, nowMs: number) {
   return isNear ? relative(task.dueDate!, nowMs) : '';
 }
 
+/** Makes the display names of the tasks' users known, and returns the tasks. */
+export function withNames(tasks: Task[]) {
+  for (const { assignee, completedBy, candidateUsers, userNames = {} } of tasks) {
+    const names = new Map(Object.entries(userNames));
+    const users = [assignee, completedBy, ...candidateUsers].filter((one) => one !== null);
+    rememberNames(users.map((one) => [one, names.get(one)]));
+  }
+  return tasks;
+}
+
 /** Who has done it, who has it, or whom it is for. */
-export const whose = (task: Task) =>
-  task.completedBy ??
-  task.assignee ??
-  ([...task.candidateGroups, ...task.candidateUsers].join(', ') || t.field.unassigned);
+export function whose(task: Task) {
+  const holder = task.completedBy ?? task.assignee;
+  if (holder !== null) return displayName(holder);
+  return [...task.candidateGroups, ...task.candidateUsers.map(displayName)].join(', ') || t.field.unassigned;
+}
 
 /** The storage key of a task's draft. It includes the creation date, because a server that was reset reuses keys. */
 export const draftSubject = (task: Task) => `task ${task.userTaskKey} ${task.creationDate}`;

@@ -113,6 +113,11 @@ final class BrokerWithPasswords implements AutoCloseable {
 
   /// Runs the command line as `root`, and returns the exit code, a line break and the output.
   String skep(String... arguments) {
+    return skepAs("root", arguments);
+  }
+
+  /// The same as another user.
+  String skepAs(String user, String... arguments) {
     var printed = new StringWriter();
     var both = new PrintWriter(printed);
     var variables =
@@ -120,7 +125,7 @@ final class BrokerWithPasswords implements AutoCloseable {
             "SKEP_ADDRESS",
             "http://127.0.0.1:" + cluster.restPort(0),
             "CAMUNDA_BASIC_AUTH_USERNAME",
-            "root",
+            user,
             "CAMUNDA_BASIC_AUTH_PASSWORD",
             PASSWORD);
     return Terminal.run(both, both, variables, List.of(arguments)) + "\n" + printed;

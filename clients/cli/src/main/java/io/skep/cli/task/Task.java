@@ -5,7 +5,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.api.Json;
 import io.skep.api.model.TaskDocumentation;
 import io.skep.cli.connection.ChangingServer;
+import io.skep.cli.output.EarlierName;
 import io.skep.cli.output.Output;
+import io.skep.cli.output.Problem;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -47,8 +49,18 @@ public final class Task implements Runnable {
       show();
       return;
     }
-    JsonNode answer = TaskChange.run(server, key, path -> server.patch(path, body));
+    JsonNode answer = TaskChange.run(server, key, path -> change(path, body));
     if (!output.tookJson(answer)) output.say("Changed");
+  }
+
+  /// An assignee who may not update a task may still postpone it.
+  private JsonNode change(String path, ObjectNode body) {
+    try {
+      return server.patch(path, body);
+    } catch (Problem.Refusal e) {
+      if (!e.isForbidden() || due != null || priority != null) throw e;
+      return server.put("/tasks/" + key + "/follow-up-date", body.withObjectProperty("changeset"));
+    }
   }
 
   private static String time(String option, String text) {
@@ -61,13 +73,19 @@ public final class Task implements Runnable {
     if (output.tookJson(((ObjectNode) task.json()).<ObjectNode>setAll((ObjectNode) about.json())))
       return;
     output.say("%s: %s", name(task), task.state());
+    if (!EarlierName.isUsed()) {
+      fact("Summary", task.summary());
+      fact("Summary error", task.summaryError());
+    }
     fact("Process", task.processDefinitionId());
     fact("Instance", task.processInstanceKey());
     fact("Business ID", task.businessId());
-    fact("Assignee", task.assignee());
+    fact("Assignee", named(task.assignee(), task));
     if (task.hasUnknownAssignee()) fact("Warning", "The assignee is not a known user");
     fact("Groups", String.join(", ", task.candidateGroups()));
-    fact("Users", String.join(", ", task.candidateUsers()));
+    fact(
+        "Users",
+        String.join(", ", task.candidateUsers().stream().map(user -> named(user, task)).toList()));
     if (task.hasUnknownCandidates())
       fact("Warning", "None of the candidates is a known user or group");
     fact("Priority", task.priority());
@@ -75,10 +93,15 @@ public final class Task implements Runnable {
     fact("Follow-up", Output.time(task.followUpDate()));
     fact("Due", Output.time(task.dueDate()));
     fact("Ended", Output.time(task.completionDate()));
-    fact("Completed by", task.completedBy());
+    fact("Completed by", named(task.completedBy(), task));
     if (about.hasDocumentation()) section("Documentation", about.documentation());
     JsonNode entered = task.completionVariables();
     if (entered.isObject()) section("Entered", entered.toPrettyString());
+  }
+
+  private static String named(String username, io.skep.api.model.Task task) {
+    String name = EarlierName.isUsed() ? null : task.userNames().get(username);
+    return name == null || name.equals(username) ? username : "%s (%s)".formatted(name, username);
   }
 
   private void fact(String name, Object value) {

@@ -10,6 +10,7 @@ import io.skep.api.model.TaskVariables;
 import io.skep.cli.argument.ScopeFilter;
 import io.skep.cli.argument.VariableFilter;
 import io.skep.cli.connection.Server;
+import io.skep.cli.output.EarlierName;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
 import io.skep.cli.output.Table;
@@ -52,6 +53,17 @@ public final class Tasks implements Runnable {
       description = "Show only tasks due by this time: " + TaskTime.FORMS)
   private @Nullable String dueBefore;
 
+  @Option(
+      names = "--summary",
+      paramLabel = "TEXT",
+      description = "Show only tasks whose summary contains this text, in any case")
+  private @Nullable String summary;
+
+  @Option(
+      names = "--postponed",
+      description = "Show only tasks whose follow-up date is in the future")
+  private boolean postponed;
+
   @Option(names = "--completed", description = "List completed tasks instead, latest first")
   private boolean completed;
 
@@ -93,13 +105,25 @@ public final class Tasks implements Runnable {
         cells.add(requireNonNull(variables.get(task.userTaskKey())).path(name).asText(""));
       table.row(cells.toArray());
     }
-    table.optionalColumn(
-        "STATE",
-        answer.items().stream().map(task -> task.isSuspended() ? "SUSPENDED" : "").toList());
+    table.optionalColumn("STATE", answer.items().stream().map(Tasks::state).toList());
+    if (!EarlierName.isUsed())
+      table.optionalColumn("SUMMARY", answer.items().stream().map(Tasks::summary).toList());
     output.page(answer, answer.page(), table, "No matching tasks");
   }
 
+  private static String state(io.skep.api.model.Task task) {
+    if (task.isSuspended()) return "SUSPENDED";
+    return task.isPostponed() && !EarlierName.isUsed() ? "POSTPONED" : "";
+  }
+
+  private static String summary(io.skep.api.model.Task task) {
+    if (!task.hasSummaryError()) return task.summary();
+    return task.hasSummary() ? "(may be out of date) " + task.summary() : "(not available)";
+  }
+
   private Search search() {
+    if (postponed && completed)
+      throw new Problem.Misuse("Use either --postponed or --completed, not both");
     if (unassigned && assignee != null)
       throw new Problem.Misuse("Use either --assignee or --unassigned, not both");
     var search =
@@ -111,6 +135,9 @@ public final class Tasks implements Runnable {
             .where("businessId", businessId)
             .limit(limit);
     if (unassigned) search.without("assignee");
+    if (postponed) search.where("isPostponed", true);
+    if (summary != null)
+      search.matching("summary", Json.object().put("$containsIgnoreCase", summary));
     if (!where.isEmpty()) search.matching("variables", where.read());
     if (dueBefore != null) {
       String time = TaskTime.read("--due-before", dueBefore);

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// The summaries, user names and follow-up dates of tasks, for clerks with the role `task-worker`.
 @Tag("slow")
 @Tag("access")
-class InboxTest {
+class TaskInboxTest {
   private static final String NATIVE = "<zeebe:userTask/>";
 
   @TempDir static Path directory;
@@ -209,14 +209,13 @@ class InboxTest {
     // given
     deploy("later", NATIVE, "Later");
     JsonNode task = start("later", "{}");
+    String key = task.get("userTaskKey").asText();
     String call = "PUT " + path(task) + "/follow-up-date";
     long nowMs = broker.send("root", "GET /v2/clock", "").json().get("timestamp").asLong();
     String tomorrow =
         "{'followUpDate':'%s'}".formatted(Instant.ofEpochMilli(nowMs).plus(Duration.ofDays(1)));
     assertEquals(403, broker.send("kim", call, tomorrow).status());
-    run(
-        "POST /v2/user-tasks/%s/assignment".formatted(task.get("userTaskKey").asText()),
-        "{'assignee':'kim'}");
+    run("POST /v2/user-tasks/%s/assignment".formatted(key), "{'assignee':'kim'}");
     assertEquals(400, broker.send("kim", call, "{'followUpDate':'soon'}").status());
     assertEquals(400, broker.send("kim", call, "{}").status());
 
@@ -225,7 +224,14 @@ class InboxTest {
 
     // then
     assertPostponed(true);
-    assertEquals(204, broker.send("kim", call, "{'followUpDate':null}").status());
+    String listed = broker.skep("task", "list", "--postponed", "--summary", "LAT");
+    assertTrue(listed.contains("SUMMARY") && listed.strip().endsWith("POSTPONED  Later"), listed);
+    String released = broker.skep("tasks", "--process", "later");
+    assertTrue(
+        released.contains(key) && !released.matches("(?s).*(POSTPONED|SUMMARY).*"), released);
+    String shown = broker.skep("task", "show", key);
+    assertTrue(shown.contains("Summary       Later") && shown.contains("Kim Lee (kim)"), shown);
+    assertEquals("0\nChanged\n", broker.skepAs("kim", "task", "set", key, "--follow-up", "none"));
     assertPostponed(false);
     assertEquals(204, broker.send("lea", call, tomorrow).status());
     assertPostponed(true);

@@ -1,0 +1,149 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { deploy, expectAccessible, PASSWORD, screenshots, until, useConsole } from '../support/console.js';
+
+const DAY_MS = 86_400_000;
+
+const process = (id, summary) => `<?xml version="1.0" encoding="UTF-8"?>
+<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" xmlns:zeebe="http://camunda.org/schema/zeebe/1.0"
+    id="${id}-file" targetNamespace="test">
+  <process id="${id}" name="Invoice" isExecutable="true">
+    <startEvent id="start"/>
+    <sequenceFlow id="flow" sourceRef="start" targetRef="check"/>
+    <userTask id="check" name="Check invoice"><extensionElements>
+      <zeebe:userTask/>
+      <zeebe:assignmentDefinition candidateGroups="accounting" assignee="=clerk"/>
+      <zeebe:properties><zeebe:property name="skep.summary" value='${summary}'/></zeebe:properties>
+    </extensionElements></userTask>
+  </process>
+</definitions>`;
+
+const skep = useConsole({
+  users: {},
+  settings: ['--skep.personalData.variables=iban', '--zeebe.clock.controlled=true'],
+  async prepare(broker) {
+    const invoice = '=supplier + ", " + string(amount) + " EUR"';
+    await deploy(broker, {
+      'invoice.bpmn': process('invoice', invoice),
+      'later.bpmn': process('later', invoice),
+      'refund.bpmn': process('refund', '=iban'),
+    });
+    await broker.api('POST', 'groups', { groupId: 'accounting', name: 'Accounting' });
+    for (const [username, name] of [
+      ['kim', 'Kim Lee'],
+      ['jw', 'Jördis Weiß'],
+    ]) {
+      await broker.api('POST', 'users', { username, name, password: PASSWORD });
+      await broker.api('PUT', `roles/task-worker/users/${username}`);
+      await broker.api('PUT', `groups/accounting/users/${username}`);
+    }
+    const component = { resourceType: 'COMPONENT', resourceId: 'tasklist', permissionTypes: ['ACCESS'] };
+    await broker.api('POST', 'authorizations', { ownerType: 'GROUP', ownerId: 'accounting', ...component });
+  },
+});
+
+async function start(processDefinitionId, variables) {
+  const { api } = skep.broker;
+  const { processInstanceKey } = await api('POST', 'process-instances', { processDefinitionId, variables });
+  return (await api('POST', 'tasks/search', { filter: { processInstanceKey } })).items[0].userTaskKey;
+}
+
+const press = (within, name) => within.getByRole('button', { name, exact: true }).click();
+const row = (page, name) => page.getByRole('row', { name });
+
+async function find(page, text) {
+  await page.getByRole('searchbox', { name: 'Text, key or variable' }).fill(text);
+  await press(page, 'Find');
+}
+
+test('should show a clerk what tasks are about and who has them, and find them by their summaries', async () => {
+  await start('invoice', { supplier: 'Acme', amount: 1250 });
+  await start('invoice', { supplier: 'Globex', amount: 90, clerk: 'jw' });
+  await start('invoice', { supplier: 'Initech '.repeat(40), amount: 7 });
+  const failed = await start('invoice', { amount: 5 });
+  await start('refund', { iban: 'DE02-ACME' });
+  const page = await skep.open('#/tasks?who=all', { user: 'kim' });
+
+  await row(page, /Globex, 90 EUR.*Jördis Weiß/).waitFor();
+  await row(page, /Summary is masked/).waitFor();
+  await row(page, /Summary is not available/).waitFor();
+  await page.getByRole('banner').getByText('Kim Lee').waitFor();
+  await expectAccessible(page);
+  await screenshots(page, 'inbox-list');
+
+  await find(page, 'acme');
+  await until(async () => (await row(page, /Check invoice/).count()) === 1);
+  await row(page, /Acme, 1250 EUR/).waitFor();
+  await find(page, 'umbrella');
+  await page.getByText('No task matches').waitFor();
+
+  await page.evaluate((key) => (location.hash = `#/tasks?task=${key}`), failed);
+  await page.getByText(/The expression gave null: .*supplier/).waitFor();
+});
+
+test('should let an operator choose and filter users by name', async () => {
+  const key = await start('invoice', { supplier: 'Hooli', amount: 3 });
+  const page = await skep.open(`#/tasks?who=all&task=${key}`, { user: 'admin' });
+  const dialog = page.getByRole('dialog');
+  await press(page, 'Assign');
+  await dialog.getByRole('radio', { name: 'Kim Lee (kim)' }).waitFor();
+  await screenshots(page, 'inbox-assign');
+
+  await dialog.getByLabel('User', { exact: true }).fill('JÖR');
+  await dialog.getByRole('radio', { name: 'Jördis Weiß (jw)' }).check();
+  assert.equal(await dialog.getByRole('radio').count(), 1);
+  await expectAccessible(page);
+  await press(dialog, 'Assign');
+
+  await page.getByRole('button', { name: 'Unassign Jördis Weiß' }).waitFor();
+  assert.equal((await skep.broker.api('GET', `tasks/${key}`)).assignee, 'jw');
+
+  await press(page, 'Filters and columns');
+  await page.getByLabel('Assignee', { exact: true }).fill('Jördis Weiß');
+  await press(page, 'Apply');
+  await page.getByRole('link', { name: 'Remove Assignee Jördis Weiß' }).waitFor();
+  assert.match(page.url(), /assignee=jw/);
+});
+
+test('should hide a task that a clerk postpones, until they take that back or its date comes', async () => {
+  const key = await start('later', { supplier: 'Stark', amount: 800 });
+  const page = await skep.open(`#/tasks?process=later&task=${key}`, { user: 'kim' });
+  const dialog = page.getByRole('dialog');
+  const item = page.locator('.task-list').getByText('Stark, 800 EUR');
+  const view = (name) => page.getByRole('link', { name, exact: true });
+  async function postpone() {
+    await press(page, 'Postpone');
+    await press(dialog, 'Postpone');
+    await item.waitFor({ state: 'detached' });
+    await view('Postponed (1)').waitFor();
+  }
+
+  await press(page, 'Postpone');
+  await dialog.getByLabel('Until').fill('2020-01-01T08:00');
+  await press(dialog, 'Postpone');
+  await dialog.getByText('Choose a time in the future.').waitFor();
+  await screenshots(page, 'inbox-postpone');
+  await press(dialog, 'Cancel');
+
+  await postpone();
+  assert.equal((await skep.broker.api('GET', `tasks/${key}`)).assignee, 'kim');
+  await expectAccessible(page);
+  await screenshots(page, 'inbox-postponed-task');
+  await press(page, 'End postponement');
+  await item.waitFor();
+
+  await postpone();
+  await view('Postponed (1)').click();
+  await row(page, /Postponed until.*Stark/).waitFor();
+  await screenshots(page, 'inbox-postponed');
+  await view('For me').click();
+  await row(page, /Stark/).waitFor({ state: 'detached' });
+  await find(page, 'stark');
+  await row(page, /Postponed until.*Stark/).waitFor();
+  await page.getByRole('link', { name: 'Remove Text stark' }).click();
+  await row(page, /Stark/).waitFor({ state: 'detached' });
+
+  await skep.broker.api('POST', 'clock/advance', { duration: 2 * DAY_MS });
+  await row(page, /Stark/).waitFor();
+  await view('Postponed').waitFor();
+});
