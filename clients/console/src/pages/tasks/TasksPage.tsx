@@ -54,7 +54,8 @@ export default function TasksPage() {
   const key = address.query.get('task');
   const { value: wanted, fault } = understood(() => wantedBy(address, name));
   // A relative period moves with each read, so the address identifies the list, and not its filter.
-  const listOf = (...ignored: string[]) => JSON.stringify([String(without(address.query, 'task', ...ignored)), name]);
+  const listOf = (...ignored: string[]) =>
+    JSON.stringify([String(without(address.query, 'task', ...ignored)), wanted?.filter.assignee]);
   const list = useLive(
     async (signal) => wanted && readPage(wantedBy(address, name), offset(address), signal),
     [listOf(), zone.get()],
