@@ -54,6 +54,7 @@ module io.skep.domain {
   exports io.skep.domain.engine.process.evaluation;
   exports io.skep.domain.engine.process.incident;
   exports io.skep.domain.engine.process.instance;
+  exports io.skep.domain.engine.process.instance.note;
   exports io.skep.domain.engine.process.job;
   exports io.skep.domain.engine.process.job.quota;
   exports io.skep.domain.engine.process.job.secret;
@@ -74,5 +75,6 @@ module io.skep.domain {
   exports io.skep.domain.search;
   exports io.skep.domain.view;
   exports io.skep.domain.view.field;
+  exports io.skep.domain.view.note;
   exports io.skep.domain.view.value;
 }

@@ -16,6 +16,7 @@ import io.skep.domain.engine.process.element.ElementCommand.ActivateElement;
 import io.skep.domain.engine.process.element.ElementCommand.CompleteElement;
 import io.skep.domain.engine.process.element.EventDelivery;
 import io.skep.domain.engine.process.element.InstanceDetails;
+import io.skep.domain.engine.process.instance.InstanceCommand.CancelProcessInstance;
 import io.skep.domain.engine.process.instance.InstanceCommand.CreateProcessInstance;
 import io.skep.domain.engine.process.job.JobCommand.CompleteJob;
 import io.skep.domain.engine.process.job.JobDecisionCommand.ChangeJob;
@@ -142,6 +143,8 @@ final class CommandVocabulary {
   private static boolean isLeftOut(Object record, Component component) {
     if (record instanceof InstanceDetails)
       return component.name.equals("assignedAfterKey") || component.name.equals("isCounted");
+    // Like any note, the reason is personal data that an erasure could not reach in an exporter.
+    if (record instanceof CancelProcessInstance) return component.name.equals("reason");
     if (record instanceof EventDelivery && component.name.equals("slot")) return true;
     return component.name.equals("businessId") && component.valueIn(record).equals("");
   }

@@ -31,6 +31,7 @@ import io.skep.domain.engine.process.element.Place;
 import io.skep.domain.engine.process.element.model.Element;
 import io.skep.domain.engine.process.incident.IncidentEvent;
 import io.skep.domain.engine.process.instance.InstanceEvent;
+import io.skep.domain.engine.process.instance.note.NoteEvent;
 import io.skep.domain.engine.process.job.JobEvent;
 import io.skep.domain.engine.process.job.quota.QuotaEvent;
 import io.skep.domain.engine.process.job.type.JobTypeEvent;
@@ -86,6 +87,7 @@ final class EventVocabulary {
           OutboxEvent _,
           UserTaskWaiting _,
           TaskDraftSaved _,
+          NoteEvent _,
           ClockEvent _,
           BackupEvent _,
           ScrubChanged _,

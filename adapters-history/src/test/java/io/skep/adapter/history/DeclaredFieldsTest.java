@@ -26,6 +26,7 @@ import io.skep.domain.engine.process.deployment.Resource;
 import io.skep.domain.engine.process.deployment.ResourceKind;
 import io.skep.domain.engine.process.element.InstanceDetails;
 import io.skep.domain.engine.process.element.task.Assignment;
+import io.skep.domain.engine.process.instance.note.NoteCommand;
 import io.skep.domain.engine.process.job.JobCommand.CompleteJob;
 import io.skep.domain.engine.process.job.JobCommand.FailJob;
 import io.skep.domain.engine.process.job.JobCommand.UpdateJobRetries;
@@ -193,6 +194,11 @@ class DeclaredFieldsTest {
     engine.publish("news", "b", "{}", Duration.ZERO);
     engine.publish("payment", "a", "{\"count\":2}");
     engine.throwError(engine.activate("ship"), "LOST", "{}");
+    for (Map<String, Object> incident : fixture.all(Entity.INCIDENT))
+      engine.process(
+          new NoteCommand.AddIncidentNote((long) incident.get("incidentKey"), "Lost", "ada"));
+    for (Map<String, Object> task : fixture.all(Entity.USER_TASK))
+      engine.process(new NoteCommand.AddTaskNote((long) task.get("userTaskKey"), "Asked", "ada"));
     engine.create("shipment");
     engine.process(new FailJob(engine.activate("ship").key(), 1, 86_400_000, "no van", json("{}")));
     for (Map<String, Object> task : fixture.all(Entity.USER_TASK))

@@ -12,6 +12,7 @@ import io.skep.domain.engine.operation.batch.BatchCommand;
 import io.skep.domain.engine.operation.batch.BatchItem;
 import io.skep.domain.engine.operation.batch.BatchType;
 import io.skep.domain.engine.operation.batch.BatchWork;
+import io.skep.domain.engine.process.instance.note.NoteCommand;
 import io.skep.domain.engine.process.variable.VariableCommand.SetVariables;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.VariableFields;
@@ -110,6 +111,7 @@ class HandOverTest {
     engine.process(
         AuditLogTest.byAda(new SetVariables(stuck, EngineFixture.json("{\"a\":1}"), false)));
     engine.fail(engine.activate("pay"), 0, 0);
+    engine.process(new NoteCommand.AddInstanceNote(stuck, "Waits for the bank", "ada"));
     cancelInBatch(engine, stuck, 7);
     cancelInBatch(heir.engine, heir.engine.create("other"));
     var before = rows(removed, heir);

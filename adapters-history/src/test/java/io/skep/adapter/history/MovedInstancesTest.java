@@ -22,6 +22,8 @@ import io.skep.domain.engine.operation.batch.BatchCommand.CreateBatch;
 import io.skep.domain.engine.operation.batch.BatchItem;
 import io.skep.domain.engine.operation.batch.BatchType;
 import io.skep.domain.engine.operation.batch.BatchWork;
+import io.skep.domain.engine.process.instance.InstanceCommand;
+import io.skep.domain.engine.process.instance.note.NoteCommand;
 import io.skep.domain.engine.process.job.JobCommand.CompleteJob;
 import io.skep.domain.search.Cursor;
 import io.skep.domain.search.Hits;
@@ -146,6 +148,23 @@ class MovedInstancesTest {
 
   private static List<Object> keys(List<Hit> hits) {
     return hits.stream().map(hit -> (Object) hit.id()).toList();
+  }
+
+  @Test
+  void shouldMoveNotesWithTheirInstance() throws Exception {
+    // given
+    long key = engine.create("order");
+    engine.process(new NoteCommand.AddInstanceNote(key, "Called \0 Ada", "bob"));
+    engine.process(new InstanceCommand.CancelProcessInstance(key, "Duplicate"));
+    engine.pass(Duration.ofSeconds(1));
+    List<Map<String, Object>> notes = fixture.all(Entity.NOTE);
+
+    // when
+    awaitMoved(1);
+
+    // then
+    assertEquals(2, server.number("SELECT count(*) FROM note"));
+    assertEquals(notes, fixture.all(Entity.NOTE));
   }
 
   @Test

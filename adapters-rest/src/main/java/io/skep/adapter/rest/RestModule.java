@@ -19,6 +19,7 @@ import io.skep.adapter.rest.command.InstanceRoutes;
 import io.skep.adapter.rest.command.JobRoutes;
 import io.skep.adapter.rest.command.JobTypeRoutes;
 import io.skep.adapter.rest.command.MessageRoutes;
+import io.skep.adapter.rest.command.NoteRoutes;
 import io.skep.adapter.rest.command.SecretRoutes;
 import io.skep.adapter.rest.command.TimerRoutes;
 import io.skep.adapter.rest.command.TransferRoutes;
@@ -87,6 +88,10 @@ public interface RestModule {
   @Binds
   @IntoSet
   RouteTable.Source instances(InstanceRoutes routes);
+
+  @Binds
+  @IntoSet
+  RouteTable.Source notes(NoteRoutes routes);
 
   @Binds
   @IntoSet

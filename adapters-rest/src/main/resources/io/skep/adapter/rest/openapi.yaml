@@ -370,10 +370,53 @@ paths:
       tags: [instances]
       operationId: cancelProcessInstance
       summary: Cancel a process instance
-      requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/OperationReferenceRequest'}}}}
+      requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/CancelProcessInstanceRequest'}}}}
       responses:
         '204': {description: The request succeeded.}
         '404': {$ref: '#/components/responses/Unknown'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/process-instances/{processInstanceKey}/notes:
+    parameters:
+      - {name: processInstanceKey, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
+    post:
+      tags: [instances]
+      operationId: addProcessInstanceNote
+      summary: Add a note to a running process instance
+      description: Skep extension. An instance takes 100 notes, including those of its incidents and tasks; the next gets 409. An ended instance gets 404.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/AddNoteRequest'}}}}
+      responses:
+        '200': {description: The note was added., content: {application/json: {schema: {$ref: '#/components/schemas/AddedNote'}}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '404': {$ref: '#/components/responses/Unknown'}
+        '409': {$ref: '#/components/responses/OtherState'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/process-instances/{processInstanceKey}/notes/{noteKey}:
+    parameters:
+      - {name: processInstanceKey, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
+      - {name: noteKey, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
+    delete:
+      tags: [instances]
+      operationId: deleteProcessInstanceNote
+      summary: Delete any note of a running process instance, or of its incidents and tasks
+      description: Skep extension. The notes of an ended instance are removed only with the instance.
+      responses:
+        '204': {description: The request succeeded.}
+        '404': {$ref: '#/components/responses/Unknown'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/incidents/{incidentKey}/notes:
+    parameters:
+      - {name: incidentKey, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
+    post:
+      tags: [instances]
+      operationId: addIncidentNote
+      summary: Add a note to an unresolved incident
+      description: Skep extension. The note belongs to the process instance, and stays after the incident is resolved.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/AddNoteRequest'}}}}
+      responses:
+        '200': {description: The note was added., content: {application/json: {schema: {$ref: '#/components/schemas/AddedNote'}}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '404': {$ref: '#/components/responses/Unknown'}
+        '409': {$ref: '#/components/responses/OtherState'}
         default: {$ref: '#/components/responses/Problem'}
   /v2/process-instances/{processInstanceKey}/business-id-assignment:
     parameters:
@@ -1212,6 +1255,47 @@ paths:
         '200': {description: The file., content: {'*/*': {schema: {type: string, format: binary}}}}
         '404': {$ref: '#/components/responses/Unknown'}
         default: {$ref: '#/components/responses/Problem'}
+  /v2/tasks/{key}/notes:
+    parameters:
+      - {name: key, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
+    post:
+      tags: [tasks]
+      operationId: addTaskNote
+      summary: Add a note to an open task, including a job-based one
+      description: Skep extension. The note belongs to the process instance, and stays after the task ends.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/AddNoteRequest'}}}}
+      responses:
+        '200': {description: The note was added., content: {application/json: {schema: {$ref: '#/components/schemas/AddedNote'}}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '404': {$ref: '#/components/responses/Unknown'}
+        '409': {$ref: '#/components/responses/OtherState'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/tasks/{key}/notes/{noteKey}:
+    parameters:
+      - {name: key, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
+      - {name: noteKey, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
+    delete:
+      tags: [tasks]
+      operationId: deleteTaskNote
+      summary: Delete your own note of an open task
+      description: Skep extension. A note of another user gets 409.
+      responses:
+        '204': {description: The request succeeded.}
+        '404': {$ref: '#/components/responses/Unknown'}
+        '409': {$ref: '#/components/responses/OtherState'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/tasks/{key}/notes/search:
+    parameters:
+      - {name: key, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
+    post:
+      tags: [search]
+      operationId: searchTaskNotes
+      summary: Search the notes of a task
+      description: Skep extension. It finds no other notes of the process instance.
+      requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/NoteSearch'}}}}
+      responses:
+        '200': {description: A page of results., content: {application/json: {schema: {$ref: '#/components/schemas/NotePage'}}}}
+        default: {$ref: '#/components/responses/Problem'}
   /v2/tasks/{key}/completion:
     parameters:
       - {name: key, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
@@ -1253,7 +1337,7 @@ paths:
       summary: Cancel the running process instances that match a filter
       description: >-
         Selects only root instances that are ACTIVE or SUSPENDED.
-      requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/BatchSelectionRequest'}}}}
+      requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/BatchCancellationRequest'}}}}
       responses:
         '200': {description: The result of the request., content: {application/json: {schema: {$ref: '#/components/schemas/CreatedBatchOperation'}}}}
         '400': {$ref: '#/components/responses/Refused'}
@@ -1264,7 +1348,7 @@ paths:
       operationId: tryCancellationOfMany
       summary: List the process instances that a batch cancellation would select
       description: Skep extension.
-      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/BatchSelectionRequest'}}}}
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/BatchCancellationRequest'}}}}
       responses:
         '200': {description: Nothing was changed., content: {application/json: {schema: {$ref: '#/components/schemas/ChangePreview'}}}}
         '400': {$ref: '#/components/responses/Refused'}
@@ -3198,6 +3282,16 @@ paths:
       responses:
         '200': {description: The requested item., content: {application/json: {schema: {$ref: '#/components/schemas/VariableValue'}}}}
         default: {$ref: '#/components/responses/Problem'}
+  /v2/notes/search:
+    post:
+      tags: [search]
+      operationId: search-notes
+      summary: Search the notes of process instances, incidents and tasks
+      description: Skep extension. The reason for a cancellation is a note of the type `CANCELLATION`.
+      requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/NoteSearch'}}}}
+      responses:
+        '200': {description: A page of results., content: {application/json: {schema: {$ref: '#/components/schemas/NotePage'}}}}
+        default: {$ref: '#/components/responses/Problem'}
   /v2/causes/search:
     post:
       tags: [search]
@@ -3379,6 +3473,22 @@ components:
         elementId: {type: string}
         ancestorElementInstanceKey: {$ref: '#/components/schemas/Key', description: 'The ancestor element instance in which to activate the element, if there are several'}
         variableInstructions: {type: array, items: {$ref: '#/components/schemas/ScopeVariables'}}
+    AddNoteRequest:
+      type: object
+      required: [text]
+      properties:
+        text: {type: string, maxLength: 2000, description: 'Plain text that is not blank. Masks do not apply to it.'}
+        author: {type: string, maxLength: 256, description: 'Only if authentication is disabled. Otherwise the caller is the author.'}
+    AddedNote:
+      type: object
+      required: [noteKey]
+      properties:
+        noteKey: {type: string, pattern: '^-?[0-9]+$'}
+    CancelProcessInstanceRequest:
+      type: object
+      properties:
+        operationReference: {type: integer, format: int64}
+        reason: {type: string, maxLength: 2000, description: 'Skep extension. Becomes a note of the type `CANCELLATION` in the instance. A blank one is omitted.'}
     AssignProcessInstanceBusinessIdRequest:
       type: object
       required: [businessId]
@@ -3451,6 +3561,15 @@ components:
         message: {type: string, description: 'The rejection message, with KEY in place of the process instance key'}
         count: {type: integer}
         processInstanceKeys: {type: array, items: {$ref: '#/components/schemas/Key'}, description: The keys of the first 100 instances}
+    BatchCancellationRequest:
+      type: object
+      description: The server rejects a request without a filter or `all`.
+      properties:
+        filter: {$ref: '#/components/schemas/ProcessInstanceFilter', description: 'The same filter as in the process instance search. A property without a value, such as an empty $in, is rejected'}
+        operationReference: {type: integer, format: int64}
+        all: {type: boolean, description: 'Skep extension. True selects everything, in place of a filter.'}
+        expectedCount: {type: integer, format: int64, description: 'Skep extension. The request changes nothing, and gets 409, unless this is the `selectedCount` of its dry run.'}
+        reason: {type: string, maxLength: 2000, description: 'Skep extension. Becomes a note of the type `CANCELLATION` in each canceled instance. A blank one is omitted.'}
     BatchResolutionRequest:
       type: object
       description: The server rejects a request without a filter or `all`.
@@ -7558,3 +7677,51 @@ components:
         processDefinitionId: {$ref: '#/components/schemas/Comparison'}
         tenantId: {$ref: '#/components/schemas/Comparison'}
         $or: {type: array, items: {$ref: '#/components/schemas/CauseFilter'}}
+    Note:
+      type: object
+      required: [noteKey, type, text, author, creationTime, processInstanceKey, incidentKey, userTaskKey, elementInstanceKey, elementId, tenantId]
+      properties:
+        noteKey: {type: string, pattern: '^-?[0-9]+$'}
+        type: {type: string, enum: [PROCESS_INSTANCE, INCIDENT, USER_TASK, CANCELLATION]}
+        text: {type: string}
+        author: {type: [string, 'null']}
+        creationTime: {type: string, format: date-time}
+        processInstanceKey: {type: string, pattern: '^-?[0-9]+$'}
+        incidentKey: {type: [string, 'null'], pattern: '^-?[0-9]+$'}
+        userTaskKey: {type: [string, 'null'], pattern: '^-?[0-9]+$'}
+        elementInstanceKey: {type: [string, 'null'], pattern: '^-?[0-9]+$'}
+        elementId: {type: [string, 'null']}
+        tenantId: {type: string}
+    NotePage:
+      type: object
+      required: [items, page]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/Note'}}
+        page: {$ref: '#/components/schemas/FoundPage'}
+    NoteSearch:
+      type: object
+      properties:
+        filter: {$ref: '#/components/schemas/NoteFilter'}
+        sort: {type: array, items: {$ref: '#/components/schemas/NoteSort'}}
+        page: {$ref: '#/components/schemas/Page'}
+    NoteSort:
+      type: object
+      required: [field]
+      properties:
+        field: {type: string, enum: [noteKey, creationTime]}
+        order: {type: string, enum: [ASC, DESC], default: ASC}
+    NoteFilter:
+      type: object
+      properties:
+        noteKey: {$ref: '#/components/schemas/Comparison'}
+        type: {$ref: '#/components/schemas/Comparison'}
+        text: {$ref: '#/components/schemas/Comparison'}
+        author: {$ref: '#/components/schemas/Comparison'}
+        creationTime: {$ref: '#/components/schemas/Comparison'}
+        processInstanceKey: {$ref: '#/components/schemas/Comparison'}
+        incidentKey: {$ref: '#/components/schemas/Comparison'}
+        userTaskKey: {$ref: '#/components/schemas/Comparison'}
+        elementInstanceKey: {$ref: '#/components/schemas/Comparison'}
+        elementId: {$ref: '#/components/schemas/Comparison'}
+        tenantId: {$ref: '#/components/schemas/Comparison'}
+        $or: {type: array, items: {$ref: '#/components/schemas/NoteFilter'}}

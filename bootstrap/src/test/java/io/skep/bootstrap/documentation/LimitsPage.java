@@ -179,6 +179,7 @@ final class LimitsPage {
         "GatewayApiServer.MAX_HEADER_BYTES",
         "INTERNAL, with HTTP status 431");
     fixed("tags of an instance", "domain", "InstanceDetails.MAX_TAGS", REFUSED);
+    fixed("notes of an instance, its incidents and its tasks", "domain", "Notes.MAX_NOTES", "409");
     fixed("characters of a business ID", "domain", "Creations.MAX_BUSINESS_ID", REFUSED);
     fixed("characters of a tenant ID", "ports-in", "TenantScope.MAX_LENGTH", REFUSED);
     fixed("bytes of a cluster variable", "domain", "ClusterVariables.MAX_BYTES", REFUSED);

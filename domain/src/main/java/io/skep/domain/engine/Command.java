@@ -36,6 +36,7 @@ import io.skep.domain.engine.process.element.adhoc.AdHocCommand;
 import io.skep.domain.engine.process.evaluation.EvaluationCommand;
 import io.skep.domain.engine.process.incident.IncidentCommand;
 import io.skep.domain.engine.process.instance.InstanceCommand;
+import io.skep.domain.engine.process.instance.note.NoteCommand;
 import io.skep.domain.engine.process.job.JobCommand;
 import io.skep.domain.engine.process.job.JobDecisionCommand;
 import io.skep.domain.engine.process.job.quota.QuotaCommand;
@@ -80,6 +81,7 @@ public sealed interface Command extends PartitionRequest
         UserTaskCommand,
         VariableCommand,
         IncidentCommand,
+        NoteCommand,
         MessageCommand,
         CorrelationCommand,
         CatchUpCommand,

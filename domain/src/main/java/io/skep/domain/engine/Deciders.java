@@ -69,6 +69,8 @@ import io.skep.domain.engine.process.incident.Incidents;
 import io.skep.domain.engine.process.instance.InstanceCommand;
 import io.skep.domain.engine.process.instance.Instances;
 import io.skep.domain.engine.process.instance.SuspensionGate;
+import io.skep.domain.engine.process.instance.note.NoteCommand;
+import io.skep.domain.engine.process.instance.note.Notes;
 import io.skep.domain.engine.process.job.JobCommand;
 import io.skep.domain.engine.process.job.JobDecisionCommand;
 import io.skep.domain.engine.process.job.Jobs;
@@ -145,6 +147,7 @@ final class Deciders {
       case VariableCommand c -> Variables.process(c, turn);
       case TimerCommand c -> Timers.process(c, turn);
       case IncidentCommand c -> Incidents.process(c, turn);
+      case NoteCommand c -> Notes.process(c, turn);
       case MessageCommand c -> Messages.process(c, turn);
       case CorrelationCommand c -> Correlations.process(c, turn);
       case CatchUpCommand c -> CatchUps.process(c, turn);

@@ -14,6 +14,8 @@ import io.skep.domain.engine.process.element.ElementEvent;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.InstanceDetails;
 import io.skep.domain.engine.process.element.Place;
+import io.skep.domain.engine.process.instance.note.Note;
+import io.skep.domain.engine.process.instance.note.NoteEvent;
 import io.skep.domain.engine.process.job.Job;
 import io.skep.domain.engine.process.job.JobEvent;
 import io.skep.domain.engine.process.job.JobState;
@@ -131,6 +133,8 @@ public final class EngineSurvey {
     if (instance.key() <= lastKey) {
       element(instance, events);
       variables(instance, events);
+      for (Note note : instance.notes())
+        if (note.key() <= lastKey) events.accept(new NoteEvent.NoteAdded(instance.place(), note));
       for (int i = 0; i < instance.partCount(); i++)
         if (instance.partKey(i) <= lastKey) part(instance, i, events);
     }

@@ -25,6 +25,7 @@ import io.skep.domain.engine.process.deployment.DeploymentEvent;
 import io.skep.domain.engine.process.element.ElementEvent;
 import io.skep.domain.engine.process.incident.IncidentEvent;
 import io.skep.domain.engine.process.instance.InstanceEvent;
+import io.skep.domain.engine.process.instance.note.NoteEvent;
 import io.skep.domain.engine.process.job.JobEvent;
 import io.skep.domain.engine.process.job.quota.QuotaEvent;
 import io.skep.domain.engine.process.job.type.JobTypeEvent;
@@ -52,6 +53,7 @@ public sealed interface Event
         QuotaEvent,
         VariableEvent,
         IncidentEvent,
+        NoteEvent,
         MessageEvent,
         ProcessSubscriptionEvent,
         SignalEvent,

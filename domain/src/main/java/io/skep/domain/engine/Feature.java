@@ -461,6 +461,8 @@ public enum Feature {
   /// A change of variables or of a cluster variable can name the values that it expects.
   EXPECTED_VALUES(17),
 
+  /// Instances, incidents and tasks take notes, and a cancellation takes a reason.
+  NOTES(17),
   /// An erasure removes stored responses that contain a value or name an erased item.
   ERASED_RESPONSES(17),
 

@@ -57,6 +57,7 @@ import io.skep.domain.engine.process.incident.IncidentEvent;
 import io.skep.domain.engine.process.incident.IncidentTable;
 import io.skep.domain.engine.process.instance.AwaitedResultTable;
 import io.skep.domain.engine.process.instance.InstanceEvent;
+import io.skep.domain.engine.process.instance.note.NoteEvent;
 import io.skep.domain.engine.process.job.JobEvent;
 import io.skep.domain.engine.process.job.JobTable;
 import io.skep.domain.engine.process.job.quota.QuotaEvent;
@@ -308,6 +309,7 @@ public final class State {
         incidents.apply(e);
         jobs.apply(e);
       }
+      case NoteEvent e -> elements.apply(e);
       case InstanceEvent e -> awaitedResults.apply(e);
       case DeploymentEvent e -> {
         processes.apply(e);

@@ -12,6 +12,7 @@ public enum Limit {
   JSON_ITEMS(250_000, "items in all arrays of a JSON document"),
   JSON_VALUES(500_000, "values in a JSON document"),
   LIST_ITEMS(10_000, "entries in all lists of a command"),
+  NOTE_TEXT(2_000, "characters in a note or a cancellation reason"),
   IMPORTED_INSTANCES(1_000, "instances in an import"),
   PROPERTIES(100_000, "properties in the body of a command"),
   SEARCH_VALUES(110_000, "JSON values in the body of a search or a batch operation"),

@@ -27,6 +27,8 @@ import io.skep.domain.engine.process.element.ElementEvent;
 import io.skep.domain.engine.process.element.Place;
 import io.skep.domain.engine.process.incident.IncidentEvent;
 import io.skep.domain.engine.process.instance.InstanceEvent;
+import io.skep.domain.engine.process.instance.note.Note;
+import io.skep.domain.engine.process.instance.note.NoteEvent;
 import io.skep.domain.engine.process.job.JobEvent;
 import io.skep.domain.engine.process.job.quota.QuotaEvent;
 import io.skep.domain.engine.process.job.type.JobTypeEvent;
@@ -82,6 +84,9 @@ public record Changed(Entity entity, long processInstanceKey, @Nullable String t
           new Changed(Entity.DEPLOYED_FILE, 0, resource.tenantId());
       case InstanceEvent.BusinessIdAssigned assigned ->
           in(Entity.PROCESS_INSTANCE, assigned.place());
+      // The people who work on a task follow its notes, and may not be able to read the instance.
+      case NoteEvent e ->
+          in(e.note().kind() == Note.Kind.TASK ? Entity.USER_TASK : Entity.NOTE, e.instance());
       case BatchEvent _ -> new Changed(Entity.BATCH_OPERATION, 0, null);
       // These come with an event of the same turn that is handled above.
       case ElementEvent.FlowTaken _,

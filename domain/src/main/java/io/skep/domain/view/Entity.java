@@ -2,6 +2,7 @@ package io.skep.domain.view;
 
 import io.skep.domain.view.field.Field;
 import io.skep.domain.view.field.FieldList;
+import io.skep.domain.view.note.NoteFields;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -160,7 +161,10 @@ public enum Entity {
   AUDIT_LOG("audit-logs", AuditLogFields.AUDIT_LOG_KEY, Place.ONE_PARTITION, AuditLogFields.FIELDS),
 
   /// What changed a process instance: a command, or a message, signal or timer that reached it.
-  CAUSE("causes", CauseFields.CAUSE_KEY, Place.ONE_PARTITION, CauseFields.FIELDS);
+  CAUSE("causes", CauseFields.CAUSE_KEY, Place.ONE_PARTITION, CauseFields.FIELDS),
+
+  /// A text that a person has attached to a process instance, or to one of its incidents or tasks.
+  NOTE("notes", NoteFields.NOTE_KEY, Place.ONE_PARTITION, NoteFields.FIELDS);
 
   /// Whether an item is stored on one partition or on all of them.
   private enum Place {

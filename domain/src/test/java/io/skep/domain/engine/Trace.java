@@ -28,6 +28,7 @@ import io.skep.domain.engine.process.element.ElementEvent;
 import io.skep.domain.engine.process.element.Place;
 import io.skep.domain.engine.process.incident.IncidentEvent;
 import io.skep.domain.engine.process.instance.InstanceEvent;
+import io.skep.domain.engine.process.instance.note.NoteEvent;
 import io.skep.domain.engine.process.job.JobEvent;
 import io.skep.domain.engine.process.job.quota.QuotaEvent;
 import io.skep.domain.engine.process.job.type.JobTypeEvent;
@@ -50,6 +51,7 @@ final class Trace {
     return switch (event) {
       case ElementEvent element -> line(element);
       case UserTaskEvent e -> "USER_TASK %s %s".formatted(e.place().element().id(), e.step());
+      case NoteEvent _ -> "NOTE " + intent(event, "Note");
       case UserTaskWaiting _ -> "USER_TASK WAITING";
       case TaskDraftSaved _ -> "TASK_DRAFT SAVED";
       case JobEvent job -> "JOB " + job.origin().type() + " " + intent(event, "Job");

@@ -67,6 +67,7 @@ class StoredNumbersTest {
       MessageState: 0=KEPT 1=CORRELATED 2=EXPIRED;
       MessageSubscriptionState: 0=CREATED 1=CORRELATED 2=DELETED 3=MIGRATED;
       MessageSubscriptionType: 0=PROCESS_EVENT 1=START_EVENT;
+      NoteType: 0=PROCESS_INSTANCE 1=INCIDENT 2=USER_TASK 3=CANCELLATION;
       ProcessDefinitionState: 0=ACTIVE 1=DRAINING 2=DELETED;
       ProcessInstanceState: 0=ACTIVE 1=COMPLETED 2=TERMINATED 3=SUSPENDED;
       TaskImplementation: 0=USER_TASK 1=JOB;

@@ -90,6 +90,8 @@ final class FinalSearch {
     List<Entity> entities = state.searchableEntities();
     if (!entities.contains(Entity.CAUSE))
       receipt.notSearched("causes, because some brokers run an earlier release");
+    if (!entities.contains(Entity.NOTE))
+      receipt.notSearched("notes, because some brokers run an earlier release");
     for (Entity entity : entities) {
       if (ValueFields.of(entity).all().isEmpty()) continue;
       if (!ReadRule.readsAll(scope.grants(), entity))

@@ -60,16 +60,14 @@ final class StateReads {
     return Feature.ERASED_RESPONSES.isIn(membership.commonLogicVersion(Engine.LOGIC_VERSION));
   }
 
-  /// The entities that all brokers can search. Release 0.4 does not know causes.
+  /// The entities that all brokers can search. Release 0.4 does not know causes and notes.
   List<Entity> searchableEntities() {
-    // Element instances are searched only for the summaries of tasks, and there are none before.
-    boolean hasSummaries =
-        Feature.TASK_SUMMARIES.isIn(membership.commonLogicVersion(Engine.LOGIC_VERSION));
-    boolean hasCauses =
-        Feature.RECORDED_CAUSES.isIn(membership.commonLogicVersion(Engine.LOGIC_VERSION));
+    int logic = membership.commonLogicVersion(Engine.LOGIC_VERSION);
     return Stream.of(Entity.values())
-        .filter(each -> hasSummaries || each != Entity.ELEMENT_INSTANCE)
-        .filter(each -> hasCauses || each != Entity.CAUSE)
+        .filter(each -> each != Entity.CAUSE || Feature.RECORDED_CAUSES.isIn(logic))
+        .filter(each -> each != Entity.NOTE || Feature.NOTES.isIn(logic))
+        // Element instances are searched only for the summaries of tasks, and there are none before.
+        .filter(each -> each != Entity.ELEMENT_INSTANCE || Feature.TASK_SUMMARIES.isIn(logic))
         .toList();
   }
 

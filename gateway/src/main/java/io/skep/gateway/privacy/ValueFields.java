@@ -31,6 +31,7 @@ import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Field;
 import io.skep.domain.view.field.Hit;
 import io.skep.domain.view.field.Operator;
+import io.skep.domain.view.note.NoteFields;
 import io.skep.port.in.ErasureReceipt.Reason;
 import io.skep.port.in.TenantScope;
 import java.util.ArrayList;
@@ -101,6 +102,7 @@ record ValueFields(List<Field> erasing, List<Field> reported, Reason reason) {
                   CauseFields.TASK_ATTRIBUTES,
                   CauseFields.IMPORTED_INSTANCE,
                   CauseFields.CLUSTER_VARIABLES);
+      case NOTE -> erasing(NoteFields.TEXT).andUsers(NoteFields.AUTHOR);
       case MESSAGE_SUBSCRIPTION ->
           erasing(
               MessageSubscriptionFields.MESSAGE_NAME, MessageSubscriptionFields.CORRELATION_KEY);

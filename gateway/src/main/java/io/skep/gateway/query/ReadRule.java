@@ -44,6 +44,7 @@ import io.skep.domain.view.WaitStateFields;
 import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Operator;
 import io.skep.domain.view.field.TypedField;
+import io.skep.domain.view.note.NoteFields;
 import io.skep.domain.view.value.AuditCategory;
 import io.skep.port.in.query.ReadForbiddenException;
 import java.util.ArrayList;
@@ -75,6 +76,7 @@ public record ReadRule(List<Permit> permits, Function<Grants, Condition> readabl
       case VARIABLE -> asOwner(Entity.PROCESS_INSTANCE, VariableFields.PROCESS_INSTANCE_KEY);
       case VARIABLE_VALUE ->
           asOwner(Entity.PROCESS_INSTANCE, VariableValueFields.PROCESS_INSTANCE_KEY);
+      case NOTE -> asOwner(Entity.PROCESS_INSTANCE, NoteFields.PROCESS_INSTANCE_KEY);
       case EVENT_SUBSCRIPTION ->
           asOwner(Entity.PROCESS_INSTANCE, EventSubscriptionFields.PROCESS_INSTANCE_KEY);
       case USER_TASK ->

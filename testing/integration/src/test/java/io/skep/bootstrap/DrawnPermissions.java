@@ -92,6 +92,7 @@ record DrawnPermissions(String name, List<String> groups, Set<String> granted) {
           "variables",
           "variable-values",
           "causes",
+          "notes",
           "incidents",
           "jobs",
           "timers",

@@ -292,6 +292,7 @@ class PermittedReadsTest {
                 WAIT_STATE,
                 TIMER,
                 CAUSE,
+                NOTE,
                 MESSAGE_START ->
                 List.of();
             case PROCESS_INSTANCE ->
@@ -300,7 +301,9 @@ class PermittedReadsTest {
                     "/sequence-flows",
                     "/statistics/element-instances",
                     "/statistics/wait-states");
-            case TASK -> List.of("", "/form", "/documentation", "/effective-variables/search");
+            case TASK ->
+                List.of(
+                    "", "/form", "/documentation", "/effective-variables/search", "/notes/search");
             case USER_TASK ->
                 List.of("", "/form", "/variables/search", "/effective-variables/search");
             case PROCESS_DEFINITION -> List.of("", "/xml", "/description", "/form");

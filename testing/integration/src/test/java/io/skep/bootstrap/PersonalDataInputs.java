@@ -77,6 +77,11 @@ final class PersonalDataInputs {
         "error",
         text -> endJob("error", "{'errorCode':'bad','errorMessage':'%s'}".formatted(text)));
     all.put("form", this::form);
+    all.put("note", this::note);
+    all.put("deleted note", this::deletedNote);
+    all.put(
+        "cancellation reason",
+        text -> cancel(start("ask", "{}"), "{'reason':'Asked by %s.'}".formatted(text)));
     all.put("draft", text -> draft("{}", "'%s'".formatted(text)));
     all.put(
         "file in a draft",
@@ -150,7 +155,11 @@ final class PersonalDataInputs {
   }
 
   void cancel(String instance) {
-    ok(api.post("process-instances/" + instance + "/cancellation", "{}"));
+    cancel(instance, "{}");
+  }
+
+  private void cancel(String instance, String body) {
+    ok(api.post("process-instances/" + instance + "/cancellation", body));
     awaitEnd(instance);
   }
 
@@ -186,6 +195,21 @@ final class PersonalDataInputs {
     JsonNode task = api.search("tasks", ReadSamples.ofInstance(instance)).items().getFirst();
     taskKeys.add(task.path("userTaskKey").asText());
     return taskKeys.getLast();
+  }
+
+  private void note(String text) {
+    String instance = start("ask", "{}");
+    ok(
+        api.withKey(UUID.randomUUID().toString())
+            .post("tasks/" + task(instance) + "/notes", "{'text':'Called %s.'}".formatted(text)));
+    cancel(instance);
+  }
+
+  /// The text matches nothing any more, but is still in the files.
+  private void deletedNote(String text) {
+    String notes = "process-instances/" + start("ask", "{}") + "/notes";
+    JsonNode added = api.post(notes, "{'text':'%s'}".formatted(text)).json();
+    ok(api.delete(notes + "/" + added.path("noteKey").asText()));
   }
 
   private void form(String text) {

@@ -54,6 +54,11 @@ final class ReadSamples {
     String paid = create("loan", 5, false, "null");
     String alsoCanceled = create("claim", 6, false, "null");
     awaitSubscriptions(9);
+    for (String instance : List.of(firstInstance, paid, alsoCanceled)) {
+      post("process-instances/" + instance + "/notes", "{'text':'For operators'}");
+      JsonNode task = admin.search("tasks", ofInstance(instance)).items().getFirst();
+      post("tasks/" + task.get("userTaskKey").asText() + "/notes", "{'text':'For the task'}");
+    }
     for (String process : PROCESSES) {
       post(
           "messages/publication",

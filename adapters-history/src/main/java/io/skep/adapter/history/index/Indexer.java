@@ -35,6 +35,7 @@ import io.skep.domain.engine.process.deployment.DeploymentEvent;
 import io.skep.domain.engine.process.element.ElementEvent;
 import io.skep.domain.engine.process.incident.IncidentEvent;
 import io.skep.domain.engine.process.instance.InstanceEvent;
+import io.skep.domain.engine.process.instance.note.NoteEvent;
 import io.skep.domain.engine.process.job.JobEvent;
 import io.skep.domain.engine.process.job.quota.QuotaEvent;
 import io.skep.domain.engine.process.job.type.JobTypeEvent;
@@ -87,6 +88,7 @@ public final class Indexer {
   private final AdoptedItems adopted;
   private final AuditItems audit;
   private final CauseItems causes;
+  private final NoteItems notes;
 
   /// Creates an indexer.
   ///
@@ -116,6 +118,7 @@ public final class Indexer {
     adopted = new AdoptedItems(batch, places, known);
     audit = new AuditItems(batch);
     causes = new CauseItems(batch, places, known);
+    notes = new NoteItems(batch);
   }
 
   /// Sets whether a survey is still filling in the running items from the engine's state.
@@ -218,6 +221,7 @@ public final class Indexer {
         jobs.apply(e);
       }
       case TaskDraftSaved e -> taskEntries.apply(e);
+      case NoteEvent e -> notes.apply(e);
       case ProcessSubscriptionEvent e -> subscriptions.apply(e, timeMs, number);
       case MessageEvent e -> {
         subscriptions.apply(e, timeMs, number);

@@ -26,6 +26,7 @@ import io.skep.domain.view.VariableValueFields;
 import io.skep.domain.view.WaitStateFields;
 import io.skep.domain.view.field.Field;
 import io.skep.domain.view.field.FieldType;
+import io.skep.domain.view.note.NoteFields;
 import io.skep.domain.view.value.MessageState;
 import io.skep.domain.view.value.MessageSubscriptionState;
 import io.skep.domain.view.value.MessageSubscriptionType;
@@ -136,6 +137,7 @@ public final class FieldSource {
     String tenant = ofInstance("(SELECT p.tenantId FROM place p WHERE p.id = o.place)");
     all.put(VariableFields.TENANT_ID, tenant);
     all.put(VariableValueFields.TENANT_ID, tenant);
+    all.put(NoteFields.TENANT_ID, tenant);
     // The place identifies both the flow and the process.
     all.put(
         SequenceFlowFields.SEQUENCE_FLOW_ID,

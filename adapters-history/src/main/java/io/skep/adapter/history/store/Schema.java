@@ -64,6 +64,7 @@ public final class Schema {
           "variable_value_variable ON variable_value(variableKey)",
           "variable_value_instance ON variable_value(processInstanceKey)",
           "cause_instance ON cause(processInstanceKey)",
+          "note_instance ON note(processInstanceKey)",
           "incident_instance ON incident(processInstanceKey)",
           "incident_active ON incident(processInstanceKey, elementInstanceKey) WHERE state = "
               + IncidentState.ACTIVE.number(),

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.adapter.rest.command.JobRoutes;
+import io.skep.adapter.rest.command.NoteRoutes;
 import io.skep.adapter.rest.command.TimerRoutes;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
@@ -56,11 +57,7 @@ public final class BatchRoutes implements RouteTable.Source {
   public void addTo(RouteTable table) {
     String many = "/v2/process-instances/";
     String one = "/v2/batch-operations/{key}/";
-    add(
-        table,
-        Operation.BATCH_CANCEL_INSTANCES,
-        many + "cancellation",
-        many(BatchType.CANCEL_PROCESS_INSTANCE));
+    add(table, Operation.BATCH_CANCEL_INSTANCES, many + "cancellation", BatchRoutes::cancel);
     add(
         table,
         Operation.BATCH_RESOLVE_INCIDENTS,
@@ -193,6 +190,11 @@ public final class BatchRoutes implements RouteTable.Source {
   private static CompletionStage<Response> triggerTimers(Request request, Run run) {
     ChangeFilter filter = ChangeFilter.of(Entity.TIMER, ReadCall.body(request));
     return run.of(request, BatchWork.of(BatchType.TRIGGER_TIMER), filter);
+  }
+
+  private static CompletionStage<Response> cancel(Request request, Run run) {
+    ChangeFilter filter = filter(request, NoteRoutes.REASON);
+    return run.of(request, BatchWork.canceling(NoteRoutes.reason(request.body())), filter);
   }
 
   private static CompletionStage<Response> resolve(Request request, Run run) {

@@ -59,8 +59,9 @@ public final class InstanceRoutes implements RouteTable.Source {
         .post(ONE + "modification/dry-run", DryRuns.of(commands, Modifications::read))
         .requiring(Operation.REPAIR_INSTANCE)
         .post(ONE + "migration", CommandCall.done(commands, InstanceRoutes::migrate))
-        .post(ONE + "migration/dry-run", DryRuns.of(commands, InstanceRoutes::migrate));
-    add(table, Operation.CANCEL_INSTANCE, "cancellation", CancelProcessInstance::new);
+        .post(ONE + "migration/dry-run", DryRuns.of(commands, InstanceRoutes::migrate))
+        .requiring(Operation.CANCEL_INSTANCE)
+        .post(ONE + "cancellation", CommandCall.done(commands, InstanceRoutes::cancel));
     add(table, Operation.SUSPEND_INSTANCE, "suspension", SuspendProcessInstance::new);
     add(table, Operation.SUSPEND_INSTANCE, "resumption", ResumeProcessInstance::new);
   }
@@ -145,6 +146,12 @@ public final class InstanceRoutes implements RouteTable.Source {
             .texts("tags", instance.tags())
             .textOrNull("businessId", instance.businessId())
             .close());
+  }
+
+  private static Command cancel(Request request) {
+    JsonBody body = request.body();
+    return OperationReferences.of(
+        body, new CancelProcessInstance(key(request), NoteRoutes.reason(body)));
   }
 
   private static Command assignBusinessId(Request request) {

@@ -1,15 +1,22 @@
 package io.skep.adapter.rest.search;
 
+import static java.util.Objects.requireNonNull;
+
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
 import io.skep.domain.access.Grants;
 import io.skep.domain.search.Search;
 import io.skep.domain.view.AuditLogFields;
 import io.skep.domain.view.Entity;
+import io.skep.domain.view.TaskFields;
 import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.FieldType;
+import io.skep.domain.view.field.Hit;
+import io.skep.domain.view.note.NoteFields;
+import io.skep.domain.view.note.NoteType;
 import io.skep.http.Problem;
 import io.skep.http.Response;
+import io.skep.policy.access.PermissionBypass;
 import io.skep.port.in.access.Operation;
 import io.skep.port.in.query.Queries;
 import jakarta.inject.Inject;
@@ -35,7 +42,8 @@ public final class SearchRoutes implements RouteTable.Source {
           Entity.WAIT_STATE,
           Entity.TIMER,
           Entity.MESSAGE_START,
-          Entity.CAUSE);
+          Entity.CAUSE,
+          Entity.NOTE);
 
   private final Queries queries;
 
@@ -62,7 +70,8 @@ public final class SearchRoutes implements RouteTable.Source {
     }
     table
         .requiring(Operation.READ_TASK)
-        .post("/v2/user-tasks/{key}/audit-logs/search", ReadCall.of(this::auditLogOfTask));
+        .post("/v2/user-tasks/{key}/audit-logs/search", ReadCall.of(this::auditLogOfTask))
+        .post("/v2/tasks/{key}/notes/search", ReadCall.of(this::notesOfTask));
   }
 
   private record Reads(Operation search, Operation one) {}
@@ -81,7 +90,8 @@ public final class SearchRoutes implements RouteTable.Source {
           EVENT_SUBSCRIPTION,
           WAIT_STATE,
           TIMER,
-          CAUSE ->
+          CAUSE,
+          NOTE ->
           new Reads(Operation.SEARCH_INSTANCES, Operation.READ_INSTANCE);
       case USER_TASK, TASK, TASK_ENTRY -> new Reads(Operation.SEARCH_TASKS, Operation.READ_TASK);
       case PROCESS_DEFINITION, MESSAGE_START ->
@@ -120,6 +130,29 @@ public final class SearchRoutes implements RouteTable.Source {
         .one(request.tenants(), Entity.TASK, key)
         .thenCompose(_ -> queries.search(request.tenants().granting(Grants.ALL), its))
         .thenApply(hits -> PageWriter.response(search, hits));
+  }
+
+  /// A caller who may read a task may also read its notes, but no other notes of its instance. They
+  /// are found by the element instance, because a migration can give the task another key.
+  private CompletionStage<Response> notesOfTask(Request request) {
+    Search search = SearchReader.read(Entity.NOTE, ReadCall.body(request), false);
+    return queries
+        .one(request.tenants(), Entity.TASK, request.key("key"))
+        .thenCompose(
+            task ->
+                queries.search(
+                    PermissionBypass.toPartsOf(task, request.tenants()),
+                    search.with(Condition.all(notesOf(task), search.condition()))))
+        .thenApply(hits -> PageWriter.response(search, hits));
+  }
+
+  private static Condition notesOf(Hit task) {
+    return Condition.all(
+        NoteFields.PROCESS_INSTANCE_KEY.equalTo(
+            requireNonNull(TaskFields.PROCESS_INSTANCE_KEY.of(task))),
+        NoteFields.ELEMENT_INSTANCE_KEY.equalTo(
+            requireNonNull(TaskFields.ELEMENT_INSTANCE_KEY.of(task))),
+        NoteFields.TYPE.equalTo(NoteType.USER_TASK));
   }
 
   private CompletionStage<Response> get(Entity entity, Request request) {

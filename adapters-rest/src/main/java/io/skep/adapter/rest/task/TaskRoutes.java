@@ -1,6 +1,7 @@
 package io.skep.adapter.rest.task;
 
 import io.skep.adapter.rest.command.Problems;
+import io.skep.adapter.rest.http.ActingUser;
 import io.skep.adapter.rest.http.JsonBody;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
@@ -26,7 +27,6 @@ import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
-import org.jspecify.annotations.Nullable;
 
 /// Routes for tasks of both implementations, other than the search: they return what a user needs
 /// to work on a task, and complete it.
@@ -36,7 +36,6 @@ public final class TaskRoutes implements RouteTable.Source {
   private static final int MOST_NAMES = 10;
   private static final int MOST_MEMBERS = 100;
   private static final int MOST_STEPS = 32;
-  private static final int MOST_NAME_CHARS = 256;
 
   private final Inbox inbox;
   private final Tasks tasks;
@@ -176,7 +175,7 @@ public final class TaskRoutes implements RouteTable.Source {
           "Expected at most %d memberUpdates, but there are %d"
               .formatted(MOST_MEMBERS, members.size()));
     }
-    String username = username(request.caller().name(), body.text("completedBy", "").strip());
+    String username = ActingUser.of(request, "completedBy");
     boolean allowOverride = body.bool("allowOverride", false);
     body.refuseRest();
     return tasks
@@ -207,22 +206,6 @@ public final class TaskRoutes implements RouteTable.Source {
     byte[] value = update.value("value");
     return new Tasks.MemberUpdate(
         path, value == null ? "null" : new String(value, StandardCharsets.UTF_8));
-  }
-
-  /// A caller may choose the user name only if authentication is disabled.
-  private static @Nullable String username(@Nullable String signedIn, String said) {
-    if (said.isEmpty() || said.equals(signedIn)) return signedIn;
-    if (said.length() > MOST_NAME_CHARS) {
-      throw Problem.invalid(
-          "Expected completedBy to have at most %d characters, but it has %d"
-              .formatted(MOST_NAME_CHARS, said.length()));
-    }
-    if (signedIn == null) return said;
-    throw new Problem(
-        403,
-        "FORBIDDEN",
-        "Expected completedBy to be '%s', who is signed in, but it is '%s': leave it out"
-            .formatted(signedIn, said));
   }
 
   private CompletionStage<Response> send(Command command) {

@@ -40,7 +40,9 @@ final class InstanceCodec {
             .limit();
       }
       case CreateProcessInstance create -> encode(create, to, at);
-      case CancelProcessInstance(long processInstanceKey) ->
+      case CancelProcessInstance cancel when !cancel.reason().isEmpty() ->
+          NamedCodec.encode(cancel, to, at);
+      case CancelProcessInstance(long processInstanceKey, _) ->
           new CancelProcessInstanceEncoder()
               .wrapAndApplyHeader(to, at, new MessageHeaderEncoder())
               .processInstanceKey(processInstanceKey)

@@ -16,6 +16,7 @@ import io.skep.domain.engine.operation.batch.BatchWork;
 import io.skep.domain.engine.process.deployment.DeployedProcess;
 import io.skep.domain.engine.process.evaluation.EvaluationCommand.EvaluateExpression;
 import io.skep.domain.engine.process.incident.IncidentCommand.ResolveIncident;
+import io.skep.domain.engine.process.instance.InstanceCommand.CancelProcessInstance;
 import io.skep.domain.engine.process.instance.InstanceCommand.CreateProcessInstance;
 import io.skep.domain.engine.process.job.ActivatedJob;
 import io.skep.domain.engine.process.job.JobCommand.ActivateJobs;
@@ -172,6 +173,8 @@ public final class MadeUpMessages {
     // With expected values or current inputs they go by name: RepairMessagesTest has them.
     if (kind == SetVariables.class) components = Arrays.copyOf(components, 3);
     if (kind == ResolveIncident.class) components = Arrays.copyOf(components, 1);
+    // With a reason it goes by name: PinnedMessagesTest has it.
+    if (kind == CancelProcessInstance.class) components = Arrays.copyOf(components, 1);
     // With a code it has a later version: RejectionCodecTest has it.
     if (kind == Rejection.class) components = Arrays.copyOf(components, 2);
     // Limited ones go by name: NamedCodecTest has them.
@@ -186,6 +189,7 @@ public final class MadeUpMessages {
           i < components.length
               ? value(parameters[i].getGenericType())
               : Array.get(Array.newInstance(types[i], 1), 0);
+      if (kind == BatchWork.class && types[i] == String.class) arguments[i] = "";
     }
     try {
       return kind.getConstructor(types).newInstance(arguments);

@@ -14,6 +14,7 @@ import io.skep.domain.engine.Answer.JobsActivated;
 import io.skep.domain.engine.Answer.ResourcesDeployed;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.operation.batch.BatchCommand.CreateBatch;
+import io.skep.domain.engine.process.instance.InstanceCommand.CancelProcessInstance;
 import io.skep.domain.engine.process.instance.InstanceCommand.CreateProcessInstance;
 import io.skep.domain.engine.process.job.JobCommand.Activation;
 import io.skep.domain.engine.process.job.JobCommand.CompleteJob;
@@ -343,6 +344,16 @@ class PinnedMessagesTest {
     var read = Message.read(former, 0, former.length, Origin.OWN, AnswerCodec::decode);
 
     assertPinned("BrokerReport@7", Scratch.encode(read, AnswerCodec::encode));
+  }
+
+  @Test
+  void shouldWriteAndReadACancellationWithAReasonAsEver() {
+    var cancel = new CancelProcessInstance(1, "Why");
+
+    byte[] bytes = codec.encode(cancel);
+
+    assertPinned("CancelProcessInstance@reason", bytes);
+    assertEquals(cancel, codec.decode(bytes));
   }
 
   /// Members of release 0.4 exchange backups without their clusters.

@@ -65,7 +65,7 @@ public final class Things {
     deploy("order.bpmn", file("order.bpmn"), "deploymentKey");
     // What searches are to find.
     fill(
-        "{instance} {task} {variableValue} {resource} {decisionInstance} {message} {batch} {clusterVariable}");
+        "{instance} {task} {taskNote} {variableValue} {resource} {decisionInstance} {message} {batch} {clusterVariable}");
     run("POST /v2/messages/correlation", "{\"name\":\"ordered\"}");
     find("correlated-message-subscriptions", "", "messageKey");
   }
@@ -140,6 +140,8 @@ public final class Things {
       case "resource" -> known("resources", deploy("notes.md", "notes", "resourceKey"));
       case "instance" -> start("order", "lasting");
       case "task" -> find("tasks", ofInstance, "userTaskKey");
+      case "taskNote" ->
+          field(run("POST /v2/tasks/{task}/notes", "{\"text\":\"Seen\"}"), "noteKey");
       case "auditEntry" -> {
         run("PATCH /v2/user-tasks/{task}", "{\"changeset\":{\"priority\":60}}");
         yield find(
@@ -210,6 +212,9 @@ public final class Things {
       case "newForm" -> deploy("spare.form", FORM.formatted("spare"), "formKey");
       case "newResource" -> deploy("spare", id, "resourceKey");
       case "newInstance" -> start("simple", id);
+      case "newNote" ->
+          field(
+              run("POST /v2/process-instances/{instance}/notes", "{\"text\":\"Seen\"}"), "noteKey");
       case "newDelegatingInstance" -> start("delegating", id);
       case "newSuspendedInstance" -> {
         String key = start("simple", id);

@@ -55,8 +55,11 @@ public sealed interface BatchCommand extends Command {
     private static final CommandKind WITH_INPUTS = KIND.needing(Feature.RETRY_WITH_CURRENT_INPUTS);
     private static final CommandKind OF_VARIABLES = KIND.needing(Feature.BATCH_VARIABLE_UPDATES);
 
+    private static final CommandKind WITH_REASON = KIND.needing(Feature.NOTES);
+
     @Override
     public CommandKind kind() {
+      if (work != null && !work.reason().isEmpty()) return WITH_REASON;
       if (work != null && work.withCurrentInputs()) return WITH_INPUTS;
       if (work != null && work.isErasure()) return OF_ERASURE;
       return switch (work == null ? null : work.type()) {

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// @param isErasure whether the batch is part of an erasure, and so cannot be canceled
 /// @param withCurrentInputs whether resolving an incident evaluates the input mappings again
 /// @param variableUpdate for variable updates, else `null`
+/// @param reason for cancellations, else empty
 public record BatchWork(
     BatchType type,
     long targetDefinitionKey,
@@ -33,11 +34,12 @@ public record BatchWork(
     @Nullable TimerChange timerChange,
     boolean isErasure,
     boolean withCurrentInputs,
-    @Nullable VariableUpdate variableUpdate) {
+    @Nullable VariableUpdate variableUpdate,
+    String reason) {
 
   /// A deletion that is a part of an erasure.
   public static BatchWork erasing(BatchType type) {
-    return new BatchWork(type, 0, List.of(), List.of(), 0, null, null, true, false, null);
+    return new BatchWork(type, 0, List.of(), List.of(), 0, null, null, true, false, null, "");
   }
 
   /// A resolution of incidents.
@@ -52,31 +54,38 @@ public record BatchWork(
         null,
         false,
         withCurrentInputs,
-        null);
+        null, "");
   }
 
   /// An update of a variable for incidents.
   public static BatchWork setting(VariableUpdate update) {
     return new BatchWork(
-        BatchType.UPDATE_VARIABLE, 0, List.of(), List.of(), 0, null, null, false, false, update);
+        BatchType.UPDATE_VARIABLE, 0, List.of(), List.of(), 0, null, null, false, false, update, "");
+  }
+
+  /// A cancellation of instances.
+  ///
+  /// @param reason becomes a note of each instance; empty for none
+  public static BatchWork canceling(String reason) {
+    return new BatchWork(BatchType.CANCEL_PROCESS_INSTANCE, 0, List.of(), List.of(), 0, null, null, false, false, null, reason);
   }
 
   /// An update of jobs.
   public static BatchWork updating(JobChanges changes) {
     return new BatchWork(
-        BatchType.UPDATE_JOB, 0, List.of(), List.of(), 0, changes, null, false, false, null);
+        BatchType.UPDATE_JOB, 0, List.of(), List.of(), 0, changes, null, false, false, null, "");
   }
 
   /// New dates for timers.
   public static BatchWork rescheduling(TimerChange change) {
     return new BatchWork(
-        BatchType.RESCHEDULE_TIMER, 0, List.of(), List.of(), 0, null, change, false, false, null);
+        BatchType.RESCHEDULE_TIMER, 0, List.of(), List.of(), 0, null, change, false, false, null, "");
   }
 
   /// Work without a reference.
   public BatchWork(
       BatchType type, long targetDefinitionKey, List<Mapping> mappings, List<Move> moves) {
-    this(type, targetDefinitionKey, mappings, moves, 0, null, null, false, false, null);
+    this(type, targetDefinitionKey, mappings, moves, 0, null, null, false, false, null, "");
   }
 
   /// Work that needs no more than its type.
@@ -96,7 +105,7 @@ public record BatchWork(
         timerChange,
         isErasure,
         withCurrentInputs,
-        variableUpdate);
+        variableUpdate, reason);
   }
 
   BatchWork filtered(VariableFilter filter) {
@@ -111,7 +120,7 @@ public record BatchWork(
         timerChange,
         isErasure,
         withCurrentInputs,
-        variableUpdate);
+        variableUpdate, reason);
   }
 
   /// Returns the migration or modification command for one instance.

@@ -125,7 +125,7 @@ public final class Batches {
     BatchItem item = requireNonNull(batch.next());
     long instance = item.processInstanceKey();
     return switch (work.type()) {
-      case CANCEL_PROCESS_INSTANCE -> List.of(new CancelProcessInstance(instance));
+      case CANCEL_PROCESS_INSTANCE -> List.of(new CancelProcessInstance(instance, work.reason()));
       case RESOLVE_INCIDENT -> resolve(item.key(), work.withCurrentInputs(), state);
       case UPDATE_VARIABLE ->
           throw new IllegalArgumentException(

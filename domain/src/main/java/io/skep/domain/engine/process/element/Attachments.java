@@ -7,8 +7,10 @@ import io.skep.domain.encoding.StateReader;
 import io.skep.domain.engine.kernel.trace.OpenSpan;
 import io.skep.domain.engine.process.element.limits.StepUsage;
 import io.skep.domain.engine.process.element.model.Flow;
+import io.skep.domain.engine.process.instance.note.Note;
 import io.skep.domain.json.JsonObject;
 import java.util.Arrays;
+import java.util.List;
 
 /// What few element instances have, so that the others need no room for it. Belongs to one of them
 /// and is copied with it.
@@ -102,6 +104,9 @@ final class Attachments implements Cloneable {
   /// The variables that its output parameters must not write, as the names of an object; `null` of
   /// nearly all.
   JsonObject keptVariables;
+
+  /// The notes of a process instance, oldest first, as an immutable list.
+  List<Note> notes = List.of();
 
   /// The summary of a user task, as stored; `null` if it has none.
   byte[] taskSummary;

@@ -15,6 +15,7 @@ import io.skep.domain.engine.process.element.limits.StepUsage;
 import io.skep.domain.engine.process.element.model.Element;
 import io.skep.domain.engine.process.element.model.Flow;
 import io.skep.domain.engine.process.element.multiinstance.MultiInstance;
+import io.skep.domain.engine.process.instance.note.Note;
 import io.skep.domain.engine.process.usertask.TaskSummary;
 import io.skep.domain.json.JsonObject;
 import java.util.Arrays;
@@ -82,6 +83,8 @@ public final class ElementInstance extends Row implements Stored {
       attach().catchUp = CATCH_UP.read(new StateReader(catchUp));
     JsonObject kept = fields.object(123, attachments.keptVariables);
     if (kept != null && attachments.keptVariables == null) attach().keptVariables = kept;
+    byte[] notes = fields.bytes(124, Note.toBytes(attachments.notes));
+    if (notes != null && attachments.notes.isEmpty()) attach().notes = Note.listOf(notes);
     byte[] summary = fields.bytes(130, attachments.taskSummary);
     if (summary != null && attachments.taskSummary == null) attach().taskSummary = summary;
   }
@@ -329,6 +332,11 @@ public final class ElementInstance extends Row implements Stored {
   /// What its [#source] calls it; empty if that is not known.
   public String sourceId() {
     return attachments.sourceId == null ? "" : attachments.sourceId;
+  }
+
+  /// The notes of this process instance and of its incidents and tasks, oldest first.
+  public List<Note> notes() {
+    return attachments.notes;
   }
 
   /// What this process instance was given when it was created.

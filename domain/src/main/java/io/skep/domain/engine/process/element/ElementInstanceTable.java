@@ -23,6 +23,7 @@ import io.skep.domain.engine.process.element.lifecycle.DeferredEvents;
 import io.skep.domain.engine.process.element.limits.StepUsage;
 import io.skep.domain.engine.process.element.model.Element;
 import io.skep.domain.engine.process.element.model.Flow;
+import io.skep.domain.engine.process.instance.note.NoteEvent;
 import io.skep.domain.engine.process.usertask.TaskSummary;
 import io.skep.domain.json.JsonObject;
 import java.util.EnumMap;
@@ -255,6 +256,11 @@ public final class ElementInstanceTable implements IndexedTable {
       case CalledProcessEnded(long key) -> rows.edit(key).attach().calledKey = 0;
       case Escalated _, FollowUpsLeft _, FollowUpsTaken _, SignalStartsCounted _ -> {}
     }
+  }
+
+  public void apply(NoteEvent event) {
+    Attachments root = rows.edit(event.instance().key()).attach();
+    root.notes = event.appliedTo(root.notes);
   }
 
   private void enter(ElementActivating event) {

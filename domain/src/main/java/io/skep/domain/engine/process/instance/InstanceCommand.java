@@ -151,19 +151,31 @@ public sealed interface InstanceCommand extends Command
   record ResultRequest(List<String> fetchVariables) {}
 
   /// Terminates an instance with all that lives in it.
-  record CancelProcessInstance(long processInstanceKey) implements InstanceCommand {
+  ///
+  /// @param reason becomes a note of the instance; empty for none
+  record CancelProcessInstance(long processInstanceKey, String reason) implements InstanceCommand {
     private static final CommandKind KIND =
         CommandKind.toKey("PROCESS_INSTANCE", "CANCEL", CancelProcessInstance::processInstanceKey)
             .permissionOnInstance(CommandPermits.CANCEL_INSTANCE)
-            .audited(Subject.PROCESS_INSTANCE, Verb.CANCEL)
+            .audited(
+                c ->
+                    Act.on(Subject.PROCESS_INSTANCE, Verb.CANCEL, c.processInstanceKey())
+                        .described(c.reason().isEmpty() ? "" : "with a reason"))
             .runsWhileSuspended()
             .sizeNotCounted()
             .endingWork()
             .byPeople();
 
+    private static final CommandKind WITH_REASON = KIND.needing(Feature.NOTES);
+
+    /// A cancellation without a reason.
+    public CancelProcessInstance(long processInstanceKey) {
+      this(processInstanceKey, "");
+    }
+
     @Override
     public CommandKind kind() {
-      return KIND;
+      return reason.isEmpty() ? KIND : WITH_REASON;
     }
   }
 

@@ -11,6 +11,7 @@ import io.skep.domain.engine.process.instance.InstanceCommand.*;
 import io.skep.domain.engine.process.instance.InstanceEvent.*;
 import io.skep.domain.engine.process.instance.SuspensionCommand.ResumeProcessInstance;
 import io.skep.domain.engine.process.instance.SuspensionCommand.SuspendProcessInstance;
+import io.skep.domain.engine.process.instance.note.Notes;
 import io.skep.domain.engine.process.variable.Variables;
 
 /// Creates and cancels process instances, and tells their results.
@@ -20,14 +21,14 @@ public final class Instances {
   public static void process(InstanceCommand command, Turn turn) {
     switch (command) {
       case CreateProcessInstance create -> Creations.create(create, turn);
-      case CancelProcessInstance(long key) -> cancel(key, turn);
+      case CancelProcessInstance(long key, String reason) -> cancel(key, reason, turn);
       case InstanceCommand.AssignBusinessId assign -> BusinessIds.assign(assign, turn);
       case SuspendProcessInstance(long key) -> Suspensions.suspend(key, turn);
       case ResumeProcessInstance(long key) -> Suspensions.resume(key, turn);
     }
   }
 
-  private static void cancel(long key, Turn turn) {
+  private static void cancel(long key, String reason, Turn turn) {
     ElementInstance instance = turn.sender().visible(turn.state().elements().get(key));
     if (instance == null
         || instance.scopeKey() != 0
@@ -48,6 +49,7 @@ public final class Instances {
               .formatted(key, isTold ? "'" + root.key() + "' " : ""));
       return;
     }
+    if (!reason.isEmpty()) Notes.addCancellationReason(instance, reason, turn);
     turn.then(new TerminateElement(key));
     turn.answer(new Answer.Done(key));
   }

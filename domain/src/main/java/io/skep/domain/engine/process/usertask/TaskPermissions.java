@@ -29,6 +29,15 @@ public final class TaskPermissions {
     else gate.need(CommandPermits.UPDATE_INSTANCE, processOf(job));
   }
 
+  /// Checks that the sender may work on a user task, or on the job that implements it.
+  public static void checkWork(PermissionGate gate, long taskKey) {
+    Part found = UserTasks.visibleTask(taskKey, gate.turn());
+    if (found instanceof UserTask task)
+      need(gate, TaskAction.COMPLETE, processOf(task), task.details());
+    else if (found instanceof Job job)
+      need(gate, TaskAction.COMPLETE, processOf(job), UserJobTask.peopleOf(job.origin().headers()));
+  }
+
   /// Checks a user task, or the job that implements it.
   static void check(PermissionGate gate, UserTaskCommand command) {
     Turn turn = gate.turn();

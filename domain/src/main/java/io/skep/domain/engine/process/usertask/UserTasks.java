@@ -9,6 +9,7 @@ import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.element.ElementInstance;
+import io.skep.domain.engine.process.element.Part;
 import io.skep.domain.engine.process.element.PartKind;
 import io.skep.domain.engine.process.element.task.NativeUserTask;
 import io.skep.domain.engine.process.element.task.UserJobTask;
@@ -61,7 +62,15 @@ public final class UserTasks {
   public static @Nullable Job jobOf(UserTaskCommand command, Turn turn) {
     if (!(command instanceof AssignUserTask || command instanceof SaveTaskDraft)
         || !turn.has(Feature.TASK_DRAFTS_AND_JOB_ASSIGNEES)) return null;
-    Job job = turn.sender().visible(turn.state().jobs().get(command.userTaskKey()));
+    return visibleTask(command.userTaskKey(), turn) instanceof Job job ? job : null;
+  }
+
+  /// The open user task with a key, or the job of a job-based one; `null` if the sender sees
+  /// neither.
+  public static @Nullable Part visibleTask(long key, Turn turn) {
+    UserTask task = turn.sender().visible(turn.state().userTasks().get(key));
+    if (task != null) return task;
+    Job job = turn.sender().visible(turn.state().jobs().get(key));
     return job != null && job.type().equals(UserJobTask.JOB_TYPE) ? job : null;
   }
 

@@ -40,6 +40,7 @@ import io.skep.domain.engine.process.instance.InstanceCommand.CancelProcessInsta
 import io.skep.domain.engine.process.instance.InstanceCommand.CreateProcessInstance;
 import io.skep.domain.engine.process.instance.SuspensionCommand.ResumeProcessInstance;
 import io.skep.domain.engine.process.instance.SuspensionCommand.SuspendProcessInstance;
+import io.skep.domain.engine.process.instance.note.NoteCommand;
 import io.skep.domain.engine.process.job.JobChanges;
 import io.skep.domain.engine.process.job.JobCommand.ActivateJobs;
 import io.skep.domain.engine.process.job.JobCommand.Activation;
@@ -153,6 +154,11 @@ class RestrictedCommandTest {
         new EndBackoff(failed),
         new FireTimer(fired),
         new RescheduleTimer(moved, TimerChange.by(1_000)),
+        new NoteCommand.AddInstanceNote(failing, "Checked", ""),
+        new NoteCommand.AddIncidentNote(incident, "Checked", ""),
+        new NoteCommand.AddTaskNote(task, "Checked", ""),
+        new NoteCommand.DeleteInstanceNote(failing, 1),
+        new NoteCommand.DeleteTaskNote(task, 1),
         new ResolveIncident(incident),
         new AssignUserTask(task, "ada", true, ""),
         new UpdateUserTask(task, json("{\"priority\":7}"), ""),

@@ -79,6 +79,7 @@ import io.skep.domain.engine.process.instance.InstanceCommand.CreateProcessInsta
 import io.skep.domain.engine.process.instance.InstanceCommand.ResultRequest;
 import io.skep.domain.engine.process.instance.SuspensionCommand.ResumeProcessInstance;
 import io.skep.domain.engine.process.instance.SuspensionCommand.SuspendProcessInstance;
+import io.skep.domain.engine.process.instance.note.NoteCommand;
 import io.skep.domain.engine.process.job.JobChanges;
 import io.skep.domain.engine.process.job.JobCommand.CompleteJob;
 import io.skep.domain.engine.process.job.JobCommand.FailJob;
@@ -201,6 +202,9 @@ class CommandPermissionsTest {
             new CompleteJob(job, NONE),
             new SetVariables(instance, json("{\"x\":1}"), false),
             new ResolveIncident(incident),
+            new NoteCommand.AddInstanceNote(instance, "Checked", ""),
+            new NoteCommand.AddIncidentNote(incident, "Checked", ""),
+            new NoteCommand.DeleteInstanceNote(instance, 1),
             migrate,
             new DryRun(migrate),
             new CreateBatch(1, 0, batch, List.of())))
@@ -373,6 +377,8 @@ class CommandPermissionsTest {
     // TaskPermissionsTest has these; the rule of the next is that of the other listener commands.
     known.addAll(List.of("AssignUserTask", "UpdateUserTask", "CompleteUserTask", "SaveTaskDraft"));
     known.add("UpdateGlobalListener");
+    // NotesTest has these.
+    known.addAll(List.of("AddTaskNote", "DeleteTaskNote"));
     // It needs two: see ImportsTest.
     known.add("ImportInstance");
     // It reports a missing permission as the failure of an item: see VariableUpdateTest.
