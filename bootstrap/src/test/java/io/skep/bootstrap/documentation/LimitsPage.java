@@ -229,6 +229,7 @@ final class LimitsPage {
           "total of all files in a deployment, including words in strings; " + GROWS;
       case VARIABLE_NAME,
           BATCH_VALUE,
+          NOTE_TEXT,
           SEARCH_VALUES,
           FILTER_VALUES,
           SORT_FIELDS,
