@@ -128,6 +128,10 @@ public final class CommandNames {
                   "instance.Retry",
                   "Resolves incidents and retries the failed steps")
               .formerly("retry KEY"),
+          command(
+              "note list", "note.ListNotes", "Lists the notes of an instance, incident or task"),
+          command("note add", "note.AddNote", "Adds a note to an instance, incident or task"),
+          command("note delete", "note.DeleteNote", "Deletes a note"),
           command("operation list", "batch.Operations", "Lists batch operations, newest first")
               .taking("[--limit]")
               .formerly("operations"),

@@ -66,7 +66,8 @@ final class StateReads {
     return Stream.of(Entity.values())
         .filter(each -> each != Entity.CAUSE || Feature.RECORDED_CAUSES.isIn(logic))
         .filter(each -> each != Entity.NOTE || Feature.NOTES.isIn(logic))
-        // Element instances are searched only for the summaries of tasks, and there are none before.
+        // Element instances are searched only for the summaries of tasks, and there are none
+        // before.
         .filter(each -> each != Entity.ELEMENT_INSTANCE || Feature.TASK_SUMMARIES.isIn(logic))
         .toList();
   }

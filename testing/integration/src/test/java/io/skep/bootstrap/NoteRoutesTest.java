@@ -42,16 +42,30 @@ class NoteRoutesTest {
   }
 
   private static String keyIn(String instance, String entity, String field) {
-    return admin.search(entity, ReadSamples.ofInstance(instance)).items().getFirst().path(field).asText();
+    return admin
+        .search(entity, ReadSamples.ofInstance(instance))
+        .items()
+        .getFirst()
+        .path(field)
+        .asText();
   }
 
   private static String add(Api api, String owner, String text) {
-    return api.post(owner + "/notes", "{'text':'%s'}".formatted(text)).json().path("noteKey").asText();
+    return api.post(owner + "/notes", "{'text':'%s'}".formatted(text))
+        .json()
+        .path("noteKey")
+        .asText();
   }
 
   private static List<String> shown(Answer page) {
     return page.items().stream()
-        .map(note -> "%s %s: %s".formatted(note.path("type").asText(), note.path("author").asText(), note.path("text").asText()))
+        .map(
+            note ->
+                "%s %s: %s"
+                    .formatted(
+                        note.path("type").asText(),
+                        note.path("author").asText(),
+                        note.path("text").asText()))
         .toList();
   }
 
@@ -60,7 +74,10 @@ class NoteRoutesTest {
   }
 
   private static Api clerk(String name) {
-    return broker.as(new DrawnPermissions(name, List.of(), Set.of("USER_TASK READ ASSIGNEE", "USER_TASK COMPLETE ASSIGNEE")).caller());
+    return broker.as(
+        new DrawnPermissions(
+                name, List.of(), Set.of("USER_TASK READ ASSIGNEE", "USER_TASK COMPLETE ASSIGNEE"))
+            .caller());
   }
 
   @Test
@@ -78,17 +95,24 @@ class NoteRoutesTest {
     String own = add(ada, task, "Called");
 
     // then
-    assertEquals(List.of("USER_TASK admin: Please call", "USER_TASK ada: Called"), shown(ada.search(task + "/notes", "{}")));
-    assertEquals(List.of(), ada.search(task + "/notes", "{'$or':[{'noteKey':'%s'}]}".formatted(ofOperator)).items());
+    assertEquals(
+        List.of("USER_TASK admin: Please call", "USER_TASK ada: Called"),
+        shown(ada.search(task + "/notes", "{}")));
+    assertEquals(
+        List.of(),
+        ada.search(task + "/notes", "{'$or':[{'noteKey':'%s'}]}".formatted(ofOperator)).items());
     assertEquals(List.of(), ada.search("notes", "{}").items());
     assertEquals(403, clerk("eve").search(task + "/notes", "{}").status());
     assertEquals(403, clerk("eve").post(task + "/notes", "{'text':'No'}").status());
     assertEquals(403, ada.post(task + "/notes", "{'text':'No','author':'admin'}").status());
-    assertEquals(403, ada.post("process-instances/" + instance + "/notes", "{'text':'No'}").status());
+    assertEquals(
+        403, ada.post("process-instances/" + instance + "/notes", "{'text':'No'}").status());
     assertEquals(404, ada.delete(task + "/notes/" + ofOperator).status());
     assertEquals(409, ada.delete(task + "/notes/" + forClerk).status());
     assertEquals(204, ada.delete(task + "/notes/" + own).status());
-    assertEquals(List.of("PROCESS_INSTANCE admin: Suspicious", "USER_TASK admin: Please call"), notesOf(instance));
+    assertEquals(
+        List.of("PROCESS_INSTANCE admin: Suspicious", "USER_TASK admin: Please call"),
+        notesOf(instance));
   }
 
   @Test
@@ -97,22 +121,33 @@ class NoteRoutesTest {
     String instance = inputs.start("work", "{}");
     String path = "process-instances/" + instance;
     admin.post("jobs/" + keyIn(instance, "jobs", "jobKey") + "/failure", "{'retries':0}");
-    String note = add(admin, "incidents/" + keyIn(instance, "incidents", "incidentKey"), "Secret cause");
+    String note =
+        add(admin, "incidents/" + keyIn(instance, "incidents", "incidentKey"), "Secret cause");
     admin.delete(path + "/notes/" + add(admin, path, "Secret typo"));
 
     // when
     assertEquals(204, admin.post(path + "/cancellation", "{'reason':'Secret reason'}").status());
 
     // then
-    assertEquals(List.of("INCIDENT admin: Secret cause", "CANCELLATION admin: Secret reason"), notesOf(instance));
-    for (Answer late : List.of(admin.post(path + "/notes", "{'text':'Late'}"), admin.delete(path + "/notes/" + note))) {
+    assertEquals(
+        List.of("INCIDENT admin: Secret cause", "CANCELLATION admin: Secret reason"),
+        notesOf(instance));
+    for (Answer late :
+        List.of(
+            admin.post(path + "/notes", "{'text':'Late'}"),
+            admin.delete(path + "/notes/" + note))) {
       assertEquals(404, late.status());
       assertTrue(late.body().contains("notes of an ended instance cannot be changed"), late::body);
     }
-    Answer audit = admin.search("audit-logs", "{'processInstanceKey':'%s','entityDescription':{'$exists':true}}".formatted(instance));
+    Answer audit =
+        admin.search(
+            "audit-logs",
+            "{'processInstanceKey':'%s','entityDescription':{'$exists':true}}".formatted(instance));
     assertEquals(
         List.of("note added", "note added", "note deleted", "with a reason"),
-        audit.json().findValuesAsText("entityDescription").stream().filter(text -> text.matches("note.*|with a.*")).toList());
+        audit.json().findValuesAsText("entityDescription").stream()
+            .filter(text -> text.matches("note.*|with a.*"))
+            .toList());
     assertFalse(audit.body().contains("Secret"), audit::body);
     Api stranger = broker.as(new Caller("eve", Set.of(Role.ADMINISTER), List.of("other")));
     assertEquals(List.of(), stranger.search("notes", "{}").items());
@@ -126,10 +161,18 @@ class NoteRoutesTest {
     String longest = "😀".repeat(Limit.NOTE_TEXT.max());
 
     // when, then
-    for (String body : List.of("{}", "{'text':' '}", "{'text':1}", "{'text':'a','to':1}", "{'text':'%sx'}".formatted(longest)))
+    for (String body :
+        List.of(
+            "{}",
+            "{'text':' '}",
+            "{'text':1}",
+            "{'text':'a','to':1}",
+            "{'text':'%sx'}".formatted(longest)))
       assertEquals(400, admin.post(path + "/notes", body).status(), body);
-    assertEquals(400, admin.post(path + "/cancellation", "{'reason':'%sx'}".formatted(longest)).status());
-    assertEquals(add(admin.withKey("once"), path, longest), add(admin.withKey("once"), path, longest));
+    assertEquals(
+        400, admin.post(path + "/cancellation", "{'reason':'%sx'}".formatted(longest)).status());
+    assertEquals(
+        add(admin.withKey("once"), path, longest), add(admin.withKey("once"), path, longest));
     assertEquals(List.of("PROCESS_INSTANCE admin: " + longest), notesOf(instance));
   }
 
@@ -139,12 +182,18 @@ class NoteRoutesTest {
     String canceled = inputs.start("ask", "{}");
     String running = inputs.start("ask", "{}");
     add(admin, "process-instances/" + running, "Ask Grace Hopper.");
-    admin.post("process-instances/cancellation", "{'filter':%s,'reason':'Grace Hopper has left'}".formatted(ReadSamples.ofInstance(canceled))).json();
+    admin
+        .post(
+            "process-instances/cancellation",
+            "{'filter':%s,'reason':'Grace Hopper has left'}"
+                .formatted(ReadSamples.ofInstance(canceled)))
+        .json();
     PersonalDataInputs.PATIENTLY.until("the cancellation", () -> !notesOf(canceled).isEmpty());
     assertEquals(List.of("CANCELLATION admin: Grace Hopper has left"), notesOf(canceled));
 
     // when
-    JsonNode receipt = admin.post("process-instances/erasure", "{'values':['Grace Hopper']}").json();
+    JsonNode receipt =
+        admin.post("process-instances/erasure", "{'values':['Grace Hopper']}").json();
 
     // then
     assertEquals(1, receipt.path("erasedInstances").asInt());

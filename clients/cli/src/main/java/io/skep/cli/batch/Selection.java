@@ -1,6 +1,7 @@
 package io.skep.cli.batch;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.api.Json;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
@@ -25,9 +26,14 @@ public final class Selection {
   /// @param done is said of each key, such as "Canceled"
   /// @throws Problem if it was not done to all
   public void apply(Action action, String done, Server server, Output output) {
+    apply(action, Json.object(), done, server, output);
+  }
+
+  /// As above, with further properties of each request.
+  public void apply(Action action, ObjectNode more, String done, Server server, Output output) {
     List<Long> keys = words.stream().map(Selection::key).toList();
     if (batch.isMeant(!keys.isEmpty())) {
-      batch.run(action, server, output);
+      batch.run(action, more, server, output);
       return;
     }
     var missing = new StringJoiner(", ");
@@ -35,7 +41,7 @@ public final class Selection {
     for (long key : keys) {
       try {
         String path = "/process-instances/" + key + "/" + action.call();
-        JsonNode answer = server.post(path, Json.object());
+        JsonNode answer = server.post(path, more);
         if (!output.tookJson(answer)) output.say("%s %d", done, key);
       } catch (Problem.Refusal e) {
         // One that has moved on meanwhile, or is forbidden, is no reason to leave out the others.

@@ -6,11 +6,13 @@ import io.skep.api.Search;
 import io.skep.api.model.ElementInstance;
 import io.skep.api.model.Incident;
 import io.skep.api.model.InstanceExplanation;
+import io.skep.api.model.Note;
 import io.skep.api.model.ProcessInstance;
 import io.skep.api.model.Trace;
 import io.skep.api.model.Variable;
 import io.skep.cli.connection.Lookups;
 import io.skep.cli.connection.Server;
+import io.skep.cli.note.NoteTable;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Table;
 import java.util.Comparator;
@@ -73,6 +75,7 @@ public final class Instance implements Runnable {
     List<Variable> variables = variables();
     var waits = new WaitDescriptions(Long.toString(key), active, server, output);
     var triggers = OtherTriggers.of(waits.otherTriggers());
+    List<Note> notes = NoteTable.read(key, server);
     var all = Json.object();
     all.set("instance", instance.json());
     all.set("activeElements", Json.array(active));
@@ -83,9 +86,11 @@ public final class Instance implements Runnable {
         explains
             ? new InstanceExplanation(server.get("/process-instances/" + key + "/explanation"))
             : null;
+    if (!notes.isEmpty()) all.set("notes", Json.array(notes));
     if (explanation != null) all.set("explanation", explanation.json());
     if (output.tookJson(all)) return;
     showHead(instance);
+    notes.stream().filter(Instance::isReason).forEach(this::showReason);
     showFirst(incidents, some -> some.forEach(each -> showIncident(each, variables)));
     showWaits(instance, active, waits);
     showTable(
@@ -93,7 +98,23 @@ public final class Instance implements Runnable {
         new Table("OTHER TRIGGER", "AT", "ON"),
         item -> List.of(item.description(), item.elementId(), item.attachedTo()));
     showVariables(variables, active);
+    showNotes(notes.stream().filter(note -> !isReason(note)).toList());
     if (explanation != null) showExplanation(explanation);
+  }
+
+  private static boolean isReason(Note note) {
+    return note.type().equals("CANCELLATION");
+  }
+
+  private void showReason(Note reason) {
+    output.say("Reason%s:", reason.hasAuthor() ? ", by " + Table.whole(reason.author()) : "");
+    output.lines(2, reason.text());
+  }
+
+  private void showNotes(List<Note> notes) {
+    if (notes.isEmpty()) return;
+    output.say("");
+    showFirst(notes, some -> output.table(NoteTable.of(some)));
   }
 
   private void showExplanation(InstanceExplanation explanation) {

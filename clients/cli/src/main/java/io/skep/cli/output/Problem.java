@@ -41,6 +41,11 @@ public class Problem extends RuntimeException {
       return status == 404;
     }
 
+    /// The server, or one of its brokers, does not support the request.
+    public boolean isNotImplemented() {
+      return status == 501;
+    }
+
     /// The credentials are missing or wrong.
     public boolean isUnauthenticated() {
       return status == 401;

@@ -54,20 +54,42 @@ public record BatchWork(
         null,
         false,
         withCurrentInputs,
-        null, "");
+        null,
+        "");
   }
 
   /// An update of a variable for incidents.
   public static BatchWork setting(VariableUpdate update) {
     return new BatchWork(
-        BatchType.UPDATE_VARIABLE, 0, List.of(), List.of(), 0, null, null, false, false, update, "");
+        BatchType.UPDATE_VARIABLE,
+        0,
+        List.of(),
+        List.of(),
+        0,
+        null,
+        null,
+        false,
+        false,
+        update,
+        "");
   }
 
   /// A cancellation of instances.
   ///
   /// @param reason becomes a note of each instance; empty for none
   public static BatchWork canceling(String reason) {
-    return new BatchWork(BatchType.CANCEL_PROCESS_INSTANCE, 0, List.of(), List.of(), 0, null, null, false, false, null, reason);
+    return new BatchWork(
+        BatchType.CANCEL_PROCESS_INSTANCE,
+        0,
+        List.of(),
+        List.of(),
+        0,
+        null,
+        null,
+        false,
+        false,
+        null,
+        reason);
   }
 
   /// An update of jobs.
@@ -79,7 +101,17 @@ public record BatchWork(
   /// New dates for timers.
   public static BatchWork rescheduling(TimerChange change) {
     return new BatchWork(
-        BatchType.RESCHEDULE_TIMER, 0, List.of(), List.of(), 0, null, change, false, false, null, "");
+        BatchType.RESCHEDULE_TIMER,
+        0,
+        List.of(),
+        List.of(),
+        0,
+        null,
+        change,
+        false,
+        false,
+        null,
+        "");
   }
 
   /// Work without a reference.
@@ -105,7 +137,8 @@ public record BatchWork(
         timerChange,
         isErasure,
         withCurrentInputs,
-        variableUpdate, reason);
+        variableUpdate,
+        reason);
   }
 
   BatchWork filtered(VariableFilter filter) {
@@ -120,7 +153,8 @@ public record BatchWork(
         timerChange,
         isErasure,
         withCurrentInputs,
-        variableUpdate, reason);
+        variableUpdate,
+        reason);
   }
 
   /// Returns the migration or modification command for one instance.

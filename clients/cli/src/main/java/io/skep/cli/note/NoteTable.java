@@ -1,0 +1,54 @@
+package io.skep.cli.note;
+
+import io.skep.api.Search;
+import io.skep.api.model.Note;
+import io.skep.api.model.NotePage;
+import io.skep.cli.connection.Server;
+import io.skep.cli.output.Output;
+import io.skep.cli.output.Problem;
+import io.skep.cli.output.Table;
+import java.util.List;
+
+/// Reads and formats notes.
+public final class NoteTable {
+  /// A page of this size has all notes of an instance.
+  static final int ALL = 1_000;
+
+  private NoteTable() {}
+
+  /// Returns the notes of an instance, oldest first. There are none on a server of an earlier
+  /// release.
+  public static List<Note> read(long instanceKey, Server server) {
+    try {
+      return new Search("notes")
+          .where("processInstanceKey", instanceKey)
+          .limit(ALL)
+          .ask(server, NotePage::new)
+          .items();
+    } catch (Problem.Refusal e) {
+      if (e.isNotFound() || e.isNotImplemented()) return List.of();
+      throw e;
+    }
+  }
+
+  public static Table of(List<Note> notes) {
+    var table = new Table("NOTE", "ADDED", "AUTHOR", "ON", "TEXT");
+    for (Note note : notes)
+      table.wholeRow(
+          note.noteKey(),
+          Output.time(note.creationTime()),
+          note.author(),
+          subject(note),
+          note.text());
+    return table;
+  }
+
+  private static String subject(Note note) {
+    return switch (note.type()) {
+      case "PROCESS_INSTANCE" -> "instance";
+      case "INCIDENT" -> "incident at " + note.elementId();
+      case "USER_TASK" -> "task " + note.elementId();
+      default -> Output.words(note.type());
+    };
+  }
+}
