@@ -76,6 +76,7 @@ export default [
       'src/search/{Choice,FilterBar,FindForm,MoreFilters,PeriodChoice,ProcessChoice,TextField}.tsx',
       'src/diagram/{DiagramFrame,ResizeHandle}.tsx',
       'src/form/{Documents,FormView,fields,entry-fields,masked-fields}.tsx',
+      'src/notes/{Notes,TaskNotes}.tsx',
       'src/ui/{Dialog,Empty,SaveButton,Table}.tsx',
       'src/variables/{ValueField,VariablesEditor}.tsx',
     ],

@@ -372,6 +372,18 @@ export const de: Strings = {
     notSet: 'nicht gesetzt',
     replaced: 'Ihre Eingabe ersetzt diesen Wert',
   },
+  notes: {
+    title: (count) => (count ? `Notizen (${count})` : 'Notizen'),
+    add: 'Notiz hinzufügen',
+    text: 'Neue Notiz',
+    enterText: 'Geben Sie einen Text für die Notiz ein.',
+    save: 'Notiz speichern',
+    discard: 'Notiz verwerfen',
+    delete: 'Notiz löschen',
+    deleteQuestion: 'Diese Notiz löschen?',
+    deleted: 'Notiz gelöscht',
+    mayNotAdd: 'Notizen können Sie nur zu Aufgaben hinzufügen, die Sie abschließen dürfen.',
+  },
   audit: {
     title: 'Audit-Protokoll',
     entries: 'Einträge des Audit-Protokolls',

@@ -366,6 +366,18 @@ export const en = {
     notSet: 'not set',
     replaced: 'Your input replaces this value',
   },
+  notes: {
+    title: (count: number) => (count ? `Notes (${count})` : 'Notes'),
+    add: 'Add note',
+    text: 'New note',
+    enterText: 'Enter a text for the note.',
+    save: 'Save note',
+    discard: 'Discard note',
+    delete: 'Delete note',
+    deleteQuestion: 'Delete this note?',
+    deleted: 'Note deleted',
+    mayNotAdd: 'You can add notes only to tasks that you may complete.',
+  },
   audit: {
     title: 'Audit log',
     entries: 'Audit log entries',

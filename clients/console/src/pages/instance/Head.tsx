@@ -17,6 +17,7 @@ import {
 } from '../../app/needs';
 import { lacks } from '../../app/user';
 import { MigrationDialog } from '../../migration/MigrationDialog';
+import { CancellationReason, ReasonField, reasonIn } from '../../notes/CancellationReason';
 import { Button } from '../../ui/Button';
 import { KeyText } from '../../ui/Copy';
 import { download } from '../../ui/csv';
@@ -121,6 +122,7 @@ export function Head(props: HeadProps) {
         <Fact name="Trace">
           {instance.traceId && <Trace instanceKey={instance.processInstanceKey} traceId={instance.traceId} />}
         </Fact>
+        {instance.state === 'TERMINATED' && <CancellationReason instanceKey={instance.processInstanceKey} />}
       </dl>
     </PageHead>
   );
@@ -146,9 +148,10 @@ function Commands({ standing: { instance }, isModifying, onModify }: HeadProps) 
         confirm="Cancel instance"
         danger
         done="Instance canceled"
-        onConfirm={() => post(`process-instances/${key}/cancellation`)}
+        onConfirm={(form) => post(`process-instances/${key}/cancellation`, reasonIn(form))}
       >
         <p>All active elements and called process instances are terminated. This cannot be undone.</p>
+        <ReasonField />
       </Dialog>,
     );
 

@@ -8,6 +8,7 @@ import { REPAIR_INSTANCE } from '../../app/needs';
 import { lacks } from '../../app/user';
 import { nameIn } from '../../diagram/model';
 import { useModel } from '../../diagram/models';
+import { IncidentNotes } from '../../notes/InstanceNotes';
 import { Button } from '../../ui/Button';
 import { show } from '../../ui/Dialog';
 import { incidentType } from '../../ui/format';
@@ -148,6 +149,7 @@ function Repair({ incident, standing: { instance }, element, children }: RepairP
             Retry with current inputs
           </Button>
         )}
+        <IncidentNotes incident={incident} />
         {children}
       </div>
     </>

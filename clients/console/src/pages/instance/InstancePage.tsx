@@ -9,6 +9,7 @@ import type { PageProps } from '../../app/routes';
 import { useTitle } from '../../app/title';
 import { Diagram } from '../../diagram/Diagram';
 import { nameIn } from '../../diagram/model';
+import { InstanceNotes } from '../../notes/InstanceNotes';
 import { Empty, Loading } from '../../ui/Empty';
 import { AgentConversations } from './AgentConversations';
 import { hasAgent } from './conversations';
@@ -122,6 +123,7 @@ function Instance({ present }: { present: Standing }) {
           {past && <PastVariables past={past} scopeKey={scope?.elementInstanceKey} />}
           {!past && scope && <Variables standing={standing} element={scope} />}
           {!past && <Variables standing={standing} element={undefined} />}
+          {!past && <InstanceNotes instance={instance} nameOf={(id) => nameIn(model, id)} />}
           {!past && hasAgent(model) && <AgentConversations standing={standing} />}
           <FeelPrompt instanceKey={key} element={scope} step={past?.index} />
         </div>

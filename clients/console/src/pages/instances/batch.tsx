@@ -7,6 +7,7 @@ import { useLive } from '../../app/live';
 import { READ_BATCH } from '../../app/needs';
 import { store, useStore } from '../../app/store';
 import { may } from '../../app/user';
+import { ReasonField, reasonIn } from '../../notes/CancellationReason';
 import { FilterReading } from '../../search/FilterReading';
 import { Matches } from '../../search/Matches';
 import { BatchLine } from '../../ui/BatchLine';
@@ -84,8 +85,11 @@ export async function askForMany(
   });
   if (!expectedCount) throw new Error(NOTHING_TO_DO);
   const number = counted(expectedCount, 'instance');
-  async function begin() {
-    follow(await post<CreatedBatchOperation>(`process-instances/${path}`, { ...body, expectedCount }), taken);
+  async function begin(form: HTMLFormElement) {
+    follow(
+      await post<CreatedBatchOperation>(`process-instances/${path}`, { ...body, ...reasonIn(form), expectedCount }),
+      taken,
+    );
     onBegun();
   }
   show(
@@ -101,6 +105,7 @@ export async function askForMany(
       </p>
       <FilterReading filter={filter} />
       <Matches matches={matches} total={expectedCount} />
+      {path === 'cancellation' && <ReasonField />}
     </Dialog>,
   );
 }

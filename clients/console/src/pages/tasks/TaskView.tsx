@@ -11,6 +11,7 @@ import { goesByRoles, may, user } from '../../app/user';
 import { TaskEntries } from '../../audit/TaskEntries';
 import { keepFilesWith } from '../../form/files';
 import { t } from '../../i18n/strings';
+import { TaskNotes } from '../../notes/TaskNotes';
 import { Loading } from '../../ui/Empty';
 import type { StateKind } from '../../ui/State';
 import { Time } from '../../ui/Time';
@@ -21,6 +22,7 @@ import { me } from './identity';
 import { Outcome } from './Outcome';
 import { PostponedNote } from './Postponement';
 import { hasSummary, Summary } from './Summary';
+import { lacksOn } from './permitted';
 import { draftSubject, dueIn, isLate, isOpen, nameOf, placeOf } from './task';
 import { TaskActions } from './TaskActions';
 import { TaskDiagram } from './TaskDiagram';
@@ -84,6 +86,7 @@ export function TaskView({ task, next }: { task: Task; next?: string }) {
       {contents && !isOpen(task) && contents.isCompleted === (task.state === 'COMPLETED') && (
         <Outcome contents={contents} />
       )}
+      <TaskNotes key={`notes-${task.userTaskKey}`} task={task} author={me()} mayWork={!lacksOn(task, 'COMPLETE')} />
       <TaskDiagram task={task} />
       {user().name !== null && <TaskEntries key={task.userTaskKey} taskKey={task.userTaskKey} />}
     </section>

@@ -68,7 +68,8 @@ class NoteCommandsTest {
 
     // then
     assertContains("Reason, by demo:\n  Ordered twice\n", skep.ok("instance show " + instance));
-    eventually(() -> assertContains("Reason, by demo:\n  Test data\n", skep.ok("instance show " + other)));
+    String reason = "Reason, by demo:\n  Test data\n";
+    eventually(() -> assertContains(reason, skep.ok("instance show " + other)));
   }
 
   @Test

@@ -1,0 +1,140 @@
+// A list of notes, with the controls that add and delete them.
+import './notes.css';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { call, post } from '../api/client';
+import type { Note } from '../api/types';
+import { useCommand } from '../app/command';
+import { t } from '../i18n/strings';
+import { Button } from '../ui/Button';
+import { Dialog } from '../ui/Dialog';
+import { Field } from '../ui/Field';
+import { Time } from '../ui/Time';
+import { UserName } from '../ui/UserName';
+import { MOST_CHARACTERS } from './reading';
+
+/** Where and by whom notes are changed. The paths are below `/v2/`. */
+export interface NoteChanges {
+  addPath: string;
+  /** A note's key is appended to it. */
+  deletePath: string;
+  /** Why the user may not change notes. */
+  refusal: string | undefined;
+  /** Without authentication, the name that the user has entered. */
+  author?: string;
+  mayDelete?: (note: Note) => boolean;
+}
+
+interface NotesProps {
+  notes: Note[];
+  /** Absent once the notes can no longer be changed. */
+  changes?: NoteChanges;
+  /** Says what a note is about, in a list with notes of several kinds. */
+  subject?: (note: Note) => string;
+}
+
+export function Notes({ notes, changes, subject }: NotesProps) {
+  const [doomed, setDoomed] = useState<Note>();
+  return (
+    <div class="notes">
+      {notes.length > 0 && (
+        <ul>
+          {notes.map((note) => (
+            <li key={note.noteKey}>
+              <div class="note-head">
+                {note.author && (
+                  <strong>
+                    <UserName id={note.author} />
+                  </strong>
+                )}
+                <span class="quiet">
+                  <Time iso={note.creationTime} />
+                </span>
+                {subject?.(note) && <span class="quiet">{subject(note)}</span>}
+                {changes && !changes.refusal && (changes.mayDelete?.(note) ?? true) && (
+                  <Button kind="plain" onClick={() => setDoomed(note)}>
+                    {t.notes.delete}
+                  </Button>
+                )}
+              </div>
+              <p class="user-text">{note.text}</p>
+            </li>
+          ))}
+        </ul>
+      )}
+      {changes && <NewNote changes={changes} />}
+      {changes && doomed && (
+        <Dialog
+          title={t.notes.deleteQuestion}
+          confirm={t.notes.delete}
+          danger
+          done={t.notes.deleted}
+          onClose={() => setDoomed(undefined)}
+          onConfirm={() => call('DELETE', `${changes.deletePath}/${doomed.noteKey}`)}
+        >
+          <p class="user-text">{doomed.text}</p>
+        </Dialog>
+      )}
+    </div>
+  );
+}
+
+function NewNote({ changes: { addPath, refusal, author } }: { changes: NoteChanges }) {
+  const [text, setText] = useState<string>();
+  const { run, busy } = useCommand();
+  const area = useRef<HTMLDivElement>(null);
+  const wasWriting = useRef(false);
+  const isWriting = text !== undefined;
+
+  useLayoutEffect(() => {
+    // The control that had the focus is gone.
+    if (isWriting !== wasWriting.current) area.current?.querySelector<HTMLElement>('textarea, button')?.focus();
+    wasWriting.current = isWriting;
+  }, [isWriting]);
+
+  const save = () =>
+    run('', async () => {
+      if (!text?.trim()) throw new Error(t.notes.enterText);
+      await post(addPath, { text, author });
+      setText(undefined);
+    });
+
+  function saveOnShortcut(event: KeyboardEvent) {
+    if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey)) return;
+    event.preventDefault();
+    event.stopPropagation();
+    void save();
+  }
+
+  return (
+    <div class="notes" ref={area}>
+      {isWriting && (
+        <Field label={t.notes.text}>
+          <textarea
+            rows={3}
+            maxLength={MOST_CHARACTERS}
+            value={text}
+            readOnly={busy}
+            onInput={(event) => setText(event.currentTarget.value)}
+            onKeyDown={saveOnShortcut}
+          />
+        </Field>
+      )}
+      <div class="row-actions">
+        {isWriting ? (
+          <>
+            <Button kind="primary" busy={busy} onClick={save}>
+              {t.notes.save}
+            </Button>
+            <Button kind="plain" onClick={() => setText(undefined)}>
+              {t.notes.discard}
+            </Button>
+          </>
+        ) : (
+          <Button disabled={refusal} onClick={() => setText('')}>
+            {t.notes.add}
+          </Button>
+        )}
+      </div>
+    </div>
+  );
+}
