@@ -170,7 +170,7 @@ groups:
           summary: "The p99 command latency is {{ $value | humanizeDuration }} in partition {{ $labels.partition }}"
 
       # Meaning: A [job limit](../docs/develop/job-limits.md) holds back jobs, and their number has not shrunk for 45 minutes.
-      # Action: Run `skep limit`. Raise the limit, or look for workers that keep jobs until they time out.
+      # Action: Run `skep worker list-limits`. Raise the limit, or look for workers that keep jobs until they time out.
       # A limit that is reached is normal, as long as the backlog shrinks.
       - alert: SkepJobLimitBacklog
         expr: >
@@ -259,7 +259,7 @@ groups:
       # ---- Backups, documents, records and traces
 
       # Meaning: No [backup](../docs/operate/backups.md) has completed for two days. Applies only to brokers with a backup store.
-      # Action: `skep backups` shows the cause.
+      # Action: `skep backup list` shows the cause.
       - alert: SkepBackupOld
         expr: time() - max by (job, namespace, cluster) (skep_backup_last_completed_timestamp_seconds) > 2 * 86400
         for: 15m
@@ -269,7 +269,7 @@ groups:
 
       # Meaning: The [shipped log](../docs/operate/backups.md#continuous-backups) has been more than a minute behind for two minutes. Raise the
       #   threshold if you set a longer `checkpointInterval`.
-      # Action: `/health` names the partition and the cause. Check the backup store, and `skep backups` for failed backups.
+      # Action: `/health` names the partition and the cause. Check the backup store, and `skep backup list` for failed backups.
       - alert: SkepBackupLogBehind
         expr: skep_backup_log_lag_seconds > 60
         for: 2m

@@ -9,7 +9,7 @@ image:
   pullPolicy: IfNotPresent
   pullSecrets: []
 
-# The initial layout of the cluster. To change it later, run `skep scale` first, then update these values.
+# The initial layout of the cluster. To change it later, run `skep cluster scale` first, then update these values.
 cluster:
   size: 3
   partitions: 3
@@ -22,7 +22,7 @@ cluster:
   keepUnzoned: false
 
 brokers:
-  # Extra pods beyond cluster.size. They join the cluster when you run `skep scale --add`.
+  # Extra pods beyond cluster.size. They join the cluster when you run `skep cluster scale --add`.
   joining: 0
   # A broker sizes its heap and other memory from the memory limit.
   resources:

@@ -35,7 +35,7 @@ export const Scaling = ({ change }: { change: ClusterScaling }) => (
       </tbody>
     </Table>
     <p class="hint">
-      <code>skep scale</code> shows what the steps are waiting for.
+      <code>skep cluster progress</code> shows what the steps are waiting for.
     </p>
   </>
 );

@@ -171,7 +171,7 @@ export function Backups({ backups: { hasStore, problem, items, totalItems } }: {
   if (!items.length)
     return (
       <p class="quiet">
-        No backups yet. Run <code class="mono">skep backup</code> to take one.
+        No backups yet. Run <code class="mono">skep backup create</code> to take one.
       </p>
     );
   return (
@@ -206,7 +206,7 @@ export function Backups({ backups: { hasStore, problem, items, totalItems } }: {
       </Table>
       {totalItems > items.length && (
         <p class="quiet">
-          Showing the latest {items.length} of {count(totalItems)}. <code class="mono">skep backups</code> lists all of
+          Showing the latest {items.length} of {count(totalItems)}. <code class="mono">skep backup list</code> lists all of
           them.
         </p>
       )}

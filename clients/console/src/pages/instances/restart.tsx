@@ -72,7 +72,7 @@ export async function askToRestartMany({ filter, onBegun }: Selected) {
   const { page } = await search('process-instances', { filter: within(filter, ENDED_ROOTS), limit: 1 });
   if (!page.totalItems) throw new Error(NOTHING_TO_DO);
   if (page.totalItems > MOST)
-    throw new Error(`Select at most ${count(MOST)} instances, or use “skep restart”, which has no limit.`);
+    throw new Error(`Select at most ${count(MOST)} instances, or use “skep instance restart”, which has no limit.`);
   const number = counted(page.totalItems, 'instance');
   async function restart(form: HTMLFormElement) {
     const { results } = await post<Restarts>('process-instances/restart', {

@@ -332,7 +332,7 @@ final class Admission {
         running.brokers().stream().map(zones::brokerId).toList(),
         isOfZone && zones.nameOf(self) == null
             ? "see 'Add or remove a zone' and 'Adopt zones' in docs/operate/zones.md"
-            : "skep scale --add " + zones.brokerId(self));
+            : "skep cluster scale --add " + zones.brokerId(self));
   }
 
   private LogException division(Set<Integer> heard) {

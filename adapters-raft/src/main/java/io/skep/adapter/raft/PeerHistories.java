@@ -126,7 +126,7 @@ final class PeerHistories implements Peers {
   boolean stopAsRemoved(ClusterLayout recovered) {
     if (isStopped) return false;
     stopWith(
-        "Expected to be a member of the cluster, but a forced recovery at %s has removed this broker. The cluster continues with the brokers %s. This broker's replicas have stopped and keep their files in '%s', which may have commands that the cluster has lost. To add the broker again, stop it, move its data directory away and run 'skep scale --add'. See docs/operate/disaster-recovery.md"
+        "Expected to be a member of the cluster, but a forced recovery at %s has removed this broker. The cluster continues with the brokers %s. This broker's replicas have stopped and keep their files in '%s', which may have commands that the cluster has lost. To add the broker again, stop it, move its data directory away and run 'skep cluster scale --add'. See docs/operate/disaster-recovery.md"
             .formatted(
                 Instant.ofEpochMilli(Recovery.idOf(recovered)),
                 recovered.brokers(),

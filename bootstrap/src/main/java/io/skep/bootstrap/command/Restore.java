@@ -37,7 +37,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/// One planned restore, for `skep restore`, `skep backups verify` and a broker that restores when
+/// One planned restore, for `skep restore`, `skep backup verify` and a broker that restores when
 /// it starts. Methods fail with an [IOException] whose message says what is wrong.
 final class Restore {
   private final StoredBackups store;
@@ -169,7 +169,7 @@ final class Restore {
         && (former.brokers().size() > layout.brokers().size()
             || former.replicationFactor() > layout.replicationFactor()))
       lines.add(
-          "Warning: the backup's cluster had %d brokers and %d replicas of each partition. The restored one has the configured %d and %d. Add the others with 'skep scale'."
+          "Warning: the backup's cluster had %d brokers and %d replicas of each partition. The restored one has the configured %d and %d. Add the others with 'skep cluster scale'."
               .formatted(
                   former.brokers().size(),
                   former.replicationFactor(),

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The options of `skep restore` and `skep backups verify`.
+/// The options of `skep restore` and `skep backup verify`.
 ///
 /// @param directory of `--to`, `null` if there is none
 /// @param maxAge of `--max-age`, `null` if there is none
@@ -39,7 +39,7 @@ public record RestoreOptions(
     RestoreOptions given = parse(arguments, variables);
     RestoreRequest request = given.request();
     if (given.maxAge() != null)
-      throw new UsageException("Expected --max-age only for 'skep backups verify'");
+      throw new UsageException("Expected --max-age only for 'skep backup verify'");
     if (!hasTarget(request) && request.clusterId() == null && !isOrderedBy(variables))
       throw new UsageException("Expected --backup=ID or --to-time=TIME, but both are missing");
     var settings = new ArrayList<>(given.settings());
@@ -47,7 +47,7 @@ public record RestoreOptions(
     return new RestoreOptions(request, given.directory(), null, settings);
   }
 
-  /// Reads the arguments of `skep backups verify`.
+  /// Reads the arguments of `skep backup verify`.
   ///
   /// @throws UsageException if one is invalid
   public static RestoreOptions ofVerify(List<String> arguments) {
@@ -241,7 +241,7 @@ public record RestoreOptions(
     return text.matches("\\d{4}-\\d\\d-\\d\\d[T ]\\d\\d:\\d\\d[^/]*");
   }
 
-  /// A time without an offset is in UTC, as `skep backups` prints it. Offsets may be written as
+  /// A time without an offset is in UTC, as `skep backup list` prints it. Offsets may be written as
   /// `date` and `git` print them.
   private static long time(String text) {
     String time =

@@ -18,7 +18,7 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import org.slf4j.LoggerFactory;
 
-/// Answers `skep backups --store` from the store, as a broker's monitoring port would.
+/// Answers `skep backup list --store` from the store, as a broker's monitoring port would.
 final class StoreCommands implements BackupStoreAccess {
   private final StoredBackups store;
   private final BackupPages pages;

@@ -26,7 +26,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// `skep backups verify`: restores all partitions into a scratch directory, and replays them.
+/// `skep backup verify`: restores all partitions into a scratch directory, and replays them.
 public final class VerifyCommand {
   private static final int ATTEMPTS = 10;
   private static final Duration PAUSE = Duration.ofSeconds(1);

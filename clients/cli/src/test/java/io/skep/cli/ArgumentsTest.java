@@ -37,7 +37,7 @@ class ArgumentsTest {
           cancel -y --tag a --incidents=         | Expected true or false after --incidents=
           instance a^b                           | expected a whole number
           start a --process-version 0            | Expected a version of 1 or higher
-          instnces                               | Did you mean: skep instances
+          instnces                               | Did you mean: skep instance list
           deploy /not/there                      | read '/not/there', but there is no such file
           status --address ftp://x               | Expected an address such as
           task 7 --due Friday                    | Expected --due to be a time, but got 'Friday'

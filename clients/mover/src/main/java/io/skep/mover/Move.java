@@ -28,7 +28,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// One run of `skep import`: models, then buffered messages, then instances. It can be repeated,
+/// One run of `skep instance import`: models, then buffered messages, then instances. It can be repeated,
 /// and then does what is left.
 public final class Move {
   private static final Pipeline IN_BATCHES = new Pipeline(50, 6);
@@ -277,7 +277,7 @@ public final class Move {
               if (Handover.isDecided(entry)) return;
               handover.release(id, Handover.texts(entry, "held"));
               summary.problems.add(
-                  "Instance %s has ended at the source while its move was interrupted. A suspended copy may be here: see 'skep instances --state suspended'"
+                  "Instance %s has ended at the source while its move was interrupted. A suspended copy may be here: see 'skep instance list --state suspended'"
                       .formatted(id));
             });
   }

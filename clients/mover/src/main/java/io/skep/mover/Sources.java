@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/// All that can stand behind `skep import --from`.
+/// All that can stand behind `skep instance import --from`.
 public final class Sources {
   private Sources() {}
 

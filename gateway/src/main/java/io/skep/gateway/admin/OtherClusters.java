@@ -117,7 +117,7 @@ final class OtherClusters {
     for (String id : replaced)
       if (!logged.contains(id))
         log.info(
-            "This cluster has replaced cluster %s, whose backups retention does not delete. When you no longer need them, run: skep backups --cluster=%1$s --delete --yes"
+            "This cluster has replaced cluster %s, whose backups retention does not delete. When you no longer need them, run: skep backup delete --cluster=%1$s --yes"
                 .formatted(id));
     foreign.addAll(replaced);
     logged = foreign;

@@ -27,7 +27,7 @@ public record RestoredErasureChoice(
     for (String name : request.skippedErasures())
       if (all.stream().noneMatch(erasure -> erasure.name().equals(name)))
         throw new IllegalArgumentException(
-            "Expected the erasure '%s' in the backup store, but there is none. List them with 'skep backups --erasures'"
+            "Expected the erasure '%s' in the backup store, but there is none. List them with 'skep backup list-erasures'"
                 .formatted(name));
     var choice =
         new RestoredErasureChoice(

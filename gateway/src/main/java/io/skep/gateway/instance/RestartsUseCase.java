@@ -136,7 +136,7 @@ final class RestartsUseCase implements Restarts {
               if (found.size() <= MAX_INSTANCES) return completedFuture(null);
               throw new QueryRejectedException(
                   Rejection.Reason.INVALID_ARGUMENT,
-                  "Expected the filter to match at most %d ended instances, but it matches more: narrow it down, or use 'skep restart'"
+                  "Expected the filter to match at most %d ended instances, but it matches more: narrow it down, or use 'skep instance restart'"
                       .formatted(MAX_INSTANCES));
             })
         .thenApply(_ -> found);

@@ -95,7 +95,7 @@ public final class ForcedRecovery {
   public @Nullable String problem() {
     RecoveryOrder order = isRunning ? pendingOrder() : null;
     if (order == null) return null;
-    return "The replicas are stopped for a forced recovery, which continues when all of the brokers %s are up. If one of them is lost, run 'skep recover' again and remove it too%s"
+    return "The replicas are stopped for a forced recovery, which continues when all of the brokers %s are up. If one of them is lost, run 'skep cluster recover' again and remove it too%s"
         .formatted(order.survivors(), obstacle.isEmpty() ? "" : ". " + obstacle);
   }
 

@@ -17,7 +17,7 @@ public final class ClockChecks {
   public static Stream<Check> of(ClockReport report) {
     Stream.Builder<Check> checks = Stream.builder();
     if (!report.problem().isEmpty()) checks.add(new Check("clock", false, report.problem()));
-    var ahead = new StringJoiner(", ", "", ": if the clock is right, run skep reset-time");
+    var ahead = new StringJoiner(", ", "", ": if the clock is right, run skep cluster reset-time");
     ahead.setEmptyValue("");
     report
         .aheadMs()

@@ -38,8 +38,8 @@ class TourIT {
       assertTrue(output.contains("4 passed, 0 failed"), output);
       // The steps in the console are left out, so one task and one incident stay open.
       assertEquals(2, count(output, "COMPLETED"), output);
-      assertEquals(1, count(run(broker, List.of("skep tasks")), "Approve expense"));
-      assertEquals(1, count(run(broker, List.of("skep incidents")), "is-large"));
+      assertEquals(1, count(run(broker, List.of("skep task list")), "Approve expense"));
+      assertEquals(1, count(run(broker, List.of("skep incident list")), "is-large"));
     }
   }
 

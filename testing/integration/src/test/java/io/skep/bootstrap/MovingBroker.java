@@ -106,7 +106,7 @@ final class MovingBroker implements AutoCloseable {
     }
   }
 
-  /// Runs `skep import --from KIND LOCATION` into this broker.
+  /// Runs `skep instance import --from KIND LOCATION` into this broker.
   ///
   /// @return by the ids at the source
   Map<String, Outcome> moveIn(String kind, String location, MoveOptions.Flag... flags) {

@@ -236,7 +236,7 @@ class ShippedStoreTest {
     assertContains("Expected --backup=ID or --to-time=TIME", skep("restore", store).fails());
     assertContains(
         "Expected backup 5 in the store", skep("backups verify --backup 5", store).fails());
-    assertContains("Usage: skep backups verify", skep("backups verify --help", store).ok());
+    assertContains("Usage: skep backup verify", skep("backups verify --help", store).ok());
   }
 
   private static void assertContains(String expected, String text) {

@@ -207,7 +207,7 @@ public final class BrokerMarker implements AutoCloseable {
   private void readRecovery(Properties found) throws IOException {
     if (found.containsKey(REMOVED))
       throw new LogException(
-          "Expected a member of the cluster, but '%s' says that a forced recovery has removed this broker. Its files are kept, and may have commands that the cluster has lost. To add the broker again, move its data directory away and run 'skep scale --add'. See docs/operate/disaster-recovery.md"
+          "Expected a member of the cluster, but '%s' says that a forced recovery has removed this broker. Its files are kept, and may have commands that the cluster has lost. To add the broker again, move its data directory away and run 'skep cluster scale --add'. See docs/operate/disaster-recovery.md"
               .formatted(file),
           null);
     if (!found.containsKey(ORDER)) return;

@@ -184,7 +184,7 @@ public final class Confirmation implements Keyboard.User {
   private @Nullable String follow(JsonNode begun, Server server, Output output) {
     String key = new CreatedBatchOperation(begun).batchOperationKey();
     output.progress(
-        "Started operation %s. It continues in the background: see 'skep operations %s'"
+        "Started operation %s. It continues in the background: see 'skep operation show %s'"
             .formatted(key, key));
     if (detach) output.tookJson(begun);
     else new Operation(key, server, output).follow();

@@ -6,7 +6,7 @@ import io.skep.api.ProblemCode;
 /// Explains how to fix a migration that the engine rejects because an element is not mapped.
 public final class MappingHint {
   public static final String TEXT =
-      "Map each element whose ID has changed with 'skep migrate --map SOURCE=TARGET'";
+      "Map each element whose ID has changed with 'skep instance migrate --map SOURCE=TARGET'";
 
   private MappingHint() {}
 

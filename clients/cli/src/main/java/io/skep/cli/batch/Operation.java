@@ -63,7 +63,7 @@ public final class Operation {
   }
 
   private String whereToLook() {
-    return ". See 'skep operations %s'".formatted(key);
+    return ". See 'skep operation show %s'".formatted(key);
   }
 
   private void requireSuccess(BatchOperation batch, String advice) {
@@ -92,7 +92,7 @@ public final class Operation {
           throw new Problem(
               "%s%nThis error does not stop operation %s".formatted(e.getMessage(), key), e);
         throw new Problem(
-            "%s%nThis error does not stop the operation. Run 'skep operations %s --wait' to follow it"
+            "%s%nThis error does not stop the operation. Run 'skep operation wait %s' to follow it"
                 .formatted(e.getMessage(), key),
             e);
       }
@@ -124,7 +124,7 @@ public final class Operation {
     output.table(table);
     if (failed > SHOWN_FAILURES)
       output.say(
-          "and %,d more; 'skep operations %s --json' lists all of them",
+          "and %,d more; 'skep operation show %s --json' lists all of them",
           failed - SHOWN_FAILURES, key);
     if (shown.stream().anyMatch(item -> MappingHint.appliesTo(item.errorMessage())))
       output.warn(MappingHint.TEXT);

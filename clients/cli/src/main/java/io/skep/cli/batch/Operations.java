@@ -59,7 +59,7 @@ public final class Operations implements Runnable {
     if (key == null) {
       if (await || !calls.isEmpty())
         throw new Problem.Misuse(
-            "Expected the KEY of an operation, but got none. 'skep operations' lists them");
+            "Expected the KEY of an operation, but got none. 'skep operation list' lists them");
       list();
       return;
     }

@@ -53,7 +53,7 @@ public final class Selection {
     }
     if (missing.length() > 0)
       problems.add(
-          "Expected keys of instances %s, but there is none with %s. 'skep instances' lists them"
+          "Expected keys of instances %s, but there is none with %s. 'skep instance list' lists them"
               .formatted(action == Action.DELETE ? action.which() : "that are running", missing));
     if (problems.length() > 0) throw new Problem(problems.toString());
   }

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/// The tables of `skep backups`.
+/// The tables of `skep backup list`.
 final class BackupTables {
   private BackupTables() {}
 

@@ -158,7 +158,7 @@ public final class Cluster implements Runnable {
     show(table);
     int shown = backups.items().size();
     long total = backups.totalItems();
-    if (total > shown) output.say("%d of %d; skep backups shows all", shown, total);
+    if (total > shown) output.say("%d of %d; skep backup list shows all", shown, total);
     if (backups.hasProblem()) problems.add("Backups: " + backups.problem());
     else if (total == 0) {
       output.say("");

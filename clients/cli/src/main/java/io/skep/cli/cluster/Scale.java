@@ -125,7 +125,7 @@ public final class Scale implements Runnable {
         Thread.sleep(LOOK_MS);
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
-        throw new Problem("Interrupted. The change continues: run 'skep scale' to follow it", e);
+        throw new Problem("Interrupted. The change continues: run 'skep cluster progress' to follow it", e);
       }
     }
   }
@@ -179,6 +179,6 @@ public final class Scale implements Runnable {
         cluster.slots().count(),
         owners,
         count,
-        owners < count ? ". To use all, run 'skep scale --partitions %d'".formatted(count) : "");
+        owners < count ? ". To use all, run 'skep cluster scale --partitions %d'".formatted(count) : "");
   }
 }

@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "backups",
     description =
-        "Lists the backups of the cluster and the times that can be restored, or shows, checks or deletes a backup. With --store or --config, it needs no running cluster. To rehearse a restore, see 'skep backups verify --help'.")
+        "Lists the backups of the cluster and the times that can be restored, or shows, checks or deletes a backup. With --store or --config, it needs no running cluster. To rehearse a restore, see 'skep backup verify --help'.")
 public final class ShowBackups implements Runnable, Keyboard.User {
   @Parameters(arity = "0..1", paramLabel = "ID", description = "Backup ID")
   private @Nullable Long id;
@@ -177,7 +177,7 @@ public final class ShowBackups implements Runnable, Keyboard.User {
             .toList();
     if (cluster != null && backups.isEmpty())
       throw new Problem(
-          "Expected backups of cluster %s, but the store has none. 'skep backups' lists the clusters"
+          "Expected backups of cluster %s, but the store has none. 'skep backup list' lists the clusters"
               .formatted(cluster));
     return backups;
   }
@@ -188,7 +188,7 @@ public final class ShowBackups implements Runnable, Keyboard.User {
     boolean namesClusters = store != null || backups.stream().anyMatch(StoredBackup::foreign);
     output.table(
         BackupTables.backups(backups, namesClusters),
-        "No backups yet. Run 'skep backup' to take one");
+        "No backups yet. Run 'skep backup create' to take one");
     if (backups.isEmpty()) return;
     try {
       RuntimeBackupState state = state();

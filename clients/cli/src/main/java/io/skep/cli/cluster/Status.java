@@ -55,14 +55,14 @@ public final class Status implements Runnable {
     output.table(table);
     if (!leaderless.isEmpty())
       output.say(
-          "Partitions without a leader: %s. Run 'skep cluster' for details.",
+          "Partitions without a leader: %s. Run 'skep cluster show' for details.",
           String.join(", ", leaderless));
     else if (isAnyUnhealthy)
-      output.say("Some replicas are unhealthy. Run 'skep cluster' for details.");
+      output.say("Some replicas are unhealthy. Run 'skep cluster show' for details.");
     int away = answer.clusterSize() - answer.brokers().size();
     if (away > 0)
       output.say(
-          "%d %s unreachable. Run 'skep cluster' for details.",
+          "%d %s unreachable. Run 'skep cluster show' for details.",
           away, away == 1 ? "broker is" : "brokers are");
   }
 }

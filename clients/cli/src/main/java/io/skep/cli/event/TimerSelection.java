@@ -18,7 +18,7 @@ public final class TimerSelection {
   @Parameters(
       arity = "0..1",
       paramLabel = "KEY",
-      description = "Timer key, as listed by 'skep timers'; omit it to use a filter")
+      description = "Timer key, as listed by 'skep timer list'; omit it to use a filter")
   private @Nullable Long key;
 
   @Mixin private TimerFilter filter;

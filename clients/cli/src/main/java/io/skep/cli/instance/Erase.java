@@ -223,7 +223,7 @@ public final class Erase implements Runnable {
             "The values will be removed from all log, state and record files by %s, if all brokers are running and exporters keep up",
             Output.zonedTime(left.filesGoneBy()));
       if (status || waits) tellFiles(files);
-      else output.say("Run 'skep erase --status' to see what remains");
+      else output.say("Run 'skep instance show-erasure' to see what remains");
     }
     tellBackups(left);
   }
@@ -247,7 +247,7 @@ public final class Erase implements Runnable {
           ids, Output.zonedTime(left.backupsGoneBy()));
     else
       output.say(
-          "Backups that may still contain them: %s. These are not scheduled for deletion: take a new backup, then delete them. Check with 'skep backups' that none is of another cluster that needs it",
+          "Backups that may still contain them: %s. These are not scheduled for deletion: take a new backup, then delete them. Check with 'skep backup list' that none is of another cluster that needs it",
           ids);
     String logs =
         left.backups().stream()

@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
     name = "history",
     description = {
       "Shows the timeline of an instance: elements, incidents, variables and operations.",
-      "The initial value of a variable has no time. For commands that were sent to this instance alone, see 'skep audit --instance KEY'."
+      "The initial value of a variable has no time. For commands that were sent to this instance alone, see 'skep access audit --instance KEY'."
     })
 public final class History implements Runnable {
   @Parameters(paramLabel = "KEY", description = "Process instance key")

@@ -165,7 +165,7 @@ public final class Instance implements Runnable {
     if (instance.hasTraceId()) showTrace();
     if (instance.hasParentProcessInstanceKey())
       output.say("Called by instance %s", instance.parentProcessInstanceKey());
-    if (state.equals("suspended")) output.say("Suspended. Run 'skep resume %d' to continue", key);
+    if (state.equals("suspended")) output.say("Suspended. Run 'skep instance resume %d' to continue", key);
   }
 
   private void showRestarts(ProcessInstance instance) {
@@ -233,7 +233,7 @@ public final class Instance implements Runnable {
                 item.elementInstanceKey()));
     if (waits.has("JOINING_GATEWAY"))
       output.say(
-          "%nIf the branch never arrives, run 'skep modify %s --activate GATEWAY' to replace it.",
+          "%nIf the branch never arrives, run 'skep instance modify %s --activate GATEWAY' to replace it.",
           instanceKey);
   }
 

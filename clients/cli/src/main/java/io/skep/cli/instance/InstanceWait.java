@@ -172,7 +172,7 @@ final class InstanceWait {
     if (!explained.coversMessage())
       incident.errorMessage().lines().forEach(line -> lines.add("  " + line));
     lines.addAll(explained.lines());
-    lines.add("Correct the cause, and run 'skep retry %s'".formatted(key));
+    lines.add("Correct the cause, and run 'skep incident retry %s'".formatted(key));
     return String.join(System.lineSeparator(), lines);
   }
 }

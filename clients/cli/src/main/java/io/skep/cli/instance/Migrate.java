@@ -99,7 +99,7 @@ public final class Migrate implements Runnable {
     var found = search.newestFirst("version").first(server, ProcessDefinition::new);
     if (found != null) return found;
     throw new Problem(
-        "Expected %sprocess '%s', but there is none. 'skep processes --all-versions' lists them"
+        "Expected %sprocess '%s', but there is none. 'skep process list --all-versions' lists them"
             .formatted(version == null ? "a " : "version " + version + " of ", id));
   }
 

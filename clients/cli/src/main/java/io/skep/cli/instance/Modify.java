@@ -85,7 +85,7 @@ public final class Modify implements Runnable {
     // Variables travel with an instruction, and are set in the process.
     if (!((activated.isEmpty() ? moved : activated).path(0) instanceof ObjectNode first))
       throw new Problem.Misuse(
-          "Expected variables only with --move or --activate. To set variables alone, use 'skep set'");
+          "Expected variables only with --move or --activate. To set variables alone, use 'skep instance set'");
     first.putArray("variableInstructions").addObject().set("variables", values.read());
     return body;
   }

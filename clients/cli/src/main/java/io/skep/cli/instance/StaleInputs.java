@@ -73,9 +73,9 @@ record StaleInputs(Server server, Output output) {
             && !element.incidents().isEmpty();
     return Stream.of(
         isRetryable
-            ? "%s To evaluate the mapping again, use 'skep retry %s --current-inputs'"
+            ? "%s To evaluate the mapping again, use 'skep incident retry %s --current-inputs'"
                 .formatted(kept, element.incidents().getFirst().incidentKey())
-            : "%s To change it, use 'skep set %s --local -s %s=VALUE'"
+            : "%s To change it, use 'skep instance set %s --local -s %s=VALUE'"
                 .formatted(kept, input.scopeKey(), input.name()));
   }
 

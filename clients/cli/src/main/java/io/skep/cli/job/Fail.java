@@ -91,7 +91,7 @@ public final class Fail implements Runnable {
     } catch (Problem.Refusal e) {
       if (!e.isNotFound()) throw e;
       throw new Problem(
-          "Expected an open job with the key %d, but there is none. 'skep jobs' lists them"
+          "Expected an open job with the key %d, but there is none. 'skep job list' lists them"
               .formatted(key),
           e);
     }

@@ -38,7 +38,7 @@ public final class Job implements Runnable {
     var job = new Search("jobs").where("jobKey", key).first(server, io.skep.api.model.Job::new);
     if (job == null)
       throw new Problem(
-          "Expected a job with the key %d, but there is none. 'skep jobs' lists them"
+          "Expected a job with the key %d, but there is none. 'skep job list' lists them"
               .formatted(key));
     if (output.tookJson(job)) return;
     output.say(

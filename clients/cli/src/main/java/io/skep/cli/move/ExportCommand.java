@@ -42,7 +42,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "export",
     description =
-        "Exports running instances, with their child instances, documents and models, to a file for 'skep import'. The instances keep running.")
+        "Exports running instances, with their child instances, documents and models, to a file for 'skep instance import'. The instances keep running.")
 public final class ExportCommand implements Runnable {
   private static final int MAX_TOLD = 20;
 
@@ -168,7 +168,7 @@ public final class ExportCommand implements Runnable {
                 file == null ? "" : " to " + file));
     if (result.running() > 0)
       lines.add(
-          "Not suspended, and still running here: %,d. To move instances, use 'skep import --from skep', which suspends them first"
+          "Not suspended, and still running here: %,d. To move instances, use 'skep instance import --from skep', which suspends them first"
               .formatted(result.running()));
     lines.addAll(result.losses());
     lines.forEach(line -> command.commandLine().getErr().println(Controls.shown(line)));

@@ -35,7 +35,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "import",
     description =
-        "Imports running instances and their models from a 'skep export' file or from another engine. After an interruption, run it again: nothing is imported twice.")
+        "Imports running instances and their models from a 'skep instance export' file or from another engine. After an interruption, run it again: nothing is imported twice.")
 public final class ImportCommand implements Runnable {
   @Parameters(
       arity = "0..*",
@@ -196,7 +196,7 @@ public final class ImportCommand implements Runnable {
   private void check(@Nullable SourceKind kind) {
     if (kind == null && locations.size() != 1)
       throw new Problem.Misuse(
-          "Expected one file, or --from and a source, but got %s. See skep import --help"
+          "Expected one file, or --from and a source, but got %s. See skep instance import --help"
               .formatted(locations.isEmpty() ? "neither" : locations));
     if (kind == null && locations.getFirst().matches("(?i)https?://.*"))
       throw new Problem.Misuse(

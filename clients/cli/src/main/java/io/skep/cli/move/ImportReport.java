@@ -25,7 +25,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.StringJoiner;
 
-/// Prints the progress and results of `skep import`, as text or as JSON lines.
+/// Prints the progress and results of `skep instance import`, as text or as JSON lines.
 final class ImportReport implements Observer {
   private static final int MAX_TOLD_FAULTS = 200;
 

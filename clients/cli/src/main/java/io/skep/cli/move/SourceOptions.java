@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/// The options of `skep import` that kinds of sources declare.
+/// The options of `skep instance import` that kinds of sources declare.
 final class SourceOptions {
   private final List<OptionSpec> all = new ArrayList<>();
 

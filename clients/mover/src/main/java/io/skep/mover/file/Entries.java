@@ -61,7 +61,7 @@ final class Entries implements AutoCloseable {
       line = parser.currentTokenLocation().getLineNr();
       if (token != JsonToken.START_OBJECT)
         throw fault(
-            line, "Expected a JSON object as skep export writes it, but got something else");
+            line, "Expected a JSON object as skep instance export writes it, but got something else");
       long from = parser.currentTokenLocation().getCharOffset();
       ObjectNode json = Json.MAPPER.readTree(parser);
       return new Entry(json, line, parser.currentLocation().getCharOffset() - from);
@@ -73,7 +73,7 @@ final class Entries implements AutoCloseable {
       if (reason.toLowerCase(Locale.ROOT).contains("end-of-input"))
         throw fault(at.getLineNr(), "Expected a whole entry, but " + CUT);
       throw new ClientException(
-          "%s, column %d: Expected JSON as skep export writes it, but: %s"
+          "%s, column %d: Expected JSON as skep instance export writes it, but: %s"
               .formatted(place(at.getLineNr()), at.getColumnNr(), reason),
           e);
     } catch (CharacterCodingException e) {

@@ -24,7 +24,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// A file of `skep export`, or one of nothing but instances. Only its models are held in memory;
+/// A file of `skep instance export`, or one of nothing but instances. Only its models are held in memory;
 /// its documents are unpacked into temporary files.
 public final class FileSource implements Source {
   private final String name;

@@ -1,4 +1,4 @@
-/// The file of `skep export`.
+/// The file of `skep instance export`.
 @NullMarked
 package io.skep.mover.file;
 

@@ -141,7 +141,7 @@ public final class Journal implements AutoCloseable {
       // Reported below.
     }
     throw new ClientException(
-        "Expected a journal of skep import in '%s', but it has other content. Choose another file with --journal"
+        "Expected a journal of skep instance import in '%s', but it has other content. Choose another file with --journal"
             .formatted(file));
   }
 

@@ -13,7 +13,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// `skep import --from operaton URL`, and the same for Camunda 7.
+/// `skep instance import --from operaton URL`, and the same for Camunda 7.
 public final class OperatonKind implements SourceKind {
   private static final String MODELS = "--models";
   private static final String KEY = "--correlation-key";

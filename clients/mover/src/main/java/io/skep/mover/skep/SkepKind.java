@@ -9,7 +9,7 @@ import io.skep.mover.source.Source;
 import io.skep.mover.source.SourceKind;
 import java.util.List;
 
-/// `skep import --from skep URL`.
+/// `skep instance import --from skep URL`.
 public final class SkepKind implements SourceKind {
   @Override
   public List<String> names() {

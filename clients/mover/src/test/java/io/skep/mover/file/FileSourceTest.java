@@ -94,7 +94,7 @@ class FileSourceTest {
         "\"version\":1 | \"version\":2 | line 1, $.version: Expected 1",
         "\"p\":4 | \"p\":3 | line 6, $.deployment.files[0].versions: Expected versions in ascending order",
         "/wAB | ! | line 4, $.document.base64: Expected Base64",
-        "\"format\" | \"valueType\" | line 1: Expected an instance, or the first line of skep export",
+        "\"format\" | \"valueType\" | line 1: Expected an instance, or the first line of skep instance export",
         "{\"format\" | <definitions/> | line 1, column",
         "\"documents\":1}} | \"documents\":1}} {} | line 7: Expected nothing after the end",
       })

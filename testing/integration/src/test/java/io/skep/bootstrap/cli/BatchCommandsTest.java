@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Commands that act on a filter, and `skep operations`.
+/// Commands that act on a filter, and `skep operation list`.
 @Tag("slow")
 @Tag("cli")
 class BatchCommandsTest {
@@ -59,7 +59,7 @@ class BatchCommandsTest {
     assertEquals(List.of("Cancel 3 instances? [y/N] "), skep.shell.questions);
     assertEquals(
         List.of(
-            "Started operation %s. It continues in the background: see 'skep operations %s'"
+            "Started operation %s. It continues in the background: see 'skep operation show %s'"
                 .formatted(key, key),
             "running: 1 of 3 done"),
         lines.subList(0, 2));

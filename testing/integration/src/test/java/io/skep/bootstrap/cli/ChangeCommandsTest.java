@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// `skep migrate` and `skep modify`.
+/// `skep instance migrate` and `skep instance modify`.
 @Tag("slow")
 @Tag("cli")
 class ChangeCommandsTest {

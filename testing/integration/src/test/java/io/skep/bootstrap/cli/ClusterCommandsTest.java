@@ -57,7 +57,7 @@ class ClusterCommandsTest {
     assertContains("1          COMPLETED  12,345  45   0       ", skep.ok("backups 7"));
 
     assertEquals("Deleted backup 7\n", skep.ok("backups 7 --delete"));
-    assertEquals("No backups yet. Run 'skep backup' to take one\n", skep.ok("backups"));
+    assertEquals("No backups yet. Run 'skep backup create' to take one\n", skep.ok("backups"));
 
     // Here, because the ids of backups must grow.
     skep.proxy.once("GET /actuator/backups/8", skep.patched("{'state':'FAILED'}"));

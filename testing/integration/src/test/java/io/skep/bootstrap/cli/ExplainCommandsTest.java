@@ -140,7 +140,7 @@ class ExplainCommandsTest {
     eventually(
         () ->
             assertContains(
-                "See 'skep instance ################'",
+                "See 'skep instance show ################'",
                 masked(skep.fails("start order --wait=1"))));
   }
 
@@ -160,8 +160,8 @@ class ExplainCommandsTest {
     waiting.interrupt();
     skep.ok("cancel " + two);
 
-    assertContains("does not cancel the instance. See 'skep instance " + one, interrupted.get());
-    assertContains("it was canceled. See 'skep instance " + two, canceled.get());
+    assertContains("does not cancel the instance. See 'skep instance show " + one, interrupted.get());
+    assertContains("it was canceled. See 'skep instance show " + two, canceled.get());
   }
 
   @Test

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/// `skep export` and `skep import`.
+/// `skep instance export` and `skep instance import`.
 @Tag("slow")
 @Tag("migration")
 class ImportCommandsTest {

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// `skep instance` and `skep history`.
+/// `skep instance show` and `skep instance history`.
 @Tag("slow")
 @Tag("cli")
 class InspectionCommandsTest {
@@ -93,7 +93,7 @@ class InspectionCommandsTest {
                 + flow("never", "join")));
     String key = skep.start("order");
 
-    assertContains("skep modify " + key + " --activate GATEWAY", skep.ok("instance " + key));
+    assertContains("skep instance modify " + key + " --activate GATEWAY", skep.ok("instance " + key));
   }
 
   @Test

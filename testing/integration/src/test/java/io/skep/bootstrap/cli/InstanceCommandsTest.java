@@ -167,7 +167,7 @@ class InstanceCommandsTest {
     String key = skep.start("order");
 
     assertEquals("Suspended " + key + "\n", skep.ok("suspend " + key));
-    assertContains("Suspended. Run 'skep resume " + key + "'", skep.ok("instance " + key));
+    assertContains("Suspended. Run 'skep instance resume " + key + "'", skep.ok("instance " + key));
 
     assertEquals("Resumed " + key + "\n", skep.ok("resume " + key));
     assertEquals("ACTIVE", skep.single("instances --state all", "state"));

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// `skep durations` and `skep throughput`.
+/// `skep process durations` and `skep process throughput`.
 @Tag("slow")
 @Tag("cli")
 class StatisticsCommandsTest {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// `skep status` and `skep cluster`.
+/// `skep cluster status` and `skep cluster show`.
 @Tag("slow")
 @Tag("cli")
 class StatusCommandsTest {
@@ -80,10 +80,10 @@ class StatusCommandsTest {
   @Test
   void shouldNamePartitionsWithoutALeader() {
     assertEquals(
-        "Partitions without a leader: 1, 2. Run 'skep cluster' for details.",
+        "Partitions without a leader: 1, 2. Run 'skep cluster show' for details.",
         status("follower follower healthy", "follower follower healthy").getLast());
     assertEquals(
-        "Partitions without a leader: 2. Run 'skep cluster' for details.",
+        "Partitions without a leader: 2. Run 'skep cluster show' for details.",
         status("leader follower healthy", "follower follower healthy").getLast());
   }
 
@@ -93,7 +93,7 @@ class StatusCommandsTest {
         List.of(
             "0       h:1      v        1 2",
             "1       h:1      v                        1 2",
-            "Some replicas are unhealthy. Run 'skep cluster' for details."),
+            "Some replicas are unhealthy. Run 'skep cluster show' for details."),
         status("leader leader healthy", "inactive inactive unhealthy"));
   }
 
@@ -162,7 +162,7 @@ class StatusCommandsTest {
 
         BACKUP  STATE   TAKEN  BYTES
         21      FAILED         5
-        1 of 21; skep backups shows all
+        1 of 21; skep backup list shows all
 
         Broker 1: silent
         History of partition 1: a gap from the beginning to 2020-03-01 12:00:00

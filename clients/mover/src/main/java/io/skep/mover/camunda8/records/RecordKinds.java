@@ -9,7 +9,7 @@ import io.skep.mover.source.SourceKind;
 import java.util.List;
 import java.util.Objects;
 
-/// `skep import --from records FILE...` and `--from elasticsearch URL`.
+/// `skep instance import --from records FILE...` and `--from elasticsearch URL`.
 public enum RecordKinds implements SourceKind {
   FILES {
     @Override

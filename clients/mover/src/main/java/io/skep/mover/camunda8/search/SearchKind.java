@@ -7,7 +7,7 @@ import io.skep.mover.source.Source;
 import io.skep.mover.source.SourceKind;
 import java.util.List;
 
-/// `skep import --from camunda8 URL`.
+/// `skep instance import --from camunda8 URL`.
 public final class SearchKind implements SourceKind {
   @Override
   public List<String> names() {
