@@ -48,7 +48,7 @@ export const businessFilter = (text: string) => (/[*?]/.test(text) ? { $like: te
  * against `filter-corpus.jsonl`, so a change has to be made in both.
  */
 export function variableFilter(term: string): VariableFilter {
-  const refusal: Refusal = (expected, advice = '') => new Error(`Expected ${expected}, but got '${term}'.${advice}`);
+  const refusal: Refusal = (expected, advice = '') => new Error(`Cannot read '${term}'. Use ${expected}.${advice}`);
   const [, before = '', sign = '', after = ''] = COMPARISON.exec(trim(term)) ?? [];
   const [typed, operator] = [trim(before), sign === '==' ? '=' : sign];
   if (!typed)

@@ -6,7 +6,7 @@ const ORDER = ['>', '>=', '<', '<='];
 const UNEQUAL = ['!='];
 const WIDE = [...UNEQUAL, ...ORDER];
 const ANY = ['=', ...WIDE];
-const ONE_CONDITION = 'one condition with one value; enter further conditions separately, and all must hold';
+const ONE_CONDITION = 'one entry per condition, with one value each';
 const DATE = 'a date or a time as it is stored, such as 2026-03-01 or 2026-03-01T12:00';
 
 const RULES: [operators: string[], suspect: RegExp, expected: string][] = [

@@ -239,7 +239,7 @@ test('should find by key, business id and variable, and say what it does not und
   await page.keyboard.press('Enter');
   await page
     .getByRole('alert')
-    .getByText(/Expected a variable as name=value.*amount=>5/)
+    .getByText(/amount=>5.*Use a variable as name=value/)
     .waitFor();
 
   await button(page, 'More filters').click();

@@ -43,7 +43,8 @@ function resultOf(term) {
     const filter = variableFilter(term);
     return { term, filter, reading: describeVariable(filter) };
   } catch (error) {
-    return { term, error: error.message };
+    // The corpus has the command line's word for an entry.
+    return { term, error: error.message.replace('Use one entry per', 'Use one --where per') };
   }
 }
 

@@ -51,7 +51,7 @@ test('should say what is not understood', () => {
     'a="b',
     'a>1 and b=2',
   ])
-    assert.throws(() => readTerm(text), /Expected .*, but got/, text);
+    assert.throws(() => readTerm(text), /Cannot read .*Use /s, text);
 });
 
 test('should refuse dates, amounts and phrases that would be compared as mere text', () => {
@@ -85,7 +85,7 @@ test('should refuse dates, amounts and phrases that would be compared as mere te
     '$.state!=*',
     'state!=「paid」',
   ])
-    assert.throws(() => variableFilter(text), /Expected .*, but got/, text);
+    assert.throws(() => variableFilter(text), /Cannot read .*Use /s, text);
   for (const text of [
     'rate>1.125',
     'rate>0.500',
@@ -127,7 +127,7 @@ test('should understand or refuse any text, and find any text in quotes', () => 
     try {
       filter = readTerm(text)?.kind === 'variable' && variableFilter(text);
     } catch (error) {
-      assert.match(error.message, /^Expected /, said);
+      assert.match(error.message, /^Cannot read /, said);
     }
     if (!filter) continue;
     const [[operator, operand]] = Object.entries(filter.value);
@@ -158,7 +158,7 @@ test('should never read two conditions as one', () => {
   for (let round = 0; round < 2000; round++) {
     const text = condition() + any(' and ', ' OR ', ',', ', ', ';', ' && ', '&', '||', ' ', '\n') + condition();
 
-    assert.throws(() => variableFilter(text), /Expected .*, but got/, `SEED=${seed}: ${text}`);
+    assert.throws(() => variableFilter(text), /Cannot read .*Use /s, `SEED=${seed}: ${text}`);
   }
 });
 

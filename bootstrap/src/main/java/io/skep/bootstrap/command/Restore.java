@@ -37,8 +37,8 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/// One planned restore, for `skep restore`, `skep backup verify` and a broker that restores when
-/// it starts. Methods fail with an [IOException] whose message says what is wrong.
+/// One planned restore, for `skep restore`, `skep backup verify` and a broker that restores when it
+/// starts. Methods fail with an [IOException] whose message says what is wrong.
 final class Restore {
   private final StoredBackups store;
   private final RestorePlan plan;

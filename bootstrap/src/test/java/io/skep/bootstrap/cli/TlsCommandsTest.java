@@ -95,7 +95,7 @@ class TlsCommandsTest {
 
     assertEquals(2, result.code());
     assertEquals(
-        "Expected certificates in 'missing.pem' of --ca, but there is no such file or directory",
+        "Cannot read certificates in 'missing.pem' of --ca: there is no such file or directory",
         result.err().strip());
   }
 

@@ -65,7 +65,7 @@ public final class Connection implements AutoCloseable {
       // Reported below.
     }
     throw new ClientException.Misuse(
-        "Expected an address such as %s, but got '%s'".formatted(example, text));
+        "'%s' is not an address. Use one such as %s".formatted(text, example));
   }
 
   public URI base() {

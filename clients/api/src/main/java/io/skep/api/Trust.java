@@ -36,7 +36,7 @@ public record Trust(String file, String setting) {
   /// @throws ClientException.Misuse if the file cannot be read or has no certificates
   public @Nullable SSLContext context() {
     if (file.isEmpty()) return null;
-    String expected = "Expected certificates in '%s' of %s, but %s";
+    String problem = "Cannot read certificates in '%s' of %s: %s";
     try (InputStream in = new ByteArrayInputStream(unmarked(Files.readAllBytes(Path.of(file))))) {
       KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
       store.load(null, null);
@@ -53,10 +53,9 @@ public record Trust(String file, String setting) {
       context.init(null, trust.getTrustManagers(), null);
       return context;
     } catch (IOException e) {
-      throw new ClientException.Misuse(
-          expected.formatted(file, setting, ClientException.reason(e)));
+      throw new ClientException.Misuse(problem.formatted(file, setting, ClientException.reason(e)));
     } catch (GeneralSecurityException | InvalidPathException e) {
-      throw new ClientException.Misuse(expected.formatted(file, setting, e.getMessage()));
+      throw new ClientException.Misuse(problem.formatted(file, setting, e.getMessage()));
     }
   }
 

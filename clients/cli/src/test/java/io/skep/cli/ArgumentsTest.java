@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.cli.Shell.Result;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,6 +16,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ArgumentsTest {
   @AutoClose private final StubServer server = new StubServer();
   private final Shell shell = new Shell(server);
+
+  private static final Pattern ADVICE = Pattern.compile("\\b(Add|add|Use|use) ");
 
   private String errorOf(String line) {
     Result result = shell.run(line);
@@ -28,32 +31,37 @@ class ArgumentsTest {
       delimiter = '|',
       textBlock =
           """
-          start order -v [1]                     | Expected variables as a JSON object
-          start order -v {                       | Expected variables as a JSON object
-          start order -v @/not/there             | Expected variables in '/not/there'
-          start order -s =1                      | Expected NAME=VALUE
-          set 5                                  | Expected variables to set
-          cancel five                            | Expected a whole number
-          cancel -y --tag a --incidents=         | Expected true or false after --incidents=
-          instance a^b                           | expected a whole number
-          start a --process-version 0            | Expected a version of 1 or higher
-          instnces                               | Did you mean: skep instance list
-          deploy /not/there                      | read '/not/there', but there is no such file
-          status --address ftp://x               | Expected an address such as
-          task 7 --due Friday                    | Expected --due to be a time, but got 'Friday'
-          throughput --last=week                 | Expected --last such as
-          throughput --every=0s                  | Expected --every such as
-          throughput --from=monday               | Expected --from such as
-          throughput --version=1                 | Expected a process ID with --version
-          throughput --from=2026-01-01 --last=1d | Expected either
-          import                                 | Expected one file, or --from
-          import http://127.0.0.1                | Specify the type of source
+          start order -v [1]                     | Write the variables as a JSON object
+          start order -v {                       | Write the variables as a JSON object
+          start order -v @/not/there             | Cannot read the variables in '/not/there'
+          start order -s =1                      | Use NAME=VALUE
+          instance set 5                         | Add the variables to set
+          instance cancel five                   | To select by process, use --process ID
+          cancel -y --tag a --incidents=         | Add true or false after --incidents=
+          instance a^b                           | is not a verb
+          instance --json a^b                    | is not a key
+          history a^b                            | is not a whole number
+          start a --process-version 0            | Use a version of 1 or higher
+          instnce                                | Did you mean: skep instance show
+          deploy /not/there                      | read '/not/there': there is no such file
+          status --address ftp://x               | is not an address
+          task set 7 --due Friday                | option '--due': 'Friday' is not a time
+          throughput --last=week                 | option '--last': 'week' is not a duration
+          throughput --every=0s                  | option '--every': use a duration above 0
+          throughput --from=monday               | option '--from': 'monday' is not a time
+          throughput --version=1                 | Add a process ID to use --version
+          throughput --from=2026-01-01 --last=1d | Use either --from or --last
+          worker list --last 90s                 | Use whole minutes
+          instance list a --process b            | Use either PROCESS or --process
+          instance list -w a=1,b=2               | Use one --where per condition
+          import                                 | Name one file, or use --from
+          import http://127.0.0.1                | Add the type of source
           import --from nothing x                | Expected one of skep
-          import --from skep x --suspend-source --delete-source | but got both
+          import --from skep x --suspend-source --delete-source | not both
           import f --process=                    | one is empty
-          import f --allow-gaps                  | Expected --allow-gaps only with --from records
+          import f --allow-gaps                  | Use --allow-gaps only with --from records
           import --from skep x --index-prefix z  | with --from elasticsearch
-          export 1 --process p                   | but got both
+          export 1 --process p                   | not both
           export --state completed               | running instances
           """)
   void shouldSayWhatIsWrong(String line, String message) {
@@ -95,7 +103,7 @@ class ArgumentsTest {
   void shouldRejectIncompleteOrConflictingArguments(String line) {
     String error = errorOf(line);
 
-    assertTrue(error.startsWith("Expected"), error);
+    assertTrue(ADVICE.matcher(error).find(), error);
   }
 
   @Test
@@ -138,6 +146,6 @@ class ArgumentsTest {
   void shouldRejectASelectionThatMayBeAnAccident(String line) {
     String error = errorOf(line);
 
-    assertTrue(error.startsWith("Expected"), error);
+    assertTrue(ADVICE.matcher(error).find(), error);
   }
 }

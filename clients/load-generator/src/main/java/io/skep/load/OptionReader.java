@@ -7,6 +7,7 @@ import io.skep.load.Options.UsageException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.format.DateTimeParseException;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -106,8 +107,8 @@ final class OptionReader {
         target,
         userTasks(scenario, target),
         pace(),
-        Duration.ofSeconds(number("--warm-up", 10, 0, DAY_SECONDS)),
-        Duration.ofSeconds(number("--duration", 20, 1, DAY_SECONDS)),
+        duration("--warm-up", 10, 0),
+        duration("--duration", 20, 1),
         streaming,
         number(
             "--variables-bytes",
@@ -117,6 +118,26 @@ final class OptionReader {
         process(),
         file("--json"),
         file("--plot"));
+  }
+
+  /// Reads whole seconds: `90s`, `1h30m` or `PT2M` as the client commands do, or a plain number.
+  private Duration duration(String name, int usualSeconds, int leastSeconds) {
+    String text = given.getOrDefault(name, "");
+    if (!text.matches("(?s).*\\p{L}.*"))
+      return Duration.ofSeconds(number(name, usualSeconds, leastSeconds, DAY_SECONDS));
+    String iso =
+        text.startsWith("P") ? text : text.replaceFirst("^(\\d+d)?", "P$1T").replaceFirst("T$", "");
+    try {
+      Duration duration = Duration.parse(iso);
+      long seconds = duration.toSeconds();
+      if (duration.toNanosPart() == 0 && seconds >= leastSeconds && seconds <= DAY_SECONDS)
+        return duration;
+    } catch (DateTimeParseException _) {
+      // Reported below.
+    }
+    throw new UsageException(
+        "Use whole seconds from %ds to 1d for %s, such as 30s or 5m, not '%s'"
+            .formatted(leastSeconds, name, text));
   }
 
   private Scenario scenario() {

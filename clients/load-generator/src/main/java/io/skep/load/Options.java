@@ -90,8 +90,8 @@ record Options(
         --rest-address HOST:PORT
                               REST API address for the user task. Only for --scenario realistic over
                               gRPC, where --address requires it (127.0.0.1:8080)
-        --duration SECONDS    Measurement time (20)
-        --warm-up SECONDS     Warm-up time before the measurement (10)
+        --duration DURATION   Measurement time (20s)
+        --warm-up DURATION    Warm-up time before the measurement (10s)
         --in-flight N         Concurrent operations (64); with --rate, their maximum (4096)
         --rate N              Start N operations per second. Latency is measured from when an operation
                               was scheduled, even if it started later. Without --rate, an operation

@@ -41,6 +41,13 @@ class OptionReaderTest {
   }
 
   @Test
+  void shouldReadDurationsWithUnits() {
+    assertEquals(Duration.ofMinutes(90), read("--duration 1h30m").duration());
+    assertEquals(Duration.ofDays(1), read("--duration 1d").duration());
+    assertEquals(Duration.ofSeconds(5), read("--warm-up PT5S").warmUp());
+  }
+
+  @Test
   void shouldTakeValuesInBothForms() {
     // when
     Options options =
@@ -92,7 +99,7 @@ class OptionReaderTest {
         "--address a:x | Expected a port from 1 to 65535 for --address, but got 'x'",
         "--address a:65536 | Expected a port from 1 to 65535 for --address, but got '65536'",
         "--duration 0 | Expected a number from 1 to 86400 for --duration, but got '0'",
-        "--warm-up 1s | Expected a number from 0 to 86400 for --warm-up, but got '1s'",
+        "--warm-up 2d | Use whole seconds from 0s to 1d for --warm-up, such as 30s or 5m, not '2d'",
         "--in-flight 0 | Expected a number from 1 to 100000 for --in-flight, but got '0'",
         "--rate NaN | Expected operations per second, 0.01 to 1000000, for --rate, but got 'NaN'",
         "--rate 0 | Expected operations per second, 0.01 to 1000000, for --rate, but got '0'",

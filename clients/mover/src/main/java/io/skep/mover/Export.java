@@ -18,7 +18,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// One run of `skep instance export`: instances with their documents, then the models that they need.
+/// One run of `skep instance export`: instances with their documents, then the models that they
+/// need.
 public final class Export {
   /// An instance is whole in memory until it is written, and may have megabytes.
   private static final Pipeline PIPELINE = new Pipeline(1, 8);

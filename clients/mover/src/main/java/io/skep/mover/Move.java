@@ -28,8 +28,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// One run of `skep instance import`: models, then buffered messages, then instances. It can be repeated,
-/// and then does what is left.
+/// One run of `skep instance import`: models, then buffered messages, then instances. It can be
+/// repeated, and then does what is left.
 public final class Move {
   private static final Pipeline IN_BATCHES = new Pipeline(50, 6);
   private static final Pipeline ONE_BY_ONE = new Pipeline(1, 16);

@@ -103,7 +103,7 @@ class ErasureTest {
           told.startsWith("0\nWould erase 2 instances\nStill running, and not erased: 1 instance"),
           told);
       assertTrue(
-          unconfirmed.startsWith("2\nPermanently erase 2 instances? Expected --yes"), unconfirmed);
+          unconfirmed.startsWith("2\nPermanently erase 2 instances? Add --yes"), unconfirmed);
       String status = api.skep("erase", "--status", "--wait");
       assertTrue(
           status.startsWith("0\n") && status.contains("have been removed from all broker files"),

@@ -90,7 +90,7 @@ public final class Directory implements Runnable {
         output.page(answer, answer.page(), AuthorizationTable.of(answer.items()), none);
       }
       default ->
-          throw new Problem.Misuse("Expected one of %s, but got '%s'".formatted(LISTS, what));
+          throw new Problem.Misuse("Cannot list '%2$s'. Use one of %1$s".formatted(LISTS, what));
     }
   }
 

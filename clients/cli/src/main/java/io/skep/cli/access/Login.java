@@ -77,9 +77,7 @@ public final class Login implements Runnable {
     String header = login.current();
     if (header == null) header = login.renew(null);
     if (header == null)
-      throw new Problem(
-          "Expected a sign-in at %s, but there is none. Run 'skep login'"
-              .formatted(login.server()));
+      throw new Problem("You are not signed in at %s. Run 'skep login'".formatted(login.server()));
     output.say("%s", header.substring(header.indexOf(' ') + 1));
   }
 
@@ -88,15 +86,14 @@ public final class Login implements Runnable {
     var providers = ways.providers().stream().filter(SignInProvider::hasIssuer).toList();
     if (providers.isEmpty())
       throw new Problem(
-          "Expected %s to name the issuer of an identity provider, but %s"
-              .formatted(login.server(), otherWay(ways)));
+          "Cannot sign in at %s, because %s".formatted(login.server(), otherWay(ways)));
     if (providerId == null && providers.size() == 1) return providers.getFirst();
     for (var provider : providers) if (provider.id().equals(providerId)) return provider;
     throw new Problem(
-        "Expected --provider with one of %s, but got %s"
+        "Add --provider with one of %s%s"
             .formatted(
                 String.join(", ", providers.stream().map(SignInProvider::id).toList()),
-                providerId == null ? "none" : "'" + providerId + "'"));
+                providerId == null ? "" : ", not '" + providerId + "'"));
   }
 
   private static String otherWay(SignInMethods ways) {

@@ -65,7 +65,7 @@ record OwnerArgument(Kind kind, String id) {
         return new OwnerArgument(kind, parts[1]);
     List<String> forms = kinds.stream().map(kind -> kind.word() + ":ID").toList();
     throw new Problem.Misuse(
-        "Expected one of %s, but got '%s'".formatted(String.join(", ", forms), text));
+        "Cannot read '%2$s'. Use one of %1$s".formatted(String.join(", ", forms), text));
   }
 
   /// One that can have permissions.
@@ -87,7 +87,7 @@ record OwnerArgument(Kind kind, String id) {
   String path() {
     // A proxy resolves these, so that the call would be about something else.
     if (id.equals(".") || id.equals(".."))
-      throw new Problem.Misuse("Expected an ID, but got '%s'".formatted(id));
+      throw new Problem.Misuse("Use another ID than '%s'".formatted(id));
     return kind.plural() + "/" + URLEncoder.encode(id, StandardCharsets.UTF_8).replace("+", "%20");
   }
 

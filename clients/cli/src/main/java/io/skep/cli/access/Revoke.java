@@ -8,7 +8,9 @@ import picocli.CommandLine.Parameters;
 
 @Command(name = "revoke", description = "Deletes an authorization.")
 public final class Revoke implements Runnable {
-  @Parameters(paramLabel = "KEY", description = "Authorization key, as listed by 'skep access explain OWNER'")
+  @Parameters(
+      paramLabel = "KEY",
+      description = "Authorization key, as listed by 'skep access explain OWNER'")
   private long key;
 
   @Mixin private ChangingServer server;

@@ -64,7 +64,7 @@ public final class Why implements Runnable {
     if (type == null) return question;
     if (permission == null)
       throw new Problem.Misuse(
-          "Expected a resource ID and a permission after the type, but one is missing. Use '*' for all resources");
+          "Add a resource ID and a permission after the type. Use '*' for all resources");
     return question
         .put("resourceType", OwnerArgument.constant(type))
         .put("resourceId", id)

@@ -42,8 +42,7 @@ public final class InstanceFilter {
     public boolean preprocess(
         Stack<String> words, CommandSpec command, ArgSpec option, Map<String, Object> parsing) {
       if ("=".equals(parsing.get("separator")) && words.peek().isBlank())
-        throw new ParameterException(
-            command.commandLine(), "Expected true or false after --incidents=, but it is empty");
+        throw new ParameterException(command.commandLine(), "Add true or false after --incidents=");
       return false;
     }
   }

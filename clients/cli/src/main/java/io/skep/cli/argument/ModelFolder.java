@@ -41,8 +41,7 @@ public final class ModelFolder {
       throws IOException {
     List<Path> found = find(folder, isModel, excluded);
     if (found.isEmpty())
-      throw new Problem.Misuse(
-          "Expected .bpmn, .dmn or .form files in '%s', but there are none".formatted(folder));
+      throw new Problem.Misuse("Found no .bpmn, .dmn or .form files in '%s'".formatted(folder));
     return found;
   }
 

@@ -45,7 +45,7 @@ public final class TimeFilter {
 
   public Period period() {
     if (from != null && last != null)
-      throw new Problem.Misuse("Expected either --from or --last, but got both");
+      throw new Problem.Misuse("Use either --from or --last, not both");
     long toMs = to == null ? System.currentTimeMillis() : time("--to", to);
     long fromMs =
         from != null
@@ -73,8 +73,7 @@ public final class TimeFilter {
   }
 
   private String key(Server server, @Nullable String process, long version) {
-    if (process == null)
-      throw new Problem.Misuse("Expected a process ID with --version, but got none");
+    if (process == null) throw new Problem.Misuse("Add a process ID to use --version");
     var found =
         new Search("process-definitions")
             .where("processDefinitionId", process)
@@ -84,7 +83,7 @@ public final class TimeFilter {
             .items();
     if (found.size() == 1) return found.getFirst().processDefinitionKey();
     throw new Problem(
-        "Expected one version %d of '%s', but %s"
+        "Cannot select version %d of '%s': %s"
             .formatted(
                 version,
                 process,

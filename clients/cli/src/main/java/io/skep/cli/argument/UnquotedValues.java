@@ -14,8 +14,7 @@ final class UnquotedValues {
   private static final Set<String> WIDE = Set.of("!=", ">", ">=", "<", "<=");
   private static final Set<String> ORDER = Set.of(">", ">=", "<", "<=");
   private static final Set<String> UNEQUAL = Set.of("!=");
-  private static final String ONE_CONDITION =
-      "one condition with one value; enter further conditions separately, and all must hold";
+  private static final String ONE_CONDITION = "one --where per condition, with one value each";
   private static final String DATE =
       "a date or a time as it is stored, such as 2026-03-01 or 2026-03-01T12:00";
 

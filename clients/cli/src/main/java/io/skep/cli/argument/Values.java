@@ -77,7 +77,7 @@ public final class Values {
     try {
       return JsonText.parse(text(Files.readAllBytes(file)));
     } catch (JsonText.Broken e) {
-      throw new Problem("Expected a JSON value, but " + e.getMessage(), e);
+      throw new Problem("Cannot read the JSON value: " + e.getMessage(), e);
     } catch (IOException e) {
       throw new Problem("Cannot read '%s': %s".formatted(file, ClientException.reason(e)), e);
     }
@@ -85,25 +85,25 @@ public final class Values {
 
   private static String[] pair(String text) {
     if (text.indexOf('=') < 1)
-      throw new Problem.Misuse("Expected NAME=VALUE, but got '%s'".formatted(text));
+      throw new Problem.Misuse("Cannot read '%s'. Use NAME=VALUE".formatted(text));
     return text.split("=", 2);
   }
 
   private static ObjectNode object(String all) {
     boolean isFile = all.startsWith("@");
     String expected =
-        "Expected variables as a JSON object "
+        "Write the variables as a JSON object "
             + (isFile ? "in '%s'".formatted(all.substring(1)) : "such as {\"amount\": 20}");
     try {
       JsonNode node = JsonText.parse(isFile ? file(all.substring(1)) : all);
       if (node instanceof ObjectNode object) return object;
       throw new Problem.Misuse(
-          "%s, but it is a JSON %s"
+          "%s: it is a JSON %s"
               .formatted(expected, node.getNodeType().name().toLowerCase(Locale.ROOT)));
     } catch (JsonText.Broken e) {
       boolean isFileName = !isFile && all.endsWith(".json");
       throw new Problem.Misuse(
-          "%s, but %s%s"
+          "%s: %s%s"
               .formatted(
                   expected, e.getMessage(), isFileName ? ". To read a file, use -v @" + all : ""));
     }
@@ -114,7 +114,7 @@ public final class Values {
       return text(Files.readAllBytes(Path.of(name)));
     } catch (IOException e) {
       throw new Problem.Misuse(
-          "Expected variables in '%s', but %s".formatted(name, ClientException.reason(e)));
+          "Cannot read the variables in '%s': %s".formatted(name, ClientException.reason(e)));
     }
   }
 
@@ -132,7 +132,7 @@ public final class Values {
     } catch (JsonText.Broken e) {
       if (!JsonText.looksLikeContainer(text)) return JsonNodeFactory.instance.textNode(text);
       throw new Problem.Misuse(
-          "Expected JSON as the value of '%s', but %s. To set a string, use --set-text %s=..."
+          "Cannot read the value of '%s' as JSON: %s. To set a string, use --set-text %s=..."
               .formatted(name, e.getMessage(), name));
     }
   }

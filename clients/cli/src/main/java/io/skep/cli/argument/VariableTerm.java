@@ -165,6 +165,7 @@ final class VariableTerm {
   }
 
   private Problem refusal(String expected, String advice) {
-    return new Problem.Misuse("Expected %s, but got '%s'.%s".formatted(expected, term, advice));
+    return new Problem.Misuse(
+        "Cannot read '%2$s'. Use %1$s.%3$s".formatted(expected, term, advice));
   }
 }

@@ -134,7 +134,7 @@ public final class Change {
   public static String[] pair(String text) {
     String[] pair = text.split("=", 2);
     if (pair.length < 2 || pair[0].isEmpty())
-      throw new Problem.Misuse("Expected SOURCE=TARGET, but got '%s'".formatted(text));
+      throw new Problem.Misuse("Cannot read '%s'. Use SOURCE=TARGET".formatted(text));
     return pair;
   }
 

@@ -52,12 +52,12 @@ public final class Confirmation implements Keyboard.User {
   public static void check(String items, boolean hasKeys, boolean hasFilter, boolean isOpen) {
     if (hasKeys == hasFilter)
       throw new Problem.Misuse(
-          "Expected either a KEY or a filter such as --process ID or --all, but got "
-              + (hasKeys ? "both" : "neither"));
+          hasKeys
+              ? "Use either a KEY or a filter, not both"
+              : "Add a KEY, or a filter such as --process ID or --all");
     if (hasFilter && isOpen)
       throw new Problem.Misuse(
-          "Expected a filter that selects some %s, but it matches all of them. Add --all to confirm"
-              .formatted(items));
+          "The filter matches all %s. Narrow it, or add --all to confirm".formatted(items));
   }
 
   public boolean isDryRun() {
@@ -95,7 +95,7 @@ public final class Confirmation implements Keyboard.User {
   public void checkCount(long count) {
     if (expected != null && expected != count)
       throw new Problem(
-          "Expected the filter to select a count of %d, but it selects %d. Nothing was changed"
+          "The filter selects %2$d, not the %1$d of --expect. Nothing was changed"
               .formatted(expected, count));
   }
 

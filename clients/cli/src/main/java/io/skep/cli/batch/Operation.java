@@ -69,7 +69,7 @@ public final class Operation {
   private void requireSuccess(BatchOperation batch, String advice) {
     if (!batch.state().equals("COMPLETED") || batch.operationsFailedCount() > 0)
       throw new Problem(
-          "Expected operation %s to succeed for all items, but it is %s%s"
+          "Operation %s did not succeed for all items. It is %s%s"
               .formatted(key, progress(batch), advice));
   }
 

@@ -54,12 +54,10 @@ public final class Operations implements Runnable {
     if (pause) calls.add("suspension");
     if (resume) calls.add("resumption");
     if (stop) calls.add("cancellation");
-    if (calls.size() > 1)
-      throw new Problem.Misuse("Expected one of --pause, --resume and --stop, but got several");
+    if (calls.size() > 1) throw new Problem.Misuse("Use only one of --pause, --resume and --stop");
     if (key == null) {
       if (await || !calls.isEmpty())
-        throw new Problem.Misuse(
-            "Expected the KEY of an operation, but got none. 'skep operation list' lists them");
+        throw new Problem.Misuse("Add the KEY of an operation. 'skep operation list' lists them");
       list();
       return;
     }

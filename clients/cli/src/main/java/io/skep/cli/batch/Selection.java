@@ -53,7 +53,7 @@ public final class Selection {
     }
     if (missing.length() > 0)
       problems.add(
-          "Expected keys of instances %s, but there is none with %s. 'skep instance list' lists them"
+          "Found no instances %s with the keys %s. 'skep instance list' lists them"
               .formatted(action == Action.DELETE ? action.which() : "that are running", missing));
     if (problems.length() > 0) throw new Problem(problems.toString());
   }
@@ -63,8 +63,7 @@ public final class Selection {
       return Long.parseLong(word);
     } catch (NumberFormatException _) {
       throw new Problem.Misuse(
-          "Expected a whole number as KEY, but got '%s'. --process ID selects by the process"
-              .formatted(word));
+          "'%s' is not a key. To select by process, use --process ID".formatted(word));
     }
   }
 }

@@ -52,7 +52,7 @@ public final class Cluster implements Runnable {
       if (!problems.isEmpty()) output.say("");
       problems.stream().distinct().forEach(problem -> output.say("%s", Table.whole(problem)));
     }
-    if (check && !isHealthy) throw new Problem("Expected a healthy cluster, but it is unhealthy");
+    if (check && !isHealthy) throw new Problem("The check failed: the cluster is unhealthy");
   }
 
   private void show(Table table) {

@@ -55,7 +55,7 @@ public final class Recover implements Runnable {
 
   private RecoveryPlan request() {
     if ((removed == null) == (zone == null))
-      throw new Problem("Expected either --remove or --zone, to name what is lost");
+      throw new Problem("Name what is lost with either --remove or --zone");
     String query = "?force=true&dryRun=" + dryRun;
     if (zone != null)
       return new RecoveryPlan(

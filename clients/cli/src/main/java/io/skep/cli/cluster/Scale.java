@@ -59,7 +59,7 @@ public final class Scale implements Runnable {
     boolean isChange = added != null || removed != null || partitions != null || replicas != null;
     if (cancel && (isChange || dryRun))
       throw new Problem(
-          "Expected --cancel without another change or --dry-run. Run them as separate commands");
+          "Use --cancel without another change or --dry-run. Run them as separate commands");
     if (cancel) cancel();
     if (isChange || dryRun) change();
     else show(follow());
@@ -67,8 +67,7 @@ public final class Scale implements Runnable {
 
   private void cancel() {
     Layout cluster = cluster();
-    if (!cluster.hasPendingChange())
-      throw new Problem("Expected a change to cancel, but none is in progress");
+    if (!cluster.hasPendingChange()) throw new Problem("There is no change to cancel");
     monitoring.send("DELETE", "/cluster/changes/" + cluster.pendingChange().id(), null);
     output.progress(
         "Canceling change %s. Finished steps are kept, so partitions may have extra replicas until the next change"
@@ -91,8 +90,7 @@ public final class Scale implements Runnable {
     Layout cluster = follow();
     show(cluster);
     if (cluster.lastChange().status().equals("CANCELLED"))
-      throw new Problem(
-          "Expected change %s to complete, but it was canceled".formatted(plan.changeId()));
+      throw new Problem("Change %s was canceled before it completed".formatted(plan.changeId()));
   }
 
   /// Node IDs are sent as numbers, which earlier releases require.
@@ -125,7 +123,8 @@ public final class Scale implements Runnable {
         Thread.sleep(LOOK_MS);
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
-        throw new Problem("Interrupted. The change continues: run 'skep cluster progress' to follow it", e);
+        throw new Problem(
+            "Interrupted. The change continues: run 'skep cluster progress' to follow it", e);
       }
     }
   }
@@ -179,6 +178,8 @@ public final class Scale implements Runnable {
         cluster.slots().count(),
         owners,
         count,
-        owners < count ? ". To use all, run 'skep cluster scale --partitions %d'".formatted(count) : "");
+        owners < count
+            ? ". To use all, run 'skep cluster scale --partitions %d'".formatted(count)
+            : "");
   }
 }

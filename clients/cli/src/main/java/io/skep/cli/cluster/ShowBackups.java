@@ -79,8 +79,7 @@ public final class ShowBackups implements Runnable, Keyboard.User {
 
   private BackupStoreAccess.Opener opener =
       _ -> {
-        throw new Problem(
-            "Expected the program 'skep' to read a backup store, but this is only its client");
+        throw new Problem("Use the program 'skep' to read a backup store. This is only its client");
       };
 
   private @Nullable BackupStoreAccess store;
@@ -97,14 +96,13 @@ public final class ShowBackups implements Runnable, Keyboard.User {
 
   @Override
   public void run() {
-    if (delete && check)
-      throw new Problem.Misuse("Expected either --check or --delete, but got both");
+    if (delete && check) throw new Problem.Misuse("Use either --check or --delete, not both");
     if (ranges && (id != null || delete || check))
-      throw new Problem.Misuse("Expected --ranges without an ID, --check or --delete");
+      throw new Problem.Misuse("Use --ranges without an ID, --check or --delete");
     if (erasures && (id != null || delete || check || ranges))
-      throw new Problem.Misuse("Expected --erasures without an ID, --ranges, --check or --delete");
+      throw new Problem.Misuse("Use --erasures without an ID, --ranges, --check or --delete");
     if (cluster != null && id != null)
-      throw new Problem.Misuse("Expected either the ID of a backup or --cluster, but got both");
+      throw new Problem.Misuse("Use either the ID of a backup or --cluster, not both");
     if (isDryRun && !delete) throw new Problem.Misuse("Use --dry-run only with --delete");
     if (isDirect || erasures || config != null) store = opener.open(config);
     if (erasures) showErasures(requireNonNull(store));
@@ -125,8 +123,7 @@ public final class ShowBackups implements Runnable, Keyboard.User {
   }
 
   private void delete() {
-    if (id == null)
-      throw new Problem.Misuse("Expected the ID of the backup to delete, but got none");
+    if (id == null) throw new Problem.Misuse("Add the ID of the backup to delete");
     if (isDryRun) {
       preview(List.of(new StoredBackup(send("GET", "/backups/" + id))));
       return;
@@ -139,8 +136,7 @@ public final class ShowBackups implements Runnable, Keyboard.User {
     List<StoredBackup> backups = backups();
     if (!backups.getFirst().foreign() && store == null)
       throw new Problem(
-          "Expected another cluster, but %s is the one that answers. Delete its backups by their IDs"
-              .formatted(cluster));
+          "%s is the cluster that answers. Delete its backups by their IDs".formatted(cluster));
     if (isDryRun) {
       preview(backups);
       return;
@@ -165,8 +161,7 @@ public final class ShowBackups implements Runnable, Keyboard.User {
   }
 
   private void check() {
-    if (id == null)
-      throw new Problem.Misuse("Expected the ID of the backup to check, but got none");
+    if (id == null) throw new Problem.Misuse("Add the ID of the backup to check");
     showComplete(new StoredBackup(send("POST", "/backups/" + id + "/check")), output);
   }
 
@@ -177,7 +172,7 @@ public final class ShowBackups implements Runnable, Keyboard.User {
             .toList();
     if (cluster != null && backups.isEmpty())
       throw new Problem(
-          "Expected backups of cluster %s, but the store has none. 'skep backup list' lists the clusters"
+          "The store has no backups of cluster %s. 'skep backup list' lists the clusters"
               .formatted(cluster));
     return backups;
   }
@@ -245,7 +240,7 @@ public final class ShowBackups implements Runnable, Keyboard.User {
     // The table cuts it short.
     String reason = backup.failureReason();
     throw new Problem(
-        "Expected backup %s to be complete, but it is %s%s"
+        "Backup %s is not complete. It is %s%s"
             .formatted(backup.backupId(), state, reason.isEmpty() ? "" : ": " + reason));
   }
 

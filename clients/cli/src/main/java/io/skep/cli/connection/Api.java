@@ -75,7 +75,7 @@ final class Api {
       return response;
     } catch (ConnectException e) {
       throw new Problem(
-          "Expected a gateway at %s, but it is unreachable. Start one with 'skep broker', or set another address with %s"
+          "No gateway is reachable at %s. Start one with 'skep broker', or set another address with %s"
               .formatted(base, options),
           e);
     } catch (IOException e) {
@@ -99,16 +99,16 @@ final class Api {
   /// Describes a failed exchange, with a hint if TLS may be the cause.
   static String connectionFailure(URI base, IOException failure) {
     if (failure instanceof HttpConnectTimeoutException)
-      return "Expected a connection to %s within %d s, but it timed out. Check the address and the network, or try again"
+      return "The connection to %s timed out after %d s. Check the address and the network, or try again"
           .formatted(base, CONNECT.toSeconds());
     String reason = Table.printable(String.valueOf(failure.getMessage()));
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       if (!(cause instanceof CertificateException)) continue;
-      return "Expected a trusted certificate for this host at %s, but it was rejected: %s%nCheck the host name. If the server uses your own certificate, add --ca FILE"
+      return "The certificate of %s is not trusted for this host: %s%nCheck the host name. If the server uses your own certificate, add --ca FILE"
           .formatted(base, reason);
     }
     if (failure instanceof SSLException)
-      return "Expected a TLS connection to %s, but it failed: %s%nIf the server does not use TLS, use an address with http://"
+      return "The TLS connection to %s failed: %s%nIf the server does not use TLS, use an address with http://"
           .formatted(base, reason);
     // A TLS server closes a plain connection without a response.
     if ("http".equalsIgnoreCase(base.getScheme()) && reason.contains("received no bytes"))
@@ -118,7 +118,7 @@ final class Api {
   }
 
   private String elsewhere(String found) {
-    return "Expected %s at %s, but %s. Set another address with %s"
+    return "Cannot use %s at %s: %s. Set another address with %s"
         .formatted(
             root.equals("/actuator") ? "the Monitoring API" : "the REST API", base, found, options);
   }
@@ -127,12 +127,13 @@ final class Api {
     String type = response.contentType();
     if (response.body().length > 0 && !type.contains("json"))
       throw new Problem(
-          "Expected the REST API of a gateway at %s, but got status %d and %s"
+          "%s is not the REST API of a gateway: it responded with status %d and %s. Check the address"
               .formatted(base, response.status(), type.isEmpty() ? "no content type" : type));
     try {
       return response.json();
     } catch (IOException e) {
-      throw new Problem("Expected JSON from %s, but: %s".formatted(base, e.getMessage()), e);
+      throw new Problem(
+          "The response of %s is not valid JSON: %s".formatted(base, e.getMessage()), e);
     }
   }
 

@@ -33,7 +33,7 @@ public final class ChangingServer extends Server {
     if (READS.stream().anyMatch(request.path()::endsWith)) return request;
     if (key.isBlank() || !key.matches("[ -~]{1,%d}".formatted(MAX_LENGTH)))
       throw new Problem.Misuse(
-          "Expected 1 to %d printable ASCII characters for --idempotency-key, but got '%s'"
+          "Use 1 to %d printable ASCII characters for --idempotency-key, not '%s'"
               .formatted(MAX_LENGTH, key));
     changes++;
     return request.with("Idempotency-Key", changes == 1 ? key : key + "#" + changes);

@@ -21,7 +21,7 @@ public record DeviceFlow(String issuer, String clientId, String scope, String au
     String start = provider.path("device_authorization_endpoint").asText("");
     if (start.isEmpty())
       throw new Problem(
-          "Expected %s to offer the device flow, but it does not. Enable it at the identity provider, or set SKEP_TOKEN"
+          "%s does not offer the device flow. Enable it at the identity provider, or set SKEP_TOKEN"
               .formatted(issuer));
     JsonNode codes;
     try {
@@ -30,7 +30,7 @@ public record DeviceFlow(String issuer, String clientId, String scope, String au
               start, Map.of("client_id", clientId, "scope", scope, "audience", audience));
     } catch (Denial e) {
       throw new Problem(
-          "Expected a public client '%s' that may use the device flow; use --client-id to choose another. %s"
+          "The client '%s' must be public and allow the device flow. Use --client-id to choose another. %s"
               .formatted(clientId, e.getMessage()),
           e);
     }
@@ -68,7 +68,7 @@ public record DeviceFlow(String issuer, String clientId, String scope, String au
         else if (!e.code().equals("authorization_pending")) throw e;
       }
     }
-    throw new Problem("Expected the code to be confirmed, but it has expired. Try again");
+    throw new Problem("The code has expired before it was confirmed. Try again");
   }
 
   private static void pause(Duration time) {

@@ -60,14 +60,12 @@ public final class IdentityProvider {
         throw new Denial(body.path("error").asText(), body.path("error_description").asText(""));
       if (response.isSuccess()) return body;
       throw new Problem(
-          "Expected an identity provider at %s, but got status %d"
-              .formatted(url, response.status()));
+          "The identity provider at %s responded with status %d".formatted(url, response.status()));
     } catch (IllegalArgumentException e) {
-      throw new Problem(
-          "Expected the address of an identity provider, but got '%s'".formatted(url), e);
+      throw new Problem("'%s' is not the address of an identity provider".formatted(url), e);
     } catch (IOException e) {
-      String reason = e.getMessage() == null ? "it is unreachable" : "got: " + e.getMessage();
-      throw new Problem("Expected an identity provider at %s, but %s".formatted(url, reason), e);
+      String reason = e.getMessage() == null ? "it is unreachable" : e.getMessage();
+      throw new Problem("Cannot use the identity provider at %s: %s".formatted(url, reason), e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new Problem("Interrupted while waiting for %s".formatted(url), e);

@@ -41,7 +41,7 @@ public final class TokenFile {
   /// @throws Problem if the file cannot be written
   @Nullable Tokens update(String name, UnaryOperator<@Nullable Tokens> change) {
     if (file == null)
-      throw new Problem("Expected HOME or XDG_CONFIG_HOME for storing tokens, but neither is set");
+      throw new Problem("Set HOME or XDG_CONFIG_HOME, so that tokens can be stored");
     Path lock = file.resolveSibling("tokens.lock");
     Path folder = file.resolveSibling(".").normalize();
     try {
@@ -59,7 +59,7 @@ public final class TokenFile {
         return changed;
       }
     } catch (IOException e) {
-      throw new Problem("Expected to write %s, but that failed: %s".formatted(file, e), e);
+      throw new Problem("Cannot write %s: %s".formatted(file, e), e);
     }
   }
 

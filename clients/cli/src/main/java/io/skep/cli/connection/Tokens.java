@@ -30,7 +30,7 @@ public record Tokens(
   Tokens with(JsonNode answer) {
     String token = answer.path("access_token").asText("");
     if (!token.matches("[!-~]+"))
-      throw new Problem("Expected an access token from %s, but got none".formatted(tokenUrl));
+      throw new Problem("The response of %s has no access token".formatted(tokenUrl));
     long seconds = Math.min(answer.path("expires_in").asLong(USUAL_SECONDS), Integer.MAX_VALUE);
     return new Tokens(
         token,

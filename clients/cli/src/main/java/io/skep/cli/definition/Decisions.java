@@ -111,8 +111,7 @@ public final class Decisions implements Runnable {
             .all(server, DecisionInstance::new);
     if (found.isEmpty())
       throw new Problem(
-          "Expected an evaluation with the key %s, but there is none. 'skep decision list' lists them"
-              .formatted(key));
+          "No evaluation has the key %s. 'skep decision list' lists them".formatted(key));
     var items = found.stream().sorted(Comparator.comparingInt(Decisions::number)).toList();
     ObjectNode answer = Json.object().set("items", Json.array(items));
     items.forEach(this::addDetails);

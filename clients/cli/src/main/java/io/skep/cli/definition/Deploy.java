@@ -46,8 +46,7 @@ public final class Deploy implements Runnable {
       try {
         upload.file("resources", file.getFileName().toString(), Files.readAllBytes(file));
       } catch (IOException e) {
-        throw new Problem.Misuse(
-            "Expected to read '%s', but %s".formatted(file, ClientException.reason(e)));
+        throw new Problem.Misuse("Cannot read '%s': %s".formatted(file, ClientException.reason(e)));
       }
     }
     var answer = send(upload, all);
@@ -109,8 +108,7 @@ public final class Deploy implements Runnable {
         if (Files.isDirectory(file)) all.addAll(ModelFolder.list(file, ModelFolder::isModel, null));
         else all.add(file);
       } catch (IOException e) {
-        throw new Problem.Misuse(
-            "Expected to list '%s', but %s".formatted(file, ClientException.reason(e)));
+        throw new Problem.Misuse("Cannot list '%s': %s".formatted(file, ClientException.reason(e)));
       }
     }
     return all;

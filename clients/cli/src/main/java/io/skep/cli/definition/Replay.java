@@ -110,7 +110,7 @@ public final class Replay implements Runnable {
   public void run() {
     int usualLimit = failsOnDifference ? Integer.MAX_VALUE : USUAL_LIMIT;
     int limit = givenLimit == null ? usualLimit : givenLimit;
-    if (limit < 1) throw new Problem.Misuse("Expected --limit to be 1 or more, but got " + limit);
+    if (limit < 1) throw new Problem.Misuse("Use a --limit of 1 or more, not " + limit);
     ObjectNode request = request();
     var report = new ReplayReport(instances.stream().distinct().count());
     try {
@@ -139,11 +139,10 @@ public final class Replay implements Runnable {
               .put("name", model.getFileName().toString())
               .put("content", Base64.getEncoder().encodeToString(Files.readAllBytes(model)));
       } catch (IOException e) {
-        throw new Problem.Misuse(
-            "Expected to read '%s', but %s".formatted(file, ClientException.reason(e)));
+        throw new Problem.Misuse("Cannot read '%s': %s".formatted(file, ClientException.reason(e)));
       }
     }
-    if (upload.isEmpty()) throw new Problem.Misuse("Expected .bpmn or .dmn files, but found none");
+    if (upload.isEmpty()) throw new Problem.Misuse("Found no .bpmn or .dmn files");
     if (scenario != null)
       stubReader
           .apply(scenario)

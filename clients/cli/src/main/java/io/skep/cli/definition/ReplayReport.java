@@ -175,9 +175,8 @@ final class ReplayReport {
   void requireNoDifference(boolean allowsUnusedFiles) {
     long same = countOf(Outcome.SAME);
     long different = total() - same - countOf(Outcome.NOT_REPLAYABLE);
-    if (different > 0)
-      throw new Problem("Expected no difference, but found one in " + instances(different));
-    if (same == 0) throw new Problem("Expected to compare instances, but none could be replayed");
+    if (different > 0) throw new Problem("Found a difference in " + instances(different));
+    if (same == 0) throw new Problem("No instance could be replayed, so nothing was compared");
     if (byDescription.values().stream().noneMatch(Sum::hasPassed)) {
       Sum unused =
           groupsOf(Outcome.SAME).stream()
@@ -186,11 +185,11 @@ final class ReplayReport {
               .orElse(null);
       if (unused == null)
         throw new Problem(
-            "Expected to test the change, but no instance uses a process or decision of the files");
+            "The change was not tested: no instance uses a process or decision of the files");
       if (!allowsUnusedFiles) throw new Problem(unused.first.description());
     }
     if (unmatched() > 0)
-      throw new Problem("Expected to compare all instances, but " + describeUnmatched());
+      throw new Problem("Not all instances were compared: " + describeUnmatched());
     long unknown =
         groupsOf(Outcome.NOT_REPLAYABLE).stream()
             .filter(sum -> !OUTSIDE_MODEL.contains(sum.first.obstacle()))
@@ -198,7 +197,7 @@ final class ReplayReport {
             .sum();
     if (unknown > 0)
       throw new Problem(
-          "Expected to compare all instances, but %s could not be replayed. Select others with --since, --version or --instance"
+          "%s could not be replayed. Select others with --since, --version or --instance"
               .formatted(instances(unknown)));
   }
 

@@ -61,10 +61,9 @@ public final class Resources implements Runnable {
 
   @Override
   public void run() {
-    if (key == null && to != null)
-      throw new Problem.Misuse("Expected --download KEY with --to, but it is missing");
+    if (key == null && to != null) throw new Problem.Misuse("Add --download KEY to use --to");
     if (key != null && (id != null || kind != null))
-      throw new Problem.Misuse("Expected either --download KEY or a filter, but got both");
+      throw new Problem.Misuse("Use either --download KEY or a filter, not both");
     if (key == null) list();
     else download("/deployed-files/" + key);
   }
@@ -72,7 +71,7 @@ public final class Resources implements Runnable {
   private void list() {
     if (kind != null && !KINDS.contains(kind.toLowerCase(Locale.ROOT)))
       throw new Problem.Misuse(
-          "Expected one of %s as --kind, but got '%s'".formatted(String.join(", ", KINDS), kind));
+          "Unknown kind '%2$s'. Use one of %1$s".formatted(String.join(", ", KINDS), kind));
     var answer =
         new Search("deployed-files")
             .where("resourceId", id)
@@ -109,12 +108,11 @@ public final class Resources implements Runnable {
       Files.write(file, content, StandardOpenOption.CREATE_NEW);
     } catch (FileAlreadyExistsException e) {
       throw new Problem(
-          "Expected a new file, but %s already exists. Choose another with --to"
+          "%s already exists. Choose another file with --to"
               .formatted(Table.whole(file.toString())),
           e);
     } catch (IOException e) {
-      throw new Problem(
-          "Expected to write %s, but: %s".formatted(Table.whole(file.toString()), e), e);
+      throw new Problem("Cannot write %s: %s".formatted(Table.whole(file.toString()), e), e);
     }
     if (!output.tookJson(found))
       output.say("Saved %s, %d bytes", Table.whole(file.toString()), content.length);
@@ -130,7 +128,7 @@ public final class Resources implements Runnable {
       // Reported below.
     }
     throw new Problem(
-        "Expected a plain file name, but the resource is named '%s'. Choose a name with --to"
+        "The resource is named '%s', which is not a plain file name. Choose a name with --to"
             .formatted(Table.printable(resourceName)));
   }
 }

@@ -74,10 +74,10 @@ public final class Messages implements Runnable {
             || state != null
             || subscriptions
             || !scope.search("messages").filter().isEmpty()))
-      throw new Problem.Misuse("Expected either --why or a filter, but got both");
+      throw new Problem.Misuse("Use either --why or a filter, not both");
     if (subscriptions && state != null)
       throw new Problem.Misuse(
-          "Expected either --state or --subscriptions, but got both. --state applies only to messages");
+          "Use either --state or --subscriptions, not both. --state applies only to messages");
     if (!subscriptions && scope.namesPlace())
       throw new Problem.Misuse("Use --process, --instance and --element only with --subscriptions");
     if (why != null) explain(new MessageDiagnosis(server.get("/messages/" + why + "/diagnosis")));

@@ -47,7 +47,7 @@ public final class Reschedule implements Runnable {
     if (to != null && by == null) return body.put("dueDate", TimerFilter.time("--to", to));
     if (by == null || to != null)
       throw new Problem.Misuse(
-          "Expected either --to or --by, but got " + (to == null ? "neither" : "both"));
+          to == null ? "Add --to or --by" : "Use either --to or --by, not both");
     var shift = Duration.ofMillis(TimeSpans.parse("--by", by.replaceFirst("^[+-]", "")));
     return body.put("shiftBy", (by.startsWith("-") ? shift.negated() : shift).toString());
   }

@@ -45,8 +45,7 @@ public final class StartTimers implements Runnable {
   public void run() {
     boolean pauses = change == Change.PAUSE;
     if (pauses ? catchUp : inAdvance)
-      throw new Problem.Misuse(
-          "Expected --in-advance only with pause, and --catch-up only with resume");
+      throw new Problem.Misuse("Use --in-advance only with pause, and --catch-up only with resume");
     ObjectNode body =
         JsonNodeFactory.instance
             .objectNode()

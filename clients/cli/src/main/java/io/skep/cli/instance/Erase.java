@@ -73,14 +73,13 @@ public final class Erase implements Runnable {
       result.setAll(erase(body));
     } else if (dryRun || !values.isEmpty() || !keys.isEmpty() || !batch.filter().read().isEmpty()) {
       throw new Problem.Misuse(
-          "Expected --status without instances or --dry-run, because it covers all erasures");
+          "Use --status without instances or --dry-run, because it covers all erasures");
     }
     ErasureStatus left = readStatus();
     if (!output.tookJson(result.<JsonNode>setAll((ObjectNode) left.json()))) tellStatus(left);
     if (!status) requireNoFailure(new Erasure(result));
     if (waits && !left.files().isEmpty())
-      throw new Problem(
-          "Expected the values to be removed from all files by now, but they may remain in those listed above");
+      throw new Problem("The removal is overdue: the values may remain in the files listed above");
   }
 
   private void tellExtent(ErasureExtent extent) {
@@ -108,8 +107,7 @@ public final class Erase implements Runnable {
   private ObjectNode request() {
     if (values.isEmpty()) return Json.object().set("filter", filter());
     if (!keys.isEmpty() || batch.isUsed())
-      throw new Problem.Misuse(
-          "Expected either --value, keys or a filter, but got more than one of them");
+      throw new Problem.Misuse("Use only one of --value, keys and a filter");
     ObjectNode body = Json.object();
     values.forEach(body.putArray("values")::add);
     return body;

@@ -165,7 +165,8 @@ public final class Instance implements Runnable {
     if (instance.hasTraceId()) showTrace();
     if (instance.hasParentProcessInstanceKey())
       output.say("Called by instance %s", instance.parentProcessInstanceKey());
-    if (state.equals("suspended")) output.say("Suspended. Run 'skep instance resume %d' to continue", key);
+    if (state.equals("suspended"))
+      output.say("Suspended. Run 'skep instance resume %d' to continue", key);
   }
 
   private void showRestarts(ProcessInstance instance) {

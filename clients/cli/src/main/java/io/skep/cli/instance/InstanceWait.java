@@ -93,8 +93,7 @@ final class InstanceWait {
   private Problem timedOut(Problem.Refusal refusal) {
     String reason = String.valueOf(refusal.getMessage());
     if (refusal.hasCode(ProblemCode.INSTANCE_CANCELED))
-      return new Problem(
-          "Expected the instance to complete, but it was canceled. " + see(foundKey), refusal);
+      return new Problem("The instance was canceled. " + see(foundKey), refusal);
     String named = FrozenTexts.awaitedInstanceIn(reason);
     boolean isNamed = named != null;
     String key = isNamed ? named : foundKey;

@@ -49,8 +49,7 @@ public final class Instances implements Runnable {
     InstanceFilter.processOf(process, filter.process());
     if (process != null && process.matches(".*[=<>].*"))
       throw new Problem.Misuse(
-          "Expected a process ID, but got '%s'. To filter by variable, use --where"
-              .formatted(process));
+          "'%s' is not a process ID. To filter by variable, use --where".formatted(process));
     ObjectNode conditions = filter.read();
     boolean isOfActive =
         !filter.hasState()

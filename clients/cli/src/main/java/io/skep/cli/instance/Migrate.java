@@ -60,7 +60,7 @@ public final class Migrate implements Runnable {
     for (String each : mapped) mappings.put(Change.pair(each)[0], Change.pair(each)[1]);
     if (change.isBatch() && !isOfOneVersion())
       throw new Problem.Misuse(
-          "Expected --version, and --process without *, because a mapping applies to one version");
+          "Add --version, and --process without *, because a mapping applies to one version");
     @SuppressWarnings("NullAway") // A batch has a process.
     Model source =
         change.isBatch()
@@ -99,8 +99,8 @@ public final class Migrate implements Runnable {
     var found = search.newestFirst("version").first(server, ProcessDefinition::new);
     if (found != null) return found;
     throw new Problem(
-        "Expected %sprocess '%s', but there is none. 'skep process list --all-versions' lists them"
-            .formatted(version == null ? "a " : "version " + version + " of ", id));
+        "Found no %sprocess '%s'. 'skep process list --all-versions' lists them"
+            .formatted(version == null ? "" : "version " + version + " of ", id));
   }
 
   private Set<String> elementsOf(Model model) {

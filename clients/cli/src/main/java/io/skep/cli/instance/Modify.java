@@ -50,7 +50,7 @@ public final class Modify implements Runnable {
   @Override
   public void run() {
     if (moves.isEmpty() && activations.isEmpty() && terminations.isEmpty())
-      throw new Problem.Misuse("Expected --move, --activate or --terminate, but got none of them");
+      throw new Problem.Misuse("Add --move, --activate or --terminate");
     ObjectNode body = change.isBatch() ? ofBatch() : ofInstance();
     change.send(Action.MODIFY, body, "", server, output);
   }
@@ -58,7 +58,7 @@ public final class Modify implements Runnable {
   private ObjectNode ofBatch() {
     if (!activations.isEmpty() || !terminations.isEmpty() || !values.isEmpty())
       throw new Problem.Misuse(
-          "Expected only --move with a filter, because a batch modification supports nothing else");
+          "Use only --move with a filter, because a batch modification supports nothing else");
     ObjectNode body = change.batchAt(moves.stream().map(each -> move(each)[0]).toList());
     ArrayNode instructions = body.putArray("moveInstructions");
     for (String each : moves) {
@@ -85,7 +85,7 @@ public final class Modify implements Runnable {
     // Variables travel with an instruction, and are set in the process.
     if (!((activated.isEmpty() ? moved : activated).path(0) instanceof ObjectNode first))
       throw new Problem.Misuse(
-          "Expected variables only with --move or --activate. To set variables alone, use 'skep instance set'");
+          "Use variables only with --move or --activate. To set variables alone, use 'skep instance set'");
     first.putArray("variableInstructions").addObject().set("variables", values.read());
     return body;
   }
@@ -102,7 +102,7 @@ public final class Modify implements Runnable {
   private static String[] move(String text) {
     String[] move = Change.pair(text);
     if (move[1].isEmpty())
-      throw new Problem.Misuse("Expected SOURCE=TARGET, but got '%s'".formatted(text));
+      throw new Problem.Misuse("Cannot read '%s'. Use SOURCE=TARGET".formatted(text));
     return move;
   }
 }

@@ -86,7 +86,7 @@ public final class Restart implements Runnable {
     long failed = answer.results().stream().filter(result -> result.hasMessage()).count();
     if (failed > 0)
       throw new Problem(
-          "Expected to restart %s, but %,d were not restarted. You can repeat the command: without --again, it skips restarted instances"
+          "Of %s, %,d were not restarted. You can repeat the command: without --again, it skips restarted instances"
               .formatted(Operation.counted(results.size(), "instance"), failed));
   }
 

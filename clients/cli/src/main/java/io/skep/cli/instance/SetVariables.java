@@ -56,7 +56,7 @@ public final class SetVariables implements Runnable {
 
   private void set() {
     if (variables.isEmpty())
-      throw new Problem.Misuse("Expected variables to set, such as -s amount=20, but got none");
+      throw new Problem.Misuse("Add the variables to set, such as -s amount=20");
     var body = Json.object();
     var values = variables.read();
     body.set("variables", values);

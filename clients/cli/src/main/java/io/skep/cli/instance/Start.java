@@ -73,14 +73,14 @@ public final class Start implements Runnable {
   @Override
   public void run() {
     if (version < 1 && version != -1)
-      throw new Problem.Misuse("Expected a version of 1 or higher, but got " + version);
+      throw new Problem.Misuse("Use a version of 1 or higher, not " + version);
     var body = Json.object();
     body.put("processDefinitionId", process);
     if (version > 0) body.put("processDefinitionVersion", version);
     body.put("tenantId", tenant.id());
     body.set("variables", variables.read());
     if (businessId != null && businessId.isBlank())
-      throw new Problem.Misuse("Expected a value for --business-id, but it is empty");
+      throw new Problem.Misuse("Add a value for --business-id, which is empty");
     if (businessId != null) body.put("businessId", businessId);
     for (String tag : tags) body.withArrayProperty("tags").add(tag);
     var answer = new CreatedProcessInstance(create(body));

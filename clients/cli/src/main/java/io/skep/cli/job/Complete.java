@@ -41,7 +41,7 @@ public final class Complete implements Runnable {
     } catch (Problem.Refusal e) {
       if (!e.isNotFound()) throw e;
       throw new Problem(
-          "Expected an open job or task with the key %d, but there is none. 'skep job list' and 'skep task list' list them"
+          "No open job or task has the key %d. 'skep job list' and 'skep task list' list them"
               .formatted(key),
           e);
     }

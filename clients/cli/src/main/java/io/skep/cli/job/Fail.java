@@ -73,11 +73,10 @@ public final class Fail implements Runnable {
     if (errorCode != null) {
       if (retries != null || backoff != null)
         throw new Problem.Misuse(
-            "Expected either --error or --retries and --backoff, but got both: an error is not retried");
+            "Use --error without --retries and --backoff, because an error is not retried");
       return body.put("errorCode", errorCode);
     }
-    if (retriesLeft() < 0)
-      throw new Problem.Misuse("Expected retries of 0 or more, but got " + retries);
+    if (retriesLeft() < 0) throw new Problem.Misuse("Use --retries of 0 or more, not " + retries);
     body.put("retries", retriesLeft());
     if (backoff == null) return body;
     if (backoff.isNegative()) throw new Problem.Misuse("Use a --backoff of 0s or more");
@@ -90,10 +89,7 @@ public final class Fail implements Runnable {
       return lease.post(server, "/jobs/" + key + (errorCode == null ? "/failure" : "/error"), body);
     } catch (Problem.Refusal e) {
       if (!e.isNotFound()) throw e;
-      throw new Problem(
-          "Expected an open job with the key %d, but there is none. 'skep job list' lists them"
-              .formatted(key),
-          e);
+      throw new Problem("No open job has the key %d. 'skep job list' lists them".formatted(key), e);
     }
   }
 }

@@ -37,9 +37,7 @@ public final class Job implements Runnable {
   private void show() {
     var job = new Search("jobs").where("jobKey", key).first(server, io.skep.api.model.Job::new);
     if (job == null)
-      throw new Problem(
-          "Expected a job with the key %d, but there is none. 'skep job list' lists them"
-              .formatted(key));
+      throw new Problem("No job has the key %d. 'skep job list' lists them".formatted(key));
     if (output.tookJson(job)) return;
     output.say(
         "Job %d of type %s at %s in instance %s: %s, %s retries left",

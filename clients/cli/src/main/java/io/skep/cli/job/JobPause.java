@@ -60,7 +60,7 @@ public abstract class JobPause implements Runnable {
           pauses, JobControls.path("paused-processes", process, "", tenant), "process " + process);
     else
       throw new Problem.Misuse(
-          "Expected either --type or --process, but got " + (type == null ? "neither" : "both"));
+          type == null ? "Add --type or --process" : "Use either --type or --process, not both");
   }
 
   private void change(boolean pauses, String path, String what) {

@@ -21,7 +21,7 @@ final class LeaseOverride {
     } catch (Problem.Refusal e) {
       if (!e.hasCode(ProblemCode.JOB_LEASED)) throw e;
       throw new Problem(
-          "Expected a job without a lease, but a worker has leased it and may still be working on it. To proceed anyway, add --override-lease",
+          "A worker has leased the job and may still be working on it. To proceed anyway, add --override-lease",
           e);
     }
   }

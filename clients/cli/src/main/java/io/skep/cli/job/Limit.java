@@ -73,9 +73,9 @@ public final class Limit implements Runnable {
   public void run() {
     ObjectNode limit = limit();
     if (limit.isEmpty() && !remove) list();
-    else if (type == null) throw new Problem.Misuse("Expected a job TYPE, but got none");
+    else if (type == null) throw new Problem.Misuse("Add a job TYPE");
     else if (remove && !limit.isEmpty())
-      throw new Problem.Misuse("Expected either --remove or a limit, but got both");
+      throw new Problem.Misuse("Use either --remove or a limit, not both");
     else change(type, limit);
   }
 

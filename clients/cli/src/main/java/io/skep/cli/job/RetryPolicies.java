@@ -78,9 +78,9 @@ public final class RetryPolicies implements Runnable {
   public void run() {
     ObjectNode policy = policy();
     if (policy.isEmpty() && !remove) list();
-    else if (type == null) throw new Problem.Misuse("Expected a job TYPE, but got none");
+    else if (type == null) throw new Problem.Misuse("Add a job TYPE");
     else if (remove && !policy.isEmpty())
-      throw new Problem.Misuse("Expected either --remove or a policy, but got both");
+      throw new Problem.Misuse("Use either --remove or a policy, not both");
     else change(type, policy);
   }
 

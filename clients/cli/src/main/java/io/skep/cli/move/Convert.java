@@ -108,11 +108,10 @@ public final class Convert implements Callable<Integer> {
   @Override
   public Integer call() {
     if (inPlace && out != null)
-      throw new Problem.Misuse("Expected either --out or --in-place, but got both");
+      throw new Problem.Misuse("Use either --out or --in-place, not both");
     // The ending keeps a mistyped command from replacing a model or a source file.
     if (reportFile != null && !reportFile.toString().endsWith(".txt"))
-      throw new Problem.Misuse(
-          "Expected a .txt file for --report, but got '%s'".formatted(reportFile));
+      throw new Problem.Misuse("Use a .txt file for --report, not '%s'".formatted(reportFile));
     ConversionOptions options = options();
     Path folder = out == null ? DEFAULT_FOLDER : out;
     SourceFiles sources = SourceFiles.scan(files);
@@ -147,8 +146,7 @@ public final class Convert implements Callable<Integer> {
 
   private ConversionOptions options() {
     ConversionOptions options = ConversionOptions.defaults();
-    if (!starter && !beans.isEmpty())
-      throw new Problem.Misuse("Expected --starter together with --bean, but it is missing");
+    if (!starter && !beans.isEmpty()) throw new Problem.Misuse("Add --starter to use --bean");
     if (starter) options = options.withStarter(beans);
     try {
       if (correlationKey != null) options = options.withCorrelationKey(correlationKey);

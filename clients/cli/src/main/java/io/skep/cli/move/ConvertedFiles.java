@@ -83,7 +83,7 @@ final class ConvertedFiles {
         if (exists && !result.isItsOwnSource()) {
           if (inputs.contains(file.toRealPath()))
             throw new Problem.Misuse(
-                "Expected to keep '%s', but the result of '%s' would replace it. %s"
+                "The result of '%2$s' would replace '%1$s'. %3$s"
                     .formatted(
                         file,
                         result.source().file(),
@@ -109,7 +109,7 @@ final class ConvertedFiles {
         Result other = results.put(file, new Result(entry.model(), resource, isItsOwnSource));
         if (other != null && !Arrays.equals(other.resource().content(), resource.content()))
           throw new Problem.Misuse(
-              "Expected one result for '%s', but '%s' and '%s' give different ones. Convert them into different folders"
+              "'%2$s' and '%3$s' give different results for '%1$s'. Convert them into different folders"
                   .formatted(file, other.source().file(), entry.model().file()));
       }
     }
@@ -148,7 +148,7 @@ final class ConvertedFiles {
     String named = String.join(", ", files.subList(0, Math.min(files.size(), MOST_NAMED)));
     if (files.size() > MOST_NAMED) named += " and %d more".formatted(files.size() - MOST_NAMED);
     return new Problem.Misuse(
-        "Expected to overwrite nothing, but these files exist with different content: %s. Nothing was written. Use --force, or another --out"
+        "These files exist with different content: %s. Nothing was written. Use --force, or another --out"
             .formatted(named));
   }
 
@@ -160,6 +160,6 @@ final class ConvertedFiles {
               "'" + inTheWay.getFile() + "' is not a directory";
           default -> ClientException.reason(failure);
         };
-    return new Problem("Expected to write '%s', but %s".formatted(file, reason), failure);
+    return new Problem("Cannot write '%s': %s".formatted(file, reason), failure);
   }
 }

@@ -83,13 +83,13 @@ public final class ExportCommand implements Runnable {
   public void run() {
     ObjectNode selection = filter.read();
     if (!keys.isEmpty() && !selection.isEmpty())
-      throw new Problem.Misuse("Expected either a KEY or a filter, but got both");
+      throw new Problem.Misuse("Use either a KEY or a filter, not both");
     String state = selection.path("state").asText();
     if (state.equals("COMPLETED") || state.equals("TERMINATED") || selection.has("endDate"))
       throw new Problem.Misuse(
-          "Expected a filter for running instances, but it selects finished ones");
+          "The filter selects finished instances. Only running instances can be exported");
     if (file != null && Files.isDirectory(file))
-      throw new Problem.Misuse("Expected a file, but '%s' is a directory".formatted(file));
+      throw new Problem.Misuse("'%s' is a directory. Name a file".formatted(file));
     MoverCalls.run(server, api -> tell(export(api, selection)));
   }
 
@@ -99,7 +99,7 @@ public final class ExportCommand implements Runnable {
       return file == null ? toOutput(source) : toFile(source, file);
     } catch (IOException e) {
       throw new Problem(
-          "Expected to write %s, but %s"
+          "Cannot write %s: %s"
               .formatted(file == null ? "the output" : "'" + file + "'", ClientException.reason(e)),
           e);
     } finally {
@@ -176,9 +176,7 @@ public final class ExportCommand implements Runnable {
     if (result.refused().size() > MAX_TOLD)
       problems.add("%,d more are not exported".formatted(result.refused().size() - MAX_TOLD));
     if (!keys.isEmpty() && !result.ended().isEmpty())
-      problems.add(
-          "Expected keys of running instances, but there is none with "
-              + String.join(", ", result.ended()));
+      problems.add("Found no running instances with the keys " + String.join(", ", result.ended()));
     if (!problems.isEmpty()) throw new Problem(String.join("\n", problems));
   }
 }

@@ -185,7 +185,7 @@ public final class ImportCommand implements Runnable {
     if (summary.isWhole()) return;
     throw new Problem(
         summary.problems().isEmpty()
-            ? "Expected to import everything, but some items were refused"
+            ? "The import is incomplete: some items were refused"
             : String.join("\n", summary.problems()));
   }
 
@@ -196,18 +196,17 @@ public final class ImportCommand implements Runnable {
   private void check(@Nullable SourceKind kind) {
     if (kind == null && locations.size() != 1)
       throw new Problem.Misuse(
-          "Expected one file, or --from and a source, but got %s. See skep instance import --help"
-              .formatted(locations.isEmpty() ? "neither" : locations));
+          "Name one file, or use --from with a source%s. See skep instance import --help"
+              .formatted(locations.isEmpty() ? "" : ", not " + locations));
     if (kind == null && locations.getFirst().matches("(?i)https?://.*"))
-      throw new Problem.Misuse(
-          "Expected a file, but got an address. Specify the type of source, such as --from skep");
+      throw new Problem.Misuse("Add the type of source for an address, such as --from skep");
     if (suspendsSource && deletesSource)
-      throw new Problem.Misuse("Expected --suspend-source or --delete-source, but got both");
+      throw new Problem.Misuse("Use either --suspend-source or --delete-source, not both");
     Stream<String> named =
         Stream.of(processIds, tenantIds, instanceIds, tenants.keySet(), tenants.values())
             .flatMap(values -> values.stream());
     if (named.anyMatch(String::isBlank) || (sourceName != null && sourceName.isBlank()))
-      throw new Problem.Misuse("Expected IDs and names, but one is empty");
+      throw new Problem.Misuse("Add a value for each ID and name: one is empty");
   }
 
   private Source openFile(Scope scope) {
@@ -218,7 +217,7 @@ public final class ImportCommand implements Runnable {
           ? FileSource.of(System.in, "standard input", scope)
           : FileSource.of(Path.of(name), scope);
     } catch (InvalidPathException _) {
-      throw new Problem.Misuse("Expected a file, but '%s' is not a valid path".formatted(name));
+      throw new Problem.Misuse("'%s' is not a valid path".formatted(name));
     }
   }
 

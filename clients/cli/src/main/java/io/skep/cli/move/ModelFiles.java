@@ -76,7 +76,7 @@ record ModelFiles(List<Model> all, @Nullable Path folder) {
       if (Converter.reads(argument.toString())) return List.of(argument);
       if (hasSources) return List.of();
       throw new Problem.Misuse(
-          "Expected a .bpmn, .bpmn20.xml, .dmn, .dmn11.xml or .form file, but got '%s'. Rename it"
+          "'%s' is not a .bpmn, .bpmn20.xml, .dmn, .dmn11.xml or .form file. Rename it"
               .formatted(argument));
     }
     Path results = folder != null && Files.exists(folder) ? folder.toRealPath() : null;
@@ -106,6 +106,6 @@ record ModelFiles(List<Model> all, @Nullable Path folder) {
 
   private static Problem unreadable(Path file, IOException failure) {
     return new Problem.Misuse(
-        "Expected to read '%s', but %s".formatted(file, ClientException.reason(failure)));
+        "Cannot read '%s': %s".formatted(file, ClientException.reason(failure)));
   }
 }

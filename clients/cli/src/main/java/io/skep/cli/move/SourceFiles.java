@@ -32,8 +32,7 @@ record SourceFiles(Map<Path, List<Finding>> findings) {
           texts.put(file.normalize(), new String(Files.readAllBytes(file), UTF_8));
       } catch (IOException e) {
         throw new Problem.Misuse(
-            "Expected to read the sources in '%s', but %s"
-                .formatted(argument, ClientException.reason(e)));
+            "Cannot read the sources in '%s': %s".formatted(argument, ClientException.reason(e)));
       }
     }
     texts.values().forEach(scan::declare);

@@ -39,9 +39,7 @@ final class SourceOptions {
       if (values.isEmpty()) continue;
       String name = option.longestName();
       if (kind == null || !takes(kind, name))
-        throw new Problem.Misuse(
-            "Expected %s only with --from %s, but got a different source"
-                .formatted(name, takers(name)));
+        throw new Problem.Misuse("Use %s only with --from %s".formatted(name, takers(name)));
       given.put(name, values);
     }
     return given;

@@ -33,7 +33,7 @@ record Verdicts(List<Verdict> all) {
           verdicts.add(check.verdictOf(argument, files));
       } catch (IOException e) {
         throw new Problem.Misuse(
-            "Expected to read '%s', but %s".formatted(argument, ClientException.reason(e)));
+            "Cannot read '%s': %s".formatted(argument, ClientException.reason(e)));
       }
     }
     return new Verdicts(verdicts);

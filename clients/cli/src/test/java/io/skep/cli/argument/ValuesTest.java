@@ -68,7 +68,7 @@ class ValuesTest {
 
     // then
     assertEquals(Terminal.MISUSED, result.code());
-    assertTrue(result.err().contains("'" + file + "', but " + words), result.err());
+    assertTrue(result.err().contains("'" + file + "': " + words), result.err());
     assertFalse(result.err().contains("secret"), result.err());
   }
 }

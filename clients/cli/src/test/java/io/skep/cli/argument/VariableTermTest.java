@@ -82,7 +82,8 @@ class VariableTermTest {
       })
   void shouldRefuseWhatItDoesNotUnderstand(String term) {
     var refusal = assertThrows(Problem.Misuse.class, () -> VariableTerm.parse(term));
-    assertTrue(refusal.getMessage().startsWith("Expected"), refusal::getMessage);
+    assertTrue(
+        refusal.getMessage().startsWith("Cannot read '" + term + "'. Use "), refusal::getMessage);
   }
 
   @Test

@@ -97,7 +97,7 @@ class ApiTest {
             URI.create("http://127.0.0.1:8080"), new HttpConnectTimeoutException("timed out"));
 
     assertEquals(
-        "Expected a connection to http://127.0.0.1:8080 within 20 s, but it timed out. Check the address and the network, or try again",
+        "The connection to http://127.0.0.1:8080 timed out after 20 s. Check the address and the network, or try again",
         message);
   }
 }

@@ -53,6 +53,6 @@ class ReplayLimitTest {
     Shell.Result result = shell.run(List.of("replay", file, "--fail-on-difference"));
 
     assertEquals(1, result.code(), result::toString);
-    assertTrue(result.err().contains("found one in 1 instance"), result::err);
+    assertTrue(result.err().contains("Found a difference in 1 instance"), result::err);
   }
 }

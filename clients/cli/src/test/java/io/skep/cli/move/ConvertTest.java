@@ -143,7 +143,7 @@ class ConvertTest {
     // then
     assertEquals(0, result.code(), result.err());
     assertTrue(Files.readString(out.resolve("order.bpmn")).contains("camunda7:evaluate"));
-    assertTrue(convert(model, "--dry-run", "--bean", "team").err().contains("Expected --starter"));
+    assertTrue(convert(model, "--dry-run", "--bean", "team").err().contains("Add --starter"));
   }
 
   @Test
@@ -252,7 +252,7 @@ class ConvertTest {
             convert(model, "--in-place", "--out", out),
             convert(model, "--dry-run", "--correlation-key", "="))) {
       assertEquals(2, result.code());
-      assertTrue(result.err().startsWith("Expected "), result.err());
+      assertEquals(1, result.err().lines().count(), result.err());
     }
   }
 }

@@ -87,10 +87,9 @@ public final class Check implements ModelCommand, Callable<Integer> {
 
   @Override
   public Integer call() {
-    if (maxSteps < 1)
-      throw new Problem.Misuse("Expected --max-steps to be 1 or more, but it is " + maxSteps);
+    if (maxSteps < 1) throw new Problem.Misuse("Use --max-steps of 1 or more, not " + maxSteps);
     if (json && format == Format.SARIF)
-      throw new Problem.Misuse("Expected either --json or --format sarif, but got both");
+      throw new Problem.Misuse("Use either --json or --format sarif, not both");
     List<Rule> rules = ignored.stream().map(Check::warningRule).toList();
     CheckReport report =
         ModelCheck.run(CheckFiles.read(files), Objects.requireNonNull(reader), maxSteps)
@@ -109,7 +108,7 @@ public final class Check implements ModelCommand, Callable<Integer> {
     List<Rule> rules = Stream.of(Rule.values()).filter(rule -> rule != Rule.DEPLOYMENT).toList();
     for (Rule rule : rules) if (rule.id().equals(id)) return rule;
     throw new Problem.Misuse(
-        "Expected --ignore to be one of %s, but it is '%s'"
+        "Unknown rule '%2$s' after --ignore. Use one of %1$s"
             .formatted(String.join(", ", rules.stream().map(Rule::id).toList()), id));
   }
 }

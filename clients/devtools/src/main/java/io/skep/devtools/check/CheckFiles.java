@@ -29,8 +29,7 @@ public final class CheckFiles {
               file.toAbsolutePath().normalize(),
               new Resource(file.normalize().toString(), Files.readAllBytes(file)));
       } catch (IOException e) {
-        throw new Problem.Misuse(
-            "Expected to read '%s', but %s".formatted(path, ClientException.reason(e)));
+        throw new Problem.Misuse("Cannot read '%s': %s".formatted(path, ClientException.reason(e)));
       }
     }
     return List.copyOf(files.values());

@@ -85,7 +85,7 @@ public final class Dev implements Runnable, ModelCommand {
   @Override
   public void run() {
     if (!Files.isDirectory(folder))
-      throw new Problem.Misuse("Expected a directory, but '%s' is not one".formatted(folder));
+      throw new Problem.Misuse("'%s' is not a directory".formatted(folder));
     PrintWriter out = command.commandLine().getOut();
     try (DevBroker broker = start()) {
       out.printf("Console and REST API  http://%s:%d%n", HOST, broker.restPort());

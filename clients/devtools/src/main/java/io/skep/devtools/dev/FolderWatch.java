@@ -89,7 +89,7 @@ final class FolderWatch {
       // If a file has only disappeared during the listing, the next listing differs again.
       Object place = e instanceof FileSystemException failed ? failed.getFile() : folder;
       return new Listing(
-          Map.of(), "Expected to read '%s', but %s".formatted(place, ClientException.reason(e)));
+          Map.of(), "Cannot read '%s': %s".formatted(place, ClientException.reason(e)));
     }
     return new Listing(versions, null);
   }

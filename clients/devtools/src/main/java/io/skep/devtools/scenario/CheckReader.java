@@ -26,8 +26,7 @@ final class CheckReader {
     if (checks.isEmpty())
       throw new MalformedScenario(
           expect.line(),
-          "Expected one of the keys %s under 'expect', but there is none"
-              .formatted(String.join(", ", KEYS)));
+          "Add one of the keys %s under 'expect'".formatted(String.join(", ", KEYS)));
     return checks;
   }
 

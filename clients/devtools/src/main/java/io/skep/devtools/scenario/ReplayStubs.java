@@ -23,9 +23,7 @@ public final class ReplayStubs {
       throw new Problem.Misuse("%s:%d: %s".formatted(file, e.line(), e.getMessage()));
     }
     if (stubs.isEmpty())
-      throw new Problem.Misuse(
-          "Expected 'workers' or 'mocks' at the top level of '%s', but it has neither"
-              .formatted(file));
+      throw new Problem.Misuse("Add 'workers' or 'mocks' at the top level of '%s'".formatted(file));
     return stubs;
   }
 }

@@ -24,7 +24,7 @@ final class SavedScenario {
     boolean isFolder = Files.isDirectory(place);
     if (!isFolder && !place.toString().matches(".*\\.test\\.ya?ml"))
       throw new Problem.Misuse(
-          "Expected --to to be a directory or a file name that ends with .test.yaml, but got '%s'"
+          "Use a directory or a file name that ends with .test.yaml for --to, not '%s'"
               .formatted(place));
     var scenario =
         new InstanceScenario(server.get("/process-instances/" + instanceKey + "/scenario"));
@@ -33,12 +33,9 @@ final class SavedScenario {
     try {
       Files.write(file, scenario.content().getBytes(UTF_8), StandardOpenOption.CREATE_NEW);
     } catch (FileAlreadyExistsException e) {
-      throw new Problem(
-          "Expected a new file, but '%s' already exists. Choose another with --to".formatted(file),
-          e);
+      throw new Problem("'%s' already exists. Choose another file with --to".formatted(file), e);
     } catch (IOException e) {
-      throw new Problem(
-          "Expected to write '%s', but %s".formatted(file, ClientException.reason(e)), e);
+      throw new Problem("Cannot write '%s': %s".formatted(file, ClientException.reason(e)), e);
     }
     out.println("Saved " + file);
     for (String note : scenario.notes()) out.println("Note: " + Controls.shown(note));

@@ -44,12 +44,11 @@ public final class ScenarioFiles {
     try (InputStream in = Files.newInputStream(file)) {
       bytes = in.readNBytes(YamlLimits.MAX_BYTES + 1);
     } catch (IOException e) {
-      throw new MalformedScenario(1, "Expected to read the file, but " + ClientException.reason(e));
+      throw new MalformedScenario(1, "Cannot read the file: " + ClientException.reason(e));
     }
     if (bytes.length > YamlLimits.MAX_BYTES)
       throw new MalformedScenario(
-          1,
-          "Expected at most %d MiB, but the file is larger".formatted(YamlLimits.MAX_BYTES >> 20));
+          1, "The file is larger than %d MiB. Split it".formatted(YamlLimits.MAX_BYTES >> 20));
     String text = decode(bytes);
     // JSON allows tabs only between tokens, where YAML forbids them.
     return hasEnding(file, List.of(".json")) ? text.replace('\t', ' ') : text;
@@ -65,7 +64,7 @@ public final class ScenarioFiles {
     if (isBroken)
       throw new MalformedScenario(
           (int) text.chars().filter(c -> c == '\n').count() + 1,
-          "Expected UTF-8, but this line has another encoding. Save the file as UTF-8");
+          "This line is not UTF-8. Save the file as UTF-8");
     return text.startsWith("\uFEFF") ? text.substring(1) : text;
   }
 }

@@ -60,7 +60,7 @@ final class ScenarioReader {
         if (first != null)
           throw new MalformedScenario(
               item.line(),
-              "Expected a unique name, but '%s' is also on line %d".formatted(name, first));
+              "The name '%s' is also on line %d. Use unique names".formatted(name, first));
         scenarios.add(new ScenarioReader(List.of(file, item)).scenario());
       }
       if (scenarios.isEmpty()) throw file.get("scenarios").unexpected("a list of scenarios");

@@ -73,7 +73,7 @@ final class StepReader {
           new Step.Activate(
               line, target(step, step.get("in")), activities(value), step.flag("cancelRemaining"));
       case "expect" -> new Step.Expect(line, CheckReader.read(value));
-      default -> throw new MalformedScenario(line, "Expected '- cancel' alone, but it has a colon");
+      default -> throw new MalformedScenario(line, "Write '- cancel' without a colon");
     };
   }
 
@@ -84,13 +84,13 @@ final class StepReader {
     if (actions.size() > 1)
       throw new MalformedScenario(
           step.get(actions.get(1)).line(),
-          "Expected one action in a step, but got '%s' and '%s'. Begin each step with '- '"
+          "The step has two actions, '%s' and '%s'. Begin each step with '- '"
               .formatted(actions.get(0), actions.get(1)));
     if (actions.isEmpty()) {
       String first = step.map().keySet().stream().findFirst().orElse("");
       throw new MalformedScenario(
           step.line(),
-          "Expected one of the actions %s, but got '%s'.%s"
+          "Unknown action '%2$s'. Use one of %1$s.%3$s"
               .formatted(
                   String.join(", ", ACTIONS.keySet()),
                   first,
@@ -174,7 +174,6 @@ final class StepReader {
   static String deniedReason(YamlValue result) {
     String reason = result.text("deniedReason");
     if (reason.isEmpty() || result.has("denied")) return reason;
-    throw new MalformedScenario(
-        result.line(), "Expected 'denied' next to 'deniedReason', but it is missing");
+    throw new MalformedScenario(result.line(), "Add 'denied' next to 'deniedReason'");
   }
 }

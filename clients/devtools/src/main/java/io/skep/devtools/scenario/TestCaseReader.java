@@ -116,7 +116,7 @@ final class TestCaseReader {
     if (keys == null)
       throw new MalformedScenario(
           type.line(),
-          "Expected one of the instructions %s, but '%s' is not supported.%s"
+          "The instruction '%2$s' is not supported. Use one of %1$s.%3$s"
               .formatted(
                   String.join(", ", INSTRUCTIONS.keySet()),
                   type.text(),
@@ -264,8 +264,7 @@ final class TestCaseReader {
   private <T> @Nullable Step mock(YamlValue id, T response, Map<String, List<T>> all) {
     if (hasBegun())
       throw new MalformedScenario(
-          id.line(),
-          "Expected the mock of '%s' before the first action, but it is later".formatted(id.id()));
+          id.line(), "Move the mock of '%s' before the first action".formatted(id.id()));
     putOnce(id, response, all);
     return null;
   }

@@ -86,22 +86,20 @@ public final class TestCommand implements Callable<Integer>, ModelCommand {
     if (instanceKey == null) return runScenarios();
     if (paths != null || name != null || junit != null || coverage != null)
       throw new Problem.Misuse(
-          "Expected either --from KEY or scenarios to run, but got both. Use --to for the new file");
+          "Use either --from KEY or scenarios to run, not both. Use --to for the new file");
     SavedScenario.save(
         server, instanceKey, to == null ? Path.of("") : to, command.commandLine().getOut());
     return 0;
   }
 
   private int runScenarios() {
-    if (to != null) throw new Problem.Misuse("Expected --from KEY with --to, but it is missing");
+    if (to != null) throw new Problem.Misuse("Add --from KEY to use --to");
     List<Path> all = paths == null ? List.of(Path.of(".")) : paths;
     for (Path path : all) {
-      if (!Files.exists(path))
-        throw new Problem.Misuse(
-            "Expected a file or directory, but '%s' does not exist".formatted(path));
+      if (!Files.exists(path)) throw new Problem.Misuse("'%s' does not exist".formatted(path));
       if (!Files.isDirectory(path) && ModelFolder.isModel(path))
         throw new Problem.Misuse(
-            "Expected a scenario file or a directory, but '%s' is a model".formatted(path));
+            "'%s' is a model. Name a scenario file or a directory".formatted(path));
     }
     String part = name == null ? "" : name.toLowerCase(Locale.ROOT);
     TestResults results =
@@ -122,7 +120,7 @@ public final class TestCommand implements Callable<Integer>, ModelCommand {
             ? ".test.yaml, .test.yml or .test.json files"
             : "scenarios whose name contains '%s'".formatted(name);
     String where = all.stream().map(path -> "'" + path + "'").collect(joining(", "));
-    return new Problem.Misuse("Expected %s in %s, but there are none".formatted(wanted, where));
+    return new Problem.Misuse("Found no %s in %s".formatted(wanted, where));
   }
 
   private static void write(Path file, String text) {
@@ -131,8 +129,7 @@ public final class TestCommand implements Callable<Integer>, ModelCommand {
       if (folder != null && !Files.isDirectory(folder)) Files.createDirectories(folder);
       Files.write(file, text.getBytes(UTF_8));
     } catch (IOException e) {
-      throw new Problem(
-          "Expected to write '%s', but %s".formatted(file, ClientException.reason(e)), e);
+      throw new Problem("Cannot write '%s': %s".formatted(file, ClientException.reason(e)), e);
     }
   }
 }

@@ -88,7 +88,7 @@ final class TestModels {
     if (!files.isEmpty()) return files;
     throw new MalformedScenario(
         line,
-        "Expected .bpmn, .dmn or .form files in '%s', but there are none. List their folders under 'models'"
+        "Found no .bpmn, .dmn or .form files in '%s'. List their folders under 'models'"
             .formatted(absolute(scenarioFile.resolveSibling(relative))));
   }
 
@@ -104,10 +104,9 @@ final class TestModels {
     } catch (IOException e) {
       throw new MalformedScenario(
           line,
-          "Expected to read the models in '%s', but %s"
-              .formatted(relative, ClientException.reason(e)));
+          "Cannot read the models in '%s': %s".formatted(relative, ClientException.reason(e)));
     } catch (InvalidPathException e) {
-      throw new MalformedScenario(line, "Expected a path, but: " + e.getReason());
+      throw new MalformedScenario(line, "Invalid path: " + e.getReason());
     }
   }
 

@@ -60,7 +60,7 @@ public final class TestRunner {
         for (Path file : ScenarioFiles.find(path, ScenarioFiles::isScenario))
           files.putIfAbsent(file, path);
       } catch (IOException e) {
-        String message = "Expected to list the folder, but " + ClientException.reason(e);
+        String message = "Cannot list the folder: " + ClientException.reason(e);
         results.add(new OfFile(path, List.of(), new Failure(1, message)));
       }
     }

@@ -86,7 +86,7 @@ final class YamlLimits {
     if (neededBytes <= usableBytes) return;
     throw new MalformedScenario(
         1,
-        "Expected at most %d MB of memory for reading the file, but it needs about %d MB. Split the file, or increase SKEP_MEMORY"
+        "Reading the file needs about %2$d MB of memory, and %1$d MB are available. Split the file, or increase SKEP_MEMORY"
             .formatted(usableBytes >> 20, (neededBytes >> 20) + 1));
   }
 
@@ -140,7 +140,7 @@ final class YamlLimits {
     if (open.size() > MAX_DEPTH + 1) throw tooDeep(line);
     throw new MalformedScenario(
         line,
-        "Expected at most %s, but the file has more. An alias counts as what it stands for"
+        "The file has more than %s. An alias counts as what it stands for"
             .formatted(values > MAX_VALUES ? MAX_VALUES + " values" : (MAX_BYTES >> 20) + " MiB"));
   }
 
@@ -149,7 +149,6 @@ final class YamlLimits {
   }
 
   static MalformedScenario tooDeep(int line) {
-    return new MalformedScenario(
-        line, "Expected at most %d levels of nesting, but there are more".formatted(MAX_DEPTH));
+    return new MalformedScenario(line, "Use at most %d levels of nesting".formatted(MAX_DEPTH));
   }
 }

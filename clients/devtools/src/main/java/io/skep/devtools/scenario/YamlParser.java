@@ -61,26 +61,25 @@ final class YamlParser {
     } catch (ReaderException e) {
       long line = text.codePoints().limit(e.getPosition()).filter(c -> c == '\n').count() + 1;
       throw new MalformedScenario(
-          (int) line,
-          "Expected text, but there is the control character U+%04X".formatted(e.getCodePoint()));
+          (int) line, "Remove the control character U+%04X".formatted(e.getCodePoint()));
     } catch (RuntimeException e) {
       // The library reports some faults, such as an escape that is out of range, without a mark.
-      throw new MalformedScenario(1, "Expected YAML or JSON, but: " + e.getMessage());
+      throw new MalformedScenario(1, "Invalid YAML or JSON: " + e.getMessage());
     } catch (StackOverflowError _) {
       throw YamlLimits.tooDeep(1);
     }
-    if (root == null) throw new MalformedScenario(1, "Expected a scenario, but the file is empty");
+    if (root == null) throw new MalformedScenario(1, "The file is empty. Add a scenario");
     if (second != null)
       throw new MalformedScenario(
           lineOf(second.getStartMark()),
-          "Expected one YAML document, but there is a second. List the scenarios under 'scenarios'");
+          "The file has a second YAML document. List the scenarios under 'scenarios'");
     return root;
   }
 
   private static String describe(MarkedYamlEngineException e) {
-    String problem = "Expected YAML or JSON, but: " + e.getProblem();
+    String problem = "Invalid YAML or JSON: " + e.getProblem();
     if (problem.endsWith("undefined alias :"))
-      return "Expected \"*\" in quotes, but it has none, so YAML reads it as an alias";
+      return "Put \"*\" in quotes, or YAML reads it as an alias";
     int start = lineOf(e.getContextMark());
     boolean beganEarlier = e.getContextMark().isPresent() && start < lineOf(e.getProblemMark());
     return beganEarlier
@@ -94,7 +93,7 @@ final class YamlParser {
     if (node.getTag().getValue().startsWith("!") && !node.getTag().equals(Tag.ENV_TAG))
       throw new MalformedScenario(
           line,
-          "Expected a value, but got the tag '%s'. Put a text that begins with ! in quotes"
+          "YAML reads '%s' as a tag. Put a text that begins with ! in quotes"
               .formatted(node.getTag().getValue()));
     if (node instanceof ScalarNode scalar) {
       YamlValue.Kind kind = SCALARS.getOrDefault(scalar.getTag(), YamlValue.Kind.TEXT);
@@ -111,23 +110,21 @@ final class YamlParser {
     for (NodeTuple member : ((MappingNode) node).getValue()) {
       int keyLine = lineOf(member.getKeyNode().getStartMark());
       if (!(member.getKeyNode() instanceof ScalarNode key))
-        throw new MalformedScenario(keyLine, "Expected a key, but got a list or a map");
+        throw new MalformedScenario(keyLine, "Use a text as the key, not a list or a map");
       // YAML reads {amount:100} as the key "amount:100" without a value.
       if (key.isPlain()
           && key.getValue().contains(":")
           && isAbsent(member.getValueNode())
           && ((MappingNode) node).getFlowStyle() == FlowStyle.FLOW)
         throw new MalformedScenario(
-            keyLine,
-            "Expected a space after the colon in '%s', but there is none"
-                .formatted(key.getValue()));
+            keyLine, "Add a space after the colon in '%s'".formatted(key.getValue()));
       YamlValue value =
           convert(member.getValueNode(), "'" + key.getValue() + "'", keyLine, depth + 1);
       YamlValue first = members.put(key.getValue(), value);
       if (first != null)
         throw new MalformedScenario(
             keyLine,
-            "Expected each key once, but '%s' is also on line %d"
+            "The key '%s' is also on line %d. Use each key once"
                 .formatted(key.getValue(), first.line()));
     }
     return YamlValue.ofMap(name, line, members);

@@ -58,8 +58,7 @@ record YamlValue(
                   ? "it is a long text"
                   : "it is '" + scalar + "'";
         };
-    return new MalformedScenario(
-        line, "Expected %s to be %s, but %s".formatted(name, expected, actual));
+    return new MalformedScenario(line, "%s must be %s, but %s".formatted(name, expected, actual));
   }
 
   /// The members of a map. A key without a value counts as an empty map.
@@ -76,7 +75,7 @@ record YamlValue(
               if (keys.contains(key)) return;
               throw new MalformedScenario(
                   value.line,
-                  "Expected one of the keys %s, but got '%s'.%s"
+                  "Unknown key '%2$s'. Use one of %1$s.%3$s"
                       .formatted(String.join(", ", keys), key, NearestName.hint(key, keys)));
             });
     return this;
@@ -93,7 +92,7 @@ record YamlValue(
   YamlValue get(String key) {
     YamlValue member = find(key);
     if (member != null) return member;
-    throw new MalformedScenario(line, "Expected the key '%s', but it is missing".formatted(key));
+    throw new MalformedScenario(line, "Add the key '%s'".formatted(key));
   }
 
   /// Reads an optional member.
@@ -190,7 +189,7 @@ record YamlValue(
       return JsonObject.parse(json.toString().getBytes(UTF_8));
     } catch (JsonSyntaxException e) {
       throw new MalformedScenario(
-          line, "Expected %s to be valid variables, but: %s".formatted(name, e.getMessage()));
+          line, "Correct the variables of %s: %s".formatted(name, e.getMessage()));
     }
   }
 

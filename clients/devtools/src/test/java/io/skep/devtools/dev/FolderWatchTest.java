@@ -30,7 +30,7 @@ class FolderWatchTest {
     List<Path> changed = watch.awaitChange();
 
     // then
-    assertTrue(problem.startsWith("Expected to read '" + folder + "', but "), problem);
+    assertTrue(problem.startsWith("Cannot read '" + folder + "': "), problem);
     assertEquals(List.of(model), changed);
     assertNull(watch.problem());
   }

@@ -71,33 +71,33 @@ class ScenarioReaderTest {
       quoteCharacter = '`',
       textBlock =
           """
-          `` | 1 | the file is empty
-          - a | 1 | Expected the file to be a map of keys and values, but it is a list
-          name: a | 1 | Expected the key 'process', but it is missing
-          process: p;step: [] | 2 | but got 'step'. Did you mean 'steps'?
+          `` | 1 | The file is empty
+          - a | 1 | the file must be a map of keys and values, but it is a list
+          name: a | 1 | Add the key 'process'
+          process: p;step: [] | 2 | Did you mean 'steps'?
           process: p;process: q | 2 | 'process' is also on line 1
-          process: p;---;process: q | 3 | Expected one YAML document
+          process: p;---;process: q | 3 | a second YAML document
           process: p;variables: {a: 1;steps: [] | 3 | (while parsing a flow mapping from line 2)
           process: p;variables: {amount:100} | 2 | a space after the colon in 'amount:100'
-          process: p;workers:;  *: complete | 3 | Expected "*" in quotes
-          process: p;variables: [1] | 2 | Expected 'variables' to be a map
-          process: p;variables:;  zip: 01234 | 3 | Expected 'zip' to be a number in JSON's notation, or a text in quotes
+          process: p;workers:;  *: complete | 3 | Put "*" in quotes
+          process: p;variables: [1] | 2 | 'variables' must be a map
+          process: p;variables:;  zip: 01234 | 3 | 'zip' must be a number in JSON's notation, or a text in quotes
           process: p;variables: &v;  a: *v | 3 | levels of nesting
           process: p;time: yesterday | 2 | such as 2026-03-02
-          process: p;steps:;- complete: a;  wait: 1s | 4 | got 'complete' and 'wait'
+          process: p;steps:;- complete: a;  wait: 1s | 4 | two actions, 'complete' and 'wait'
           process: p;steps:;- compleet: a | 3 | Did you mean 'complete'?
-          process: p;steps:;- complete: | 3 | Expected 'complete' to be a text, but it has no value
+          process: p;steps:;- complete: | 3 | 'complete' must be a text, but it has no value
           process: p;steps:;- complete: a;  varaibles: {} | 4 | Did you mean 'variables'?
-          process: p;steps:;- throw: a | 3 | Expected the key 'error'
+          process: p;steps:;- throw: a | 3 | Add the key 'error'
           process: p;steps:;- wait: 5 | 3 | a duration such as 30s
           process: p;steps:;- fail: a;  retries: -1 | 4 | a whole number of 0 or more
-          process: p;steps:;- expect:;  state: active | 4 | but got 'state'
-          process: p;expect: | 2 | under 'expect', but there is none
+          process: p;steps:;- expect:;  state: active | 4 | Unknown key 'state'
+          process: p;expect: | 2 | under 'expect'
           process: p;expect: {state: done} | 2 | one of active, completed, terminated, but it is 'done'
-          process: p;workers:;  a: {paid: true} | 3 | Expected one of the keys variables,
+          process: p;workers:;  a: {paid: true} | 3 | Unknown key 'paid'. Use one of variables,
           process: p;workers:;  a: [] | 3 | it is an empty list
-          process: p;variables: {a: !include a.json} | 2 | but got the tag '!include'
-          process: p;workers: {a: {result: {deniedReason: x}}} | 2 | Expected 'denied' next to 'deniedReason'
+          process: p;variables: {a: !include a.json} | 2 | reads '!include' as a tag
+          process: p;workers: {a: {result: {deniedReason: x}}} | 2 | Add 'denied' next to 'deniedReason'
           process: p;scenarios: [] | 2 | a list of scenarios
           process: p;scenarios:;- name: a;- name: a | 4 | 'a' is also on line 3
           """)
@@ -117,7 +117,9 @@ class ScenarioReaderTest {
 
     for (String text : List.of("a:\n" + "- ".repeat(20_000), aliases.toString())) {
       var error = assertThrows(MalformedScenario.class, () -> ScenarioReader.read(text));
-      assertTrue(error.getMessage().startsWith("Expected at most"), error.getMessage());
+      assertTrue(
+          error.getMessage().matches("(The file has more than|Use at most) .*"),
+          error.getMessage());
     }
   }
 
@@ -129,7 +131,8 @@ class ScenarioReaderTest {
       String file =
           "process: p\nvariables:\n  a: &a %s\n  b: [%s1]".formatted(value, "*a, ".repeat(400));
       var error = assertThrows(MalformedScenario.class, () -> ScenarioReader.read(file));
-      assertTrue(error.getMessage().startsWith("Expected at most 32 MiB"), error.getMessage());
+      assertTrue(
+          error.getMessage().startsWith("The file has more than 32 MiB"), error.getMessage());
       assertEquals(4, error.line());
     }
   }
@@ -141,7 +144,7 @@ class ScenarioReaderTest {
     var error = assertThrows(MalformedScenario.class, () -> ScenarioReader.read(text));
 
     assertTrue(
-        error.getMessage().startsWith("Expected at most 2000000 values"), error.getMessage());
+        error.getMessage().startsWith("The file has more than 2000000 values"), error.getMessage());
   }
 
   @Test
@@ -195,7 +198,7 @@ class ScenarioReaderTest {
                   new ScenarioRun(scenario, reader, models, (_, _) -> "").run();
             } catch (MalformedScenario e) {
               assertTrue(e.line() >= 1 && e.line() <= text.lines().count() + 1, context);
-              assertTrue(e.getMessage().startsWith("Expected "), context);
+              assertTrue(e.line() >= 1 && !e.getMessage().isBlank(), context);
             }
           },
           context);

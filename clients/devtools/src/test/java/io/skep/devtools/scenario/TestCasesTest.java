@@ -77,8 +77,8 @@ class TestCasesTest {
           COMPLETE_JOBS | Did you mean 'COMPLETE_JOB'?
           COMPLETE_JOB, jobSelector: {} | a map with one of jobType, elementId, processDefinitionId, but it is an empty map
           COMPLETE_JOB, jobSelector: {jobType: payment}, useExampleData: true | example data is not supported
-          CREATE_PROCESS_INSTANCE, runtimeInstructions: [] | but got 'runtimeInstructions'
-          ASSERT_VARIABLES, $P | Expected the key 'variables'
+          CREATE_PROCESS_INSTANCE, runtimeInstructions: [] | Unknown key 'runtimeInstructions'
+          ASSERT_VARIABLES, $P | Add the key 'variables'
           ASSERT_ELEMENT_INSTANCES, $P, state: IS_ACTIVE, elementSelectors: [] | at least one item
           PUBLISH_MESSAGE, name: paid, messageId: a}, {type: PUBLISH_MESSAGE, name: paid, messageId: a | duplicate messages are not supported
           """)
@@ -194,7 +194,7 @@ class TestCasesTest {
                 new ScenarioRun(scenario, reader, models, (_, _) -> "").run();
             } catch (MalformedScenario e) {
               assertTrue(e.line() >= 1 && e.line() <= text.lines().count() + 1, context);
-              assertTrue(e.getMessage().startsWith("Expected "), context);
+              assertTrue(e.line() >= 1 && !e.getMessage().isBlank(), context);
             }
           },
           context);

@@ -67,7 +67,7 @@ class TestCommandTest {
     Result result = test();
 
     assertEquals(Terminal.FAILED, result.code());
-    assertContains("c.test.yaml:4: Expected UTF-8", result.out());
+    assertContains("c.test.yaml:4: This line is not UTF-8", result.out());
     assertContains("2 passed, 0 failed, 1 file has an error", result.out());
   }
 
@@ -136,8 +136,8 @@ class TestCommandTest {
 
     String out = test().out();
 
-    assertContains("a.test.yaml:1: Expected .bpmn, .dmn or .form files in", out);
-    assertContains("b.test.yaml:4: Expected to read the models in 'gone.bpmn'", out);
+    assertContains("a.test.yaml:1: Found no .bpmn, .dmn or .form files in", out);
+    assertContains("b.test.yaml:4: Cannot read the models in 'gone.bpmn'", out);
     assertContains("1 passed, 0 failed, 2 files have errors", out);
   }
 
@@ -152,7 +152,7 @@ class TestCommandTest {
 
   @Test
   void shouldNotPassWithoutScenarios() {
-    assertContains("Expected .test.yaml, .test.yml or .test.json files in", test().err());
+    assertContains("Found no .test.yaml, .test.yml or .test.json files in", test().err());
     assertEquals(Terminal.MISUSED, test("missing.yaml").code());
     assertContains("is a model", test(folder.resolve("expense.bpmn").toString()).err());
   }

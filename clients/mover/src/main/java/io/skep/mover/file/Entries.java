@@ -61,7 +61,8 @@ final class Entries implements AutoCloseable {
       line = parser.currentTokenLocation().getLineNr();
       if (token != JsonToken.START_OBJECT)
         throw fault(
-            line, "Expected a JSON object as skep instance export writes it, but got something else");
+            line,
+            "Expected a JSON object as skep instance export writes it, but got something else");
       long from = parser.currentTokenLocation().getCharOffset();
       ObjectNode json = Json.MAPPER.readTree(parser);
       return new Entry(json, line, parser.currentLocation().getCharOffset() - from);

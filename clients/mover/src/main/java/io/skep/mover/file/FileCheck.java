@@ -82,7 +82,9 @@ final class FileCheck {
   private ClientException foreign(Entry entry) {
     var names = entry.json().propertyStream().map(Map.Entry::getKey).limit(4).toList();
     String hint =
-        entry.json().has("valueType") ? ". To import records, use skep instance import --from records" : "";
+        entry.json().has("valueType")
+            ? ". To import records, use skep instance import --from records"
+            : "";
     return entries.fault(
         entry.line(),
         "Expected %s, but it is an object with %s%s"

@@ -24,8 +24,8 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// A file of `skep instance export`, or one of nothing but instances. Only its models are held in memory;
-/// its documents are unpacked into temporary files.
+/// A file of `skep instance export`, or one of nothing but instances. Only its models are held in
+/// memory; its documents are unpacked into temporary files.
 public final class FileSource implements Source {
   private final String name;
   private final Scope scope;

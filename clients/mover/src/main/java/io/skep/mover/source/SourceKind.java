@@ -5,7 +5,8 @@ import java.util.List;
 
 /// What can stand behind `skep instance import --from`. `Sources` lists all kinds.
 public interface SourceKind {
-  /// An option of `skep instance import` that only this kind takes. Kinds may share one by its name.
+  /// An option of `skep instance import` that only this kind takes. Kinds may share one by its
+  /// name.
   ///
   /// @param name such as `--index-prefix`
   /// @param label of its value in the help, such as `TEXT`; empty for a switch

@@ -110,7 +110,7 @@ class BatchCommandsTest {
 
     Result refused = skep.run(command + " --tag old");
     assertEquals(2, refused.code());
-    assertContains("3 instances? Expected --yes", refused.err());
+    assertContains("3 instances? Add --yes to confirm", refused.err());
     assertNoOperation();
 
     skep.ok(command + " --tag old --yes");
@@ -166,7 +166,7 @@ class BatchCommandsTest {
     String count = command.equals("erase") ? "erasedInstances" : "selectedCount";
     skep.proxy.once("POST */dry-run", skep.patched("{'%s':2}".formatted(count)));
 
-    assertContains("but it selects 3", skep.fails(command + " --tag old"));
+    assertContains("The filter selects 3", skep.fails(command + " --tag old"));
 
     assertContains("2 instances?", skep.shell.questions.getLast());
     assertNoOperation();
@@ -182,8 +182,8 @@ class BatchCommandsTest {
     String none = skep.fails(command + " --tag new --expect 2 -y");
 
     for (String key : instances) assertContains(key + "  order", listed);
-    assertContains("but it selects 3", fewer);
-    assertContains("but it selects 0", none);
+    assertContains("The filter selects 3", fewer);
+    assertContains("The filter selects 0", none);
     assertNoOperation();
     skep.ok(command + " --tag old --expect 3 -y");
   }
@@ -229,7 +229,7 @@ class BatchCommandsTest {
     String declined = skep.fails(line);
     String confirmed = skep.run(line + " --yes").err();
 
-    assertContains("Expected --yes", unattended);
+    assertContains("Add --yes to confirm", unattended);
     for (String error : List.of(unattended, declined, confirmed))
       assertContains("process matches the pattern \"ord*\"", error);
     assertContains("element is \"nowhere\"", skep.run(command + " --element nowhere --yes").err());
@@ -272,7 +272,7 @@ class BatchCommandsTest {
   void shouldFailIfItsOperationIsStopped() {
     skep.proxy.on(READ_OPERATION, skep.patched("{'state':'CANCELED'}"));
 
-    assertContains("but it is stopped", skep.fails("cancel --all -y"));
+    assertContains("It is stopped", skep.fails("cancel --all -y"));
 
     String key = skep.single("operations", "batchOperationKey");
     skep.fails("operations " + key + " --wait");

@@ -34,6 +34,20 @@ class ClusterCommandsTest {
                   "zeebe.broker.data.backup.filesystem.basePath", backups.toString()));
 
   @Test
+  void shouldKeepABackupInADryRun() {
+    // given
+    skep.ok("backup create 91");
+
+    // when
+    String preview = skep.ok("backup delete 91 --dry-run");
+
+    // then
+    assertContains("Selected: 1. Nothing was changed.", preview);
+    assertContains("COMPLETED", skep.ok("backup show 91"));
+    skep.ok("backup delete 91");
+  }
+
+  @Test
   void shouldTakeListCheckAndDeleteABackup() {
     List<String> taken = rows(skep.ok("backup 7"));
 
@@ -61,7 +75,7 @@ class ClusterCommandsTest {
 
     // Here, because the ids of backups must grow.
     skep.proxy.once("GET /actuator/backups/8", skep.patched("{'state':'FAILED'}"));
-    assertContains("Expected backup 8 to be complete, but it is FAILED", skep.fails("backup 8"));
+    assertContains("Backup 8 is not complete. It is FAILED", skep.fails("backup 8"));
     eventually(() -> assertContains("Backup 8: COMPLETED", skep.ok("backups 8")));
     assertTrue(rows(skep.ok("backup")).getFirst().matches("Backup \\d{10}: COMPLETED"));
     assertContains("No shipped log yet", skep.ok("backups --ranges"));
@@ -125,7 +139,7 @@ class ClusterCommandsTest {
     Result result = change.join();
     assertEquals(1, result.code());
     assertContains("Step 1 of", result.out());
-    assertContains("but it was canceled", result.err());
+    assertContains("was canceled before it completed", result.err());
   }
 
   @Test

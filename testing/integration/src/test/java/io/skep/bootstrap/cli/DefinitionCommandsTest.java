@@ -212,7 +212,7 @@ class DefinitionCommandsTest {
     skep.ok(line);
 
     assertEquals(content, Files.readString(target.resolve("entry.form")));
-    assertContains("Expected a new file", skep.fails(line));
+    assertContains("already exists. Choose another file with --to", skep.fails(line));
   }
 
   private String deployForm() throws IOException {

@@ -160,7 +160,8 @@ class ExplainCommandsTest {
     waiting.interrupt();
     skep.ok("cancel " + two);
 
-    assertContains("does not cancel the instance. See 'skep instance show " + one, interrupted.get());
+    assertContains(
+        "does not cancel the instance. See 'skep instance show " + one, interrupted.get());
     assertContains("it was canceled. See 'skep instance show " + two, canceled.get());
   }
 

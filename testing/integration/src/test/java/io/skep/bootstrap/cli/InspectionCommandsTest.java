@@ -93,7 +93,8 @@ class InspectionCommandsTest {
                 + flow("never", "join")));
     String key = skep.start("order");
 
-    assertContains("skep instance modify " + key + " --activate GATEWAY", skep.ok("instance " + key));
+    assertContains(
+        "skep instance modify " + key + " --activate GATEWAY", skep.ok("instance " + key));
   }
 
   @Test

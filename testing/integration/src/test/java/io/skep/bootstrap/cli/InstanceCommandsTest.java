@@ -141,7 +141,7 @@ class InstanceCommandsTest {
 
     assertEquals(1, result.code());
     assertEquals("Canceled " + active + "\n", result.out());
-    assertContains("there is none with " + ended + ".", result.err());
+    assertContains("with the keys " + ended + ".", result.err());
     assertEquals(List.of("TERMINATED", "TERMINATED"), skep.list("instances --state all", "state"));
   }
 

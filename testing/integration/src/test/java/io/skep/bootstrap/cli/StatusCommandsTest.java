@@ -170,6 +170,6 @@ class StatusCommandsTest {
         Backup 21: no room
         """,
         skep.ok("cluster"));
-    assertContains("Expected a healthy cluster", skep.fails("cluster --check"));
+    assertContains("the cluster is unhealthy", skep.fails("cluster --check"));
   }
 }

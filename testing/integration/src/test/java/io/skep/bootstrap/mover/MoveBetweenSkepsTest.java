@@ -25,8 +25,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// `skep instance export` and `skep instance import` from a broker with one partition to one with two. Each test has
-/// processes of its own.
+/// `skep instance export` and `skep instance import` from a broker with one partition to one with
+/// two. Each test has processes of its own.
 @Tag("slow")
 @Tag("migration")
 class MoveBetweenSkepsTest {
