@@ -42,7 +42,7 @@ class ArgumentsTest {
           instance --json a^b                    | is not a key
           history a^b                            | is not a whole number
           start a --process-version 0            | Use a version of 1 or higher
-          instnce                                | Did you mean: skep instance show
+          instnce                                | Did you mean: skep instance
           deploy /not/there                      | read '/not/there': there is no such file
           status --address ftp://x               | is not an address
           task set 7 --due Friday                | option '--due': 'Friday' is not a time

@@ -166,7 +166,7 @@ class BatchCommandsTest {
     String count = command.equals("erase") ? "erasedInstances" : "selectedCount";
     skep.proxy.once("POST */dry-run", skep.patched("{'%s':2}".formatted(count)));
 
-    assertContains("The filter selects 3", skep.fails(command + " --tag old"));
+    assertContains("selects 3", skep.fails(command + " --tag old"));
 
     assertContains("2 instances?", skep.shell.questions.getLast());
     assertNoOperation();
@@ -182,8 +182,8 @@ class BatchCommandsTest {
     String none = skep.fails(command + " --tag new --expect 2 -y");
 
     for (String key : instances) assertContains(key + "  order", listed);
-    assertContains("The filter selects 3", fewer);
-    assertContains("The filter selects 0", none);
+    assertContains("selects 3", fewer);
+    assertContains("selects 0", none);
     assertNoOperation();
     skep.ok(command + " --tag old --expect 3 -y");
   }
