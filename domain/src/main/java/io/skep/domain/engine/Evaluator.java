@@ -48,7 +48,7 @@ public final class Evaluator {
     }
   }
 
-  /// Evaluates an expression whose result is only shown to people. An observer is not told of it,
+  /// Evaluates an expression whose result is only shown to people. The observer does not see it,
   /// and it takes none of the random numbers that the process would get.
   ///
   /// @param read receives the names of the variables that it reads, whether or not they exist

@@ -110,11 +110,11 @@ final class FollowUpsUseCase implements FollowUps {
   /// this one is checked here.
   private static TenantScope permitted(TenantScope scope, @Nullable String username, Hit task) {
     String assignee = requireNonNullElse(ASSIGNEE.of(task), "");
+    String target = "task with key '%d'".formatted(task.id());
+    if (!InboxUseCase.may(scope.grants(), TaskAction.COMPLETE, task, assignee))
+      throw new ReadForbiddenException(TaskAction.COMPLETE.permits(), target);
     if (InboxUseCase.may(scope.grants(), TaskAction.UPDATE, task, assignee)) return scope;
-    if (assignee.equals(username)
-        && InboxUseCase.may(scope.grants(), TaskAction.COMPLETE, task, assignee))
-      return PermissionBypass.toPostponeOwnTask(scope);
-    throw new ReadForbiddenException(
-        TaskAction.UPDATE.permits(), "task with key '%d'".formatted(task.id()));
+    if (assignee.equals(username)) return PermissionBypass.toPostponeOwnTask(scope);
+    throw new ReadForbiddenException(TaskAction.UPDATE.permits(), target);
   }
 }

@@ -19,8 +19,8 @@ public interface FollowUps {
   /// Returns the keys of those of the tasks that are postponed now.
   CompletionStage<Set<Long>> postponedAmong(List<Hit> tasks);
 
-  /// Builds the command that sets a task's follow-up date. A caller who may not update the task
-  /// must be its assignee, and be allowed to complete it. The stage fails like
+  /// Builds the command that sets a task's follow-up date. The caller must be allowed to complete
+  /// the task, and either be its assignee or be allowed to update it. The stage fails like
   /// [io.skep.port.in.query.Queries#one], and with a [io.skep.domain.search.QueryRejectedException]
   /// for a job-based task.
   ///
