@@ -326,7 +326,7 @@ public final class ModelLibrary {
         });
   }
 
-  /// The names and other descriptive parts of a deployed process, which are read anew for each
+  /// The names and other descriptive parts of a deployed process, which are read again for each
   /// call.
   ///
   /// @return `null` if [#process] is empty
