@@ -44,6 +44,16 @@ export const ROUTES = new Map<string, Route>([
     },
   ],
   [
+    'incidents',
+    {
+      title: 'Incidents',
+      group: 'Monitor',
+      icon: 'incidents',
+      load: () => import('../pages/incidents/IncidentsPage'),
+      needs: INSTANCES,
+    },
+  ],
+  [
     'instances',
     {
       title: 'Instances',

@@ -526,6 +526,7 @@ export const de: Strings = {
     Reports: 'Berichte',
     Administration: 'Verwaltung',
     Overview: 'Übersicht',
+    Incidents: 'Incidents',
     Instances: 'Instanzen',
     Instance: 'Instanz',
     Processes: 'Prozesse',

@@ -517,6 +517,7 @@ export const en = {
     'Reports',
     'Administration',
     'Overview',
+    'Incidents',
     'Instances',
     'Instance',
     'Processes',

@@ -1,6 +1,7 @@
 // Line icons on a grid of 24 units. They are decoration: the text next to an icon, or a label, names the control.
 const PATHS = {
   overview: 'M4 11l8-7 8 7v9h-5v-6H9v6H4z',
+  incidents: 'M12 4l9 16H3zM12 10v4M12 17v.5',
   instances: 'M9 6h11M9 12h11M9 18h11M4 6h1M4 12h1M4 18h1',
   processes: 'M3 4h8v6H3zM13 14h8v6h-8zM7 10v7h6',
   tasks: 'M4 4h16v16H4zM8 12l3 3 5-6',

@@ -253,6 +253,7 @@ describe('somebody with some permissions', () => {
     assert.equal(await row(page, 'Salary').count(), 0);
     assert.deepEqual(await places(page), [
       'Overview',
+      'Incidents',
       'Instances',
       'Messages',
       'Timers',

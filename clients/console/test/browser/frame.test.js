@@ -210,7 +210,7 @@ test('should find keys, business IDs, processes, job types and pages by keyboard
 
   await button(page, 'Search').click();
   await field.press('ArrowDown');
-  await page.locator('dialog [aria-selected="true"]', { hasText: 'Instances' }).waitFor();
+  await page.locator('dialog [aria-selected="true"]', { hasText: 'Incidents' }).waitFor();
   await expectAccessible(page);
   await screenshots(page, 'search');
   await field.fill('cluster');

@@ -237,7 +237,7 @@ test('should put the one incident among many items first', async () => {
   await page.getByRole('link', { name: 'Item 220: "letter-220"' }).waitFor();
   await button(page, 'Contents of Send').click();
   await until(async () => (await page.locator('.tree-row').count()) === 2);
-  await link(page, 'Incidents').click();
+  await link(page.locator('.instance-steps'), 'Incidents').click();
   await page.locator('.tree-row').getByText(item).waitFor();
   assert.equal(await page.locator('.tree-row').count(), 1);
   assert.equal((await saved(page, page.locator('.instance-steps'))).length, 2);

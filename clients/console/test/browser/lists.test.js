@@ -85,36 +85,30 @@ async function confirm(page, verb, count) {
 test('should say what to do while nothing is deployed', async () => {
   const page = await open('#/');
   await page.getByText('Nothing is running').waitFor();
-  await page.getByText('No incidents').waitFor();
 
   await page.getByRole('link', { name: /running/ }).click();
 
   await page.getByText('Nothing is deployed yet').waitFor();
 });
 
-test('should group incidents of one cause, list their instances and retry them', async () => {
+test('should list the instances with an error pattern, and retry them', async () => {
   await add('pay', 'Payment');
   await start('pay', 34, (at) => ({ businessId: `ORD-${1000 + at}` }));
   await fail('pay-pack', 30, (at) => `Payment for order ${at * 7} failed: connection refused`);
   await fail('pay-pack', 1, () => 'Payment for order of Ada failed: connection refused');
   await fail('pay-pack', 1, () => ' ');
   const page = await open('#/');
-  const incidents = page.getByRole('region', { name: 'Incidents' });
 
-  await until(async () => (await incidents.getByRole('listitem').count()) === 3);
-  assert.match(await incidents.getByRole('listitem').first().innerText(), /^Payment for order # failed.*\s30$/s);
-  assert.match(await csvOf(page, incidents), /pay-pack,JOB_NO_RETRIES,Payment for order 7 failed/);
+  await page.getByRole('link', { name: /^32\s+with an incident/ }).waitFor();
   assert.match(await csvOf(page, page.getByRole('region', { name: 'Processes' })), /pay,Payment,34,32,/);
   await expectAccessible(page);
   await screenshots(page, 'overview');
-  await incidents.getByRole('link', { name: 'No error message' }).click();
+  const list = (query) => page.goto(`${skep.broker.url}#/instances?${new URLSearchParams(query)}`);
+  await list({ cause: ' ' });
   await rows(page, 1);
-  await page.goBack();
-  await incidents.getByRole('link', { name: 'By element' }).click();
-  await incidents.getByRole('link', { name: 'Pack in pay' }).click();
+  await list({ process: 'pay', at: 'pay-pack' });
   await rows(page, 32);
-  await page.goto(`${skep.broker.url}#/`);
-  await incidents.getByRole('link', { name: /order # failed/ }).click();
+  await list({ cause: 'Payment for order # failed: connection refused' });
   await rows(page, 30);
   await page.getByText('Payment for order 7 failed').waitFor();
 

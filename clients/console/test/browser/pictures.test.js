@@ -17,9 +17,7 @@ async function picture(name, address, ...texts) {
 
 const first = async (entity, filter) => (await skep.broker.api('POST', `${entity}/search`, { filter })).items[0];
 
-test('should picture the overview', { skip }, () =>
-  picture('overview', '#/', 'The card has expired', 'Recently started', 'all healthy'),
-);
+test('should picture the incidents', { skip }, () => picture('incidents', '#/incidents', 'The card has expired'));
 
 test('should picture a list', { skip }, () =>
   picture('instances', '#/instances?process=travel-claim&state=active', 'Claim settled', /CL-2026-/),

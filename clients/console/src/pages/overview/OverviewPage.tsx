@@ -12,7 +12,6 @@ import { State } from '../../ui/State';
 import { Time } from '../../ui/Time';
 import { useRestarts } from '../instances/related';
 import { Attention } from './Attention';
-import { IncidentGroups } from './IncidentGroups';
 import { RunningProcesses, runningIn } from './RunningProcesses';
 
 export default function OverviewPage() {
@@ -47,12 +46,7 @@ export default function OverviewPage() {
     <>
       <PageHead title="Overview" actions={<Health />} />
       <div class="figures">
-        <Figure
-          value={stopped}
-          label="with an incident"
-          href={to('instances', { state: 'active', incident: 'yes' })}
-          isTrouble
-        />
+        <Figure value={stopped} label="with an incident" href={to('incidents')} isTrouble />
         <Figure value={running} label="running" href={to('instances', { state: 'active' })} />
         {mayOpen('tasks') && (
           <Figure
@@ -64,10 +58,7 @@ export default function OverviewPage() {
         )}
       </div>
       {processes && <Attention />}
-      <div class="split even">
-        <IncidentGroups />
-        <RunningProcesses processes={processes} />
-      </div>
+      <RunningProcesses processes={processes} />
       <StartedLast items={latest.data?.items ?? []} />
     </>
   );

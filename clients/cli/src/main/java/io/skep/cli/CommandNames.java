@@ -124,6 +124,14 @@ public final class CommandNames {
               .formerly("import LOCATION"),
           command("incident list", "instance.Incidents", "Lists incidents").formerly("incidents"),
           command(
+              "incident groups",
+              "incident.IncidentGroups",
+              "Groups open incidents by cause, process and element"),
+          command(
+              "incident set",
+              "incident.SetVariable",
+              "Sets a variable for many incidents, and can retry them"),
+          command(
                   "incident retry",
                   "instance.Retry",
                   "Resolves incidents and retries the failed steps")

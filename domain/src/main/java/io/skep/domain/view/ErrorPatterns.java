@@ -39,10 +39,15 @@ public final class ErrorPatterns {
   private static final Pattern OF_MODEL =
       Pattern.compile("(?:expression|with name|entry found with key|function) '[^']*+'");
 
-  /// A string, list or context that a warning quotes, and the members that it lists. Each may be
-  /// cut.
+  /// A value that a warning quotes, which may be cut, and the members that it lists. Numbers,
+  /// booleans and null do not match.
   private static final Pattern QUOTED_VALUE =
-      Pattern.compile("'([\"\\[{]).*?(?:[\"\\]}]'|$)|\\. Available (?:keys|properties):.*");
+      Pattern.compile(
+          "(?<model>"
+              + OF_MODEL.pattern()
+              + ")|'(?<start>[\"\\[{]).*?(?:[\"\\]}]'|$)"
+              + "|(?<bare>(?<= )'(?!(?:null|true|false|-?[\\d.]++)').*?(?:'(?!\\w)|$))"
+              + "|\\. Available (?:keys|properties):.*");
 
   private ErrorPatterns() {}
 
@@ -79,8 +84,11 @@ public final class ErrorPatterns {
         .matcher(warning)
         .replaceAll(
             found ->
-                switch (found.group(1)) {
-                  case null -> "";
+                switch (found.group("start")) {
+                  case null ->
+                      found.group("model") != null
+                          ? "$0"
+                          : found.group("bare") != null ? "'…'" : "";
                   case "[" -> "'[…]'";
                   case "{" -> "'{…}'";
                   default -> "'\"…\"'";

@@ -73,6 +73,13 @@ class ErrorPatternsTest {
                         .toList()
                         .getLast()));
     assertEquals(
+        "[FAILURE] Failed to invoke function 'number': Can't parse '…' as a number",
+        causeOf(
+                "[FAILURE] Failed to invoke function 'number': Can't parse 'it's sixty' as a number")
+            .lines()
+            .toList()
+            .getLast());
+    assertEquals(
         causeOf(
             "[NO_CONTEXT_ENTRY_FOUND] No context entry found with key 'b'. Available keys: 'c'"),
         causeOf(

@@ -62,6 +62,8 @@ class ErrorTextsTest {
           entry("operaton/EngineApi.java", 1),
           // Spring MVC reacts to certain words in a message, so they must be hidden from it.
           entry("client/SkepException.java", 1),
+          // It groups stored incidents by their messages, and decides nothing else.
+          entry("view/ErrorPatterns.java", 2),
           // The user supplies the text, in a retry policy or in a scenario.
           entry("job/RetryPolicy.java", 1),
           entry("scenario/Checks.java", 1),

@@ -16,6 +16,8 @@ public final class FilterReading {
           Map.entry("processDefinitionVersion", "version"),
           Map.entry("tenantId", "tenant"),
           Map.entry("errorMessage", "error message"),
+          Map.entry("errorType", "error type"),
+          Map.entry("errorCause", "cause"),
           Map.entry("elementId", "element"),
           Map.entry("elementInstanceState", "state of the element"),
           Map.entry("businessId", "business id"),

@@ -1,8 +1,9 @@
 package io.skep.cli.instance;
 
+import io.skep.api.Search;
 import io.skep.api.model.IncidentPage;
-import io.skep.cli.argument.ScopeFilter;
 import io.skep.cli.connection.Server;
+import io.skep.cli.incident.IncidentSelection;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Table;
 import picocli.CommandLine.Command;
@@ -11,7 +12,7 @@ import picocli.CommandLine.Option;
 
 @Command(name = "incidents", description = "Lists open incidents.")
 public final class Incidents implements Runnable {
-  @Mixin private ScopeFilter scope;
+  @Mixin private IncidentSelection selection;
 
   @Option(names = "--all", description = "Include resolved incidents")
   private boolean all;
@@ -28,8 +29,8 @@ public final class Incidents implements Runnable {
   @Override
   public void run() {
     var answer =
-        scope
-            .search("incidents")
+        new Search("incidents")
+            .matching(selection.read(server))
             .where("state", all ? null : "ACTIVE")
             .newestFirst("creationTime")
             .limit(limit)

@@ -18,12 +18,17 @@ import io.skep.cli.batch.Batch;
 import io.skep.cli.batch.Confirmation;
 import io.skep.cli.batch.Operation;
 import io.skep.cli.connection.ChangingServer;
+import io.skep.cli.incident.IncidentBatch;
+import io.skep.cli.incident.IncidentSelection;
+import io.skep.cli.output.EarlierName;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
 import io.skep.cli.output.Table;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -36,10 +41,15 @@ import picocli.CommandLine.Parameters;
     description = {
       "Resolves an incident and retries the failed step. A failed job gets new retries.",
       "The exit code is 1 if the incident occurs again.",
-      "With a filter, also resolves the incidents of called instances, at any depth. Skips those that you may not read and update, and warns if incidents remain. The exit code is 1 if that leaves nothing to retry."
+      "--group, --process, --element, --error, --instance and --tenant select exactly the incidents that 'skep incident list' shows.",
+      "Any other filter, and every filter of 'skep retry', selects instances. Then it resolves all their incidents and those of called instances, at any depth. Skips those that you may not read and update, and warns if incidents remain. The exit code is 1 if that leaves nothing to retry."
     })
 public final class Retry implements Runnable {
   private static final int SAMPLE = 10;
+
+  /// The properties of an instance filter that an incident has too.
+  private static final Set<String> OF_INCIDENTS =
+      Set.of("processDefinitionId", "tenantId", "elementId", "errorMessage");
 
   @Parameters(
       arity = "0..1",
@@ -68,19 +78,51 @@ public final class Retry implements Runnable {
           "Evaluate the element's input mappings again, so that the retry uses corrected variables")
   private boolean withCurrentInputs;
 
+  @Option(names = "--group", paramLabel = "ID", description = IncidentSelection.GROUP)
+  private @Nullable String group;
+
+  @Option(
+      names = "--instance",
+      paramLabel = "KEY",
+      description = "Filter by the key of the incident's own process instance")
+  private @Nullable Long instance;
+
   @Mixin private Batch batch;
   @Mixin private ChangingServer server;
   @Mixin private Output output;
 
   @Override
   public void run() {
-    if (batch.isMeant(key != null)) retryAll();
-    else retry(requireNonNull(key));
+    boolean namesIncidents = group != null || instance != null;
+    if (namesIncidents) Confirmation.check("incidents", key != null, true, false);
+    else if (!batch.isMeant(key != null)) {
+      retry(requireNonNull(key));
+      return;
+    }
+    if (retries != null || waitTime != null)
+      throw new Problem.Misuse("Use --retries and --wait with a KEY, not with a filter");
+    // The state belongs to --element.
+    ObjectNode filter = batch.filter().read().without("elementInstanceState");
+    List<String> names = filter.propertyStream().map(Map.Entry::getKey).toList();
+    if (EarlierName.isUsed() && !namesIncidents) retryAll();
+    else if (OF_INCIDENTS.containsAll(names)) retrySelected(filter);
+    else if (!namesIncidents && !names.contains("elementId") && !names.contains("errorMessage"))
+      retryAll();
+    else
+      throw new Problem.Misuse(
+          "Combine --group, --element, --error and --instance only with each other, --process and --tenant. The other filters select instances, with all their incidents");
+  }
+
+  private void retrySelected(ObjectNode filter) {
+    if (instance != null) filter.put("processInstanceKey", instance.toString());
+    ObjectNode selected = IncidentSelection.inGroup(group, filter, server);
+    var sample =
+        active("incidents").matching(selected).limit(SAMPLE).ask(server, IncidentPage::new);
+    new StaleInputs(server, output).warnOfRetry(sample.items(), withCurrentInputs);
+    new IncidentBatch(batch.confirmation(), server, output).retry(selected, resolution());
   }
 
   private void retryAll() {
-    if (retries != null || waitTime != null)
-      throw new Problem.Misuse("Use --retries and --wait with a KEY, not with a filter");
     new StaleInputs(server, output).warnOfRetry(someIncidents(), withCurrentInputs);
     String operation = batch.run(Action.RETRY, resolution(), server, output);
     if (operation == null) return;

@@ -6,7 +6,9 @@ import static io.skep.bootstrap.cli.IncidentCases.job;
 import static io.skep.bootstrap.cli.Models.process;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -17,7 +19,11 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("analysis")
 class RestrictedRepairTest {
   @RegisterExtension
-  final CliFixture skep = new CliFixture(() -> Map.of("skep.personalData.variables", "iban"));
+  final CliFixture skep =
+      new CliFixture(
+          () ->
+              Map.of(
+                  "skep.personalData.variables", "iban", "skep.personalData.overwrite", "IGNORE"));
 
   @Test
   void shouldRevealNoUnreadableOrMaskedValue() {
@@ -44,5 +50,41 @@ class RestrictedRepairTest {
     String shown = skep.runAs("bob", "instance " + key).out();
     assertContains("although iban has changed", shown);
     assertFalse(shown.contains("HIDDEN"), shown);
+
+    assertNoMaskIsBypassedByABatch(key);
+  }
+
+  private void assertNoMaskIsBypassedByABatch(String key) {
+    skep.ok("grant user:bob batch * create,read");
+    String set = "incident set --all --dry-run ";
+    eventually(() -> assertEquals(0, skep.runAs("bob", set + "-s n=2").code()));
+    assertContains("EVALUATE", skep.runAs("bob", set + "--feel n=n+1").err());
+    skep.ok("grant user:bob expression * evaluate");
+    eventually(() -> assertEquals(0, skep.runAs("bob", set + "--feel n=n+1").code()));
+
+    for (String mode : new String[] {"--dry-run", "--yes"}) {
+      for (String update :
+          new String[] {
+            "-s iban=NEW",
+            "--feel iban=1",
+            "--feel n=iban",
+            "--feel 'n=assert(1, false, iban)'",
+            "--feel 'n=for i in [1] return {a: iban}'"
+          }) {
+        var result = skep.runAs("bob", "incident set --all " + update + " " + mode);
+        assertEquals(1, result.code(), result::toString);
+        assertContains("REVEAL", result.out() + result.err());
+        assertFalse(result.toString().contains("HIDDEN"), result::toString);
+      }
+    }
+    assertContains(
+        "contains the mask", skep.fails("incident set --all --yes --set-text iban=[masked]"));
+    assertContains("HIDDEN", skep.ok("incident set --all --dry-run --feel n=iban"));
+    assertTrue(skep.variables(key).containsAll(List.of("iban=\"HIDDEN\"", "n=1")));
+
+    assertEquals(0, skep.runAs("bob", "incident set --all --yes --feel n=n+1").code());
+    String audited =
+        "{'filter':{'actorId':'bob','entityType':'VARIABLE','batchOperationType':'UPDATE_VARIABLE'}}";
+    assertEquals(1, skep.post("/v2/audit-logs/search", audited).get("items").size());
   }
 }

@@ -1,0 +1,131 @@
+package io.skep.cli.incident;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.api.Json;
+import io.skep.api.model.IncidentVariablePreview;
+import io.skep.cli.argument.Values;
+import io.skep.cli.batch.Confirmation;
+import io.skep.cli.batch.FilterReading;
+import io.skep.cli.batch.Operation;
+import io.skep.cli.connection.ChangingServer;
+import io.skep.cli.output.Output;
+import io.skep.cli.output.Problem;
+import io.skep.cli.output.Table;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+@Command(
+    name = "incident-set",
+    description = {
+      "Sets one variable for the open incidents that a filter selects, where their retries see it. --dry-run shows old and new values.",
+      "A variable that several incidents share is set once. The exit code is 1 if an item fails, for example because the expression gives null with a warning."
+    })
+public final class SetVariable implements Runnable {
+  private static final String CALL = "variable-update";
+
+  @Mixin private Values variables;
+
+  @Option(
+      names = "--feel",
+      paramLabel = "NAME=EXPRESSION",
+      description =
+          "Set the variable to a FEEL expression, evaluated for each incident: --feel 'amount=number(amount)'")
+  private @Nullable String feel;
+
+  @Option(names = "--and-retry", description = "Then retry each incident with current inputs")
+  private boolean retries;
+
+  @Mixin private IncidentSelection selection;
+
+  @Option(names = "--all", description = "Select all open incidents, instead of a filter")
+  private boolean all;
+
+  @Mixin private Confirmation confirmation;
+  @Mixin private ChangingServer server;
+  @Mixin private Output output;
+
+  @Override
+  public void run() {
+    ObjectNode update = update().put("retry", retries);
+    ObjectNode filter = selection.read(server);
+    if (!all && FilterReading.isOpen(filter))
+      throw new Problem.Misuse("Add a filter such as --group ID, or --all for all open incidents");
+    ObjectNode body = update.deepCopy().set("filter", filter);
+    if (confirmation.isDryRun()) {
+      dryRun(confirmation.expecting(body), filter);
+      return;
+    }
+    var batch = new IncidentBatch(confirmation, server, output);
+    String operation = batch.run(CALL, filter, update, count -> question(count, body));
+    if (retries) batch.requireNoNewIncidents(operation);
+  }
+
+  private ObjectNode update() {
+    ObjectNode values = variables.read();
+    if (values.size() != (feel == null ? 1 : 0))
+      throw new Problem.Misuse(
+          "Give one variable, as in -s amount=20 or --feel 'amount=number(amount)'");
+    if (feel == null) {
+      var only = values.properties().iterator().next();
+      return Json.object().put("name", only.getKey()).set("value", only.getValue());
+    }
+    String[] pair = feel.split("=", 2);
+    if (pair.length < 2 || pair[0].isBlank() || pair[1].isBlank())
+      throw new Problem.Misuse("Write --feel as NAME=EXPRESSION, such as 'amount=number(amount)'");
+    return Json.object().put("name", pair[0].strip()).put("expression", pair[1]);
+  }
+
+  private IncidentVariablePreview preview(ObjectNode body) {
+    return new IncidentVariablePreview(server.post("/incidents/" + CALL + "/dry-run", body));
+  }
+
+  private String question(long count, ObjectNode body) {
+    if (!output.isJson()) show(preview(body));
+    return "Set the variable for %s%s"
+        .formatted(Operation.counted(count, "incident"), retries ? ", and retry" : "");
+  }
+
+  private void dryRun(ObjectNode body, ObjectNode filter) {
+    FilterReading.print(filter, output);
+    IncidentVariablePreview preview = preview(body);
+    if (preview.selectedCount() == 0) output.none("The filter matches no open incidents");
+    if (!output.tookJson(preview) && preview.selectedCount() > 0) {
+      show(preview);
+      output.say("Selected: %,d. Nothing was changed.", preview.selectedCount());
+    }
+    if (preview.failedCount() > 0)
+      throw new Problem(
+          "%,d of %s would fail"
+              .formatted(
+                  preview.failedCount(), Operation.counted(preview.triedCount(), "incident")));
+  }
+
+  private void show(IncidentVariablePreview preview) {
+    var changes = new Table("INSTANCE", "SCOPE", "OLD VALUE", "NEW VALUE");
+    for (var each : preview.changes())
+      changes.row(
+          each.processInstanceKey(),
+          each.scopeElementId(),
+          each.hasOldValue() ? each.oldValue() : "(not set)",
+          each.newValue());
+    changes.optionalColumn(
+        "WARNINGS",
+        preview.changes().stream().map(each -> String.join(" ", each.warnings())).toList());
+    if (!changes.isEmpty()) output.table(changes);
+    var failures = new Table("WOULD FAIL", "FIRST INSTANCE", "WHY");
+    for (var each : preview.failures())
+      failures.wholeRow(
+          each.count(),
+          each.processInstanceKeys().getFirst(),
+          each.message() + "\n" + String.join("\n", each.details()));
+    if (!failures.isEmpty()) output.table(failures);
+    if (preview.sharedCount() > 0)
+      output.say(
+          "The variable of %s is already set for another one.",
+          Operation.counted(preview.sharedCount(), "incident"));
+    if (preview.triedCount() < preview.selectedCount())
+      output.say("Only the first %,d incidents were tried.", preview.triedCount());
+  }
+}
