@@ -34,6 +34,7 @@ import io.skep.gateway.admin.BackupsModule;
 import io.skep.gateway.directory.DirectoryUseCasesModule;
 import io.skep.gateway.document.DocumentUseCasesModule;
 import io.skep.gateway.privacy.RestoredErasuresModule;
+import io.skep.gateway.savedview.SavedViewsModule;
 import io.skep.partition.BrokerUseCasesModule;
 import io.skep.partition.backup.Rehearsal;
 import io.skep.partition.document.BrokerDocumentsModule;
@@ -63,6 +64,7 @@ import jakarta.inject.Singleton;
       BrokerDocumentsModule.class,
       DocumentUseCasesModule.class,
       DirectoryUseCasesModule.class,
+      SavedViewsModule.class,
       DocumentFilesModule.class,
       AccessModule.class,
       DirectoryCopyModule.class,

@@ -25,6 +25,7 @@ import io.skep.gateway.access.DirectoryCopyModule;
 import io.skep.gateway.admin.ForwardedBackupsModule;
 import io.skep.gateway.directory.DirectoryUseCasesModule;
 import io.skep.gateway.document.DocumentUseCasesModule;
+import io.skep.gateway.savedview.SavedViewsModule;
 import io.skep.port.in.NodeStatus;
 import io.skep.port.in.directory.DirectoryCopy;
 import io.skep.port.in.document.DocumentImport;
@@ -45,6 +46,7 @@ import jakarta.inject.Singleton;
       ForwardedBackupsModule.class,
       DocumentUseCasesModule.class,
       DirectoryUseCasesModule.class,
+      SavedViewsModule.class,
       DocumentFilesModule.class,
       AccessModule.class,
       DirectoryCopyModule.class,

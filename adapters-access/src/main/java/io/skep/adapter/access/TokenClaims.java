@@ -25,6 +25,7 @@ final class TokenClaims {
 
   private static final List<ClaimPath> OTHER_NAMES =
       Stream.of("sub", "client_id", "azp").map(ClaimPath::parse).toList();
+  private static final ClaimPath SUBJECT = ClaimPath.parse("sub");
   private static final ClaimPath DISPLAY_NAME = ClaimPath.parse("name");
   private static final ClaimPath EMAIL = ClaimPath.parse("email");
 
@@ -80,12 +81,13 @@ final class TokenClaims {
     return new Principal(name, isClient, provider.issuerName(), lasting, "");
   }
 
-  /// The same with only the claims that the configuration or a mapping rule looks at.
+  /// The same with only the subject, and the claims that the configuration or a mapping rule uses.
   Principal narrowed(Principal principal, Directory directory) {
     List<ClaimPath> used =
         Stream.concat(
                 Stream.of(
                     paths.name(),
+                    SUBJECT,
                     DISPLAY_NAME,
                     EMAIL,
                     paths.groups(),

@@ -334,9 +334,19 @@ class DirectoryCallersTest implements DirectoryCopy {
     Principal principal =
         access.principalOf(
             ONE,
-            Map.of("name", "ada", "teams", "a", "org", Map.of(), "picture", "x".repeat(2_000)));
+            Map.of(
+                "sub",
+                "7",
+                "name",
+                "ada",
+                "teams",
+                "a",
+                "org",
+                Map.of(),
+                "picture",
+                "x".repeat(2_000)));
 
-    assertEquals(Set.of("name", "teams", "org"), principal.claims().keySet());
+    assertEquals(Set.of("sub", "name", "teams", "org"), principal.claims().keySet());
   }
 
   @Test

@@ -13,6 +13,7 @@ import io.skep.domain.engine.admin.history.HistoryEvent;
 import io.skep.domain.engine.admin.idempotency.IdempotencyEvent;
 import io.skep.domain.engine.admin.purge.PurgeEvent;
 import io.skep.domain.engine.admin.record.RecordContext;
+import io.skep.domain.engine.admin.savedview.SavedViewEvent;
 import io.skep.domain.engine.admin.scale.ScaleEvent;
 import io.skep.domain.engine.kernel.due.DueEvent;
 import io.skep.domain.engine.kernel.outbox.OutboxEvent;
@@ -97,6 +98,7 @@ final class EventVocabulary {
           AuditEvent _,
           ScaleEvent _,
           DocumentEvent _,
+          SavedViewEvent _,
           ClusterVariableEvent _,
           PurgeEvent _,
           BatchEvent _,

@@ -2757,6 +2757,59 @@ paths:
       responses:
         '200': {description: The requested data., content: {application/json: {schema: {$ref: '#/components/schemas/JobTypeStatisticsPage'}}}}
         default: {$ref: '#/components/responses/Problem'}
+  /v2/saved-views:
+    get:
+      tags: [console]
+      operationId: listSavedViews
+      summary: List the saved views and dashboards that the caller owns or that are shared with the caller
+      description: While some brokers run release 0.4, all requests for saved views fail with the code `UPGRADE_PENDING`.
+      parameters:
+        - {name: path, in: query, description: Lists only the views of this page of the console., schema: {type: string}}
+        - {name: all, in: query, description: 'Also lists the views of other owners that the caller may change. Only for administrators.', schema: {type: boolean}}
+        - {name: after, in: query, description: The last key of the previous page., schema: {$ref: '#/components/schemas/Key'}}
+      responses:
+        '200': {description: 'A page of views, oldest first.', content: {application/json: {schema: {$ref: '#/components/schemas/SavedViewPage'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+    post:
+      tags: [console]
+      operationId: createSavedView
+      summary: Save a view or dashboard that the caller owns
+      description: Fails with the code `ALREADY_EXISTS` if the caller has a view with this name and path.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/SavedViewRequest'}}}}
+      responses:
+        '201': {description: The new view., content: {application/json: {schema: {$ref: '#/components/schemas/SavedView'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/saved-views/{savedViewKey}:
+    parameters:
+      - {name: savedViewKey, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
+    get:
+      tags: [console]
+      operationId: getSavedView
+      summary: Get a saved view or dashboard
+      responses:
+        '200': {description: The view., content: {application/json: {schema: {$ref: '#/components/schemas/SavedView'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+    put:
+      tags: [console]
+      operationId: updateSavedView
+      summary: Replace a saved view or dashboard
+      description: >-
+        Only the owner or an administrator may change a view. An administrator who is limited to some tenants may change only views that are
+        shared in those tenants. Omitted properties get their defaults, so a view without `visibility` becomes private.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/SavedViewRequest'}}}}
+      responses:
+        '200': {description: The view with its next version., content: {application/json: {schema: {$ref: '#/components/schemas/SavedView'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      tags: [console]
+      operationId: deleteSavedView
+      summary: Delete a saved view or dashboard
+      description: The same callers may delete a view as may change it.
+      parameters:
+        - {name: version, in: query, required: true, description: The request fails with status 409 if the view has another version., schema: {type: integer, format: int32}}
+      responses:
+        '204': {description: The view was deleted.}
+        default: {$ref: '#/components/responses/Problem'}
   /v2/job-types:
     get:
       tags: [jobs]
@@ -5458,10 +5511,11 @@ components:
         content: {type: string, contentEncoding: base64, description: The bytes of the file in Base64.}
     ReplayGroup:
       type: object
-      required: [outcome, obstacle, description, count, processDefinitionId, processDefinitionKey, elementId, recordedNextId, replayedNextId, stoppedAtId, variableName, recordedPath, replayedPath, examples]
+      required: [outcome, obstacle, unusedModels, description, count, processDefinitionId, processDefinitionKey, elementId, recordedNextId, replayedNextId, stoppedAtId, variableName, recordedPath, replayedPath, examples]
       properties:
         outcome: {type: string, enum: [NEW_INCIDENT, MISSING_INPUT, DIFFERENT_PATH, DIFFERENT_RESULT, NOT_REPLAYABLE, SAME]}
-        obstacle: {type: [string, 'null'], enum: [MASKED, MODIFIED, MIGRATED, IMPORTED, NO_START_EVENT, INCOMPLETE_HISTORY, MODEL_UNAVAILABLE, TOO_LARGE, NOT_REPRODUCED, CHANGE_NOT_REACHED, UNUSED_FILE, null], description: 'Why the instances are `NOT_REPLAYABLE`. `CHANGE_NOT_REACHED` comes with `SAME`, if they use none of the files, and `UNUSED_FILE` if a model replaces nothing and is not called.'}
+        obstacle: {type: [string, 'null'], enum: [MASKED, MODIFIED, MIGRATED, IMPORTED, NO_START_EVENT, INCOMPLETE_HISTORY, MODEL_UNAVAILABLE, TOO_LARGE, NOT_REPRODUCED, CHANGE_NOT_REACHED, UNUSED_FILE, null], description: 'Why the instances are `NOT_REPLAYABLE`. `CHANGE_NOT_REACHED` comes with `SAME`, if they use none of the files, and `UNUSED_FILE` if a model replaces nothing and they do not call it.'}
+        unusedModels: {type: array, items: {$ref: '#/components/schemas/ReplayUnusedModel'}, description: 'The models that `UNUSED_FILE` refers to. Instances of other groups may call them.'}
         description: {type: string, description: The first difference in words. It identifies the group across pages.}
         count: {type: integer}
         processDefinitionId: {type: string, description: 'The process that has the difference, which may be a called one.'}
@@ -5689,6 +5743,54 @@ components:
       properties:
         type: {type: string, enum: [TERMINATE_PROCESS_INSTANCE]}
         afterElementId: {type: string}
+    ReplayUnusedModel:
+      type: object
+      required: [fileName, id]
+      properties:
+        fileName: {type: string}
+        id: {type: string, description: The ID of a process or decision in the file.}
+    SavedView:
+      type: object
+      description: A named page of the console with its filters, or a dashboard. It contains no results, so it gives no access to data.
+      required: [savedViewKey, version, name, path, query, charts, visibility, tenantId, groupIds, owner, isOwn, canChange]
+      properties:
+        savedViewKey: {$ref: '#/components/schemas/Key'}
+        version: {type: integer, format: int32, description: Increases with each change.}
+        name: {type: string}
+        path: {type: string}
+        query: {type: string}
+        charts: {type: array, items: {$ref: '#/components/schemas/SavedViewChart'}}
+        visibility: {type: string, enum: [PRIVATE, TENANT, GROUPS]}
+        tenantId: {type: [string, 'null'], description: Null for a private view.}
+        groupIds: {type: array, items: {type: string}}
+        owner: {type: [string, 'null'], description: 'The name of the user or client who created the view, even if that account was deleted. Null without authentication.'}
+        isOwn: {type: boolean}
+        canChange: {type: boolean, description: Whether the caller may change and delete the view.}
+    SavedViewChart:
+      type: object
+      required: [title, type, query]
+      properties:
+        title: {type: string, maxLength: 100}
+        type: {type: string, description: 'The console draws `instances`, `incidents`, `groups` and `heat`.'}
+        query: {type: string, description: The URL-encoded query of the Analysis page that shows the chart.}
+    SavedViewPage:
+      type: object
+      required: [items, hasMore]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/SavedView'}}
+        hasMore: {type: boolean, description: Whether another page follows. Pass the last key as `after` to get it.}
+    SavedViewRequest:
+      type: object
+      required: [name, path]
+      properties:
+        version: {type: integer, format: int32, description: 'The version that this request replaces; it fails with status 409 if the view has another. Required for an update, and rejected for a new view.'}
+        name: {type: string, maxLength: 100}
+        path: {type: string, description: "The page of the console, as in its address after `#/`: `tasks`, `instances`, or `dashboard` for a dashboard."}
+        query: {type: string, description: "The page's URL-encoded query, without the question mark. Everyone who sees the view can read its filter values, even for masked variables."}
+        charts: {type: array, maxItems: 12, items: {$ref: '#/components/schemas/SavedViewChart'}}
+        visibility: {type: string, enum: [PRIVATE, TENANT, GROUPS], description: 'Who sees the view besides its owner: no one (the default), everyone in the tenant, or the members of `groupIds` in the tenant.'}
+        tenantId: {type: string, description: Required for a shared view if multi-tenancy is enabled.}
+        groupIds: {type: array, maxItems: 20, items: {type: string}}
     ScopeVariables:
       type: object
       properties:

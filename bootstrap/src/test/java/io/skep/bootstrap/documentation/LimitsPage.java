@@ -8,6 +8,7 @@ import io.skep.adapter.config.Role;
 import io.skep.domain.cluster.PartitionDistribution;
 import io.skep.domain.cluster.layout.StepLimits;
 import io.skep.domain.engine.HeapLimits;
+import io.skep.domain.engine.admin.savedview.ViewLimits;
 import io.skep.domain.engine.process.element.limits.Runaways;
 import io.skep.domain.limit.DeploymentLimits;
 import io.skep.domain.limit.Limit;
@@ -418,6 +419,21 @@ final class LimitsPage {
         "gateway",
         "DirectoryChangesUseCase.MAX_PASSWORD_LENGTH",
         "400");
+    fixed("saved views and dashboards of one owner", "domain", "ViewLimits.MAX_OWN_VIEWS", "400");
+    fixed("bytes of the saved views of one owner", "domain", "ViewLimits.MAX_OWN_BYTES", "400");
+    row(
+        "bytes of all saved views",
+        number(ViewLimits.MAX_TOTAL_BYTES),
+        REFUSED,
+        "less with a small heap, but at least " + number(ViewLimits.MIN_TOTAL_BYTES));
+    fixed("bytes of one saved view", "domain", "ViewLimits.MAX_BYTES", "400");
+    fixed(
+        "characters of a view's name or a chart's title",
+        "domain",
+        "ViewLimits.MAX_NAME_LENGTH",
+        "400");
+    fixed("charts on a dashboard", "domain", "ViewLimits.MAX_CHARTS", "400");
+    fixed("groups that a view is shared with", "domain", "ViewLimits.MAX_GROUPS", "400");
     setting(
         "records that an exporter has not exported",
         "skep.broker.exporting.backlogSize",

@@ -4,6 +4,7 @@ import io.skep.domain.encoding.SealedForm;
 import io.skep.domain.engine.admin.backup.ClusterIdentity;
 import io.skep.domain.engine.admin.clock.ClockSetting;
 import io.skep.domain.engine.admin.purge.PurgeCommand.SentUpTo;
+import io.skep.domain.engine.admin.savedview.SavedView;
 import io.skep.domain.engine.operation.batch.UpdatedScope;
 import io.skep.domain.engine.operation.dryrun.Effect;
 import io.skep.domain.engine.operation.dryrun.InstanceFate;
@@ -51,6 +52,7 @@ public sealed interface Answer extends PartitionResponse
         Answer.KeyInUse,
         Answer.CallResponse,
         Answer.UploadOpened,
+        Answer.SavedViewChanged,
         Answer.InstanceImported,
         Answer.ImportForwarded,
         Answer.GlobalListenersRead {
@@ -204,6 +206,9 @@ public sealed interface Answer extends PartitionResponse
 
   /// The idempotency key belongs to the request, which is to run. Clients never get it.
   record KeyReserved() implements Answer {}
+
+  /// @param view as it is now, or as it was before its deletion
+  record SavedViewChanged(SavedView view) implements Answer {}
 
   /// The first request with the idempotency key has no response yet. Gateways ask again; clients
   /// never get it.

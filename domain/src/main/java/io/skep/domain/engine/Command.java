@@ -16,6 +16,7 @@ import io.skep.domain.engine.admin.history.HistoryCommand;
 import io.skep.domain.engine.admin.idempotency.IdempotencyCommand;
 import io.skep.domain.engine.admin.purge.PurgeCommand;
 import io.skep.domain.engine.admin.recovery.RecoveryCommand;
+import io.skep.domain.engine.admin.savedview.SavedViewCommand;
 import io.skep.domain.engine.admin.scale.ScaleCommand;
 import io.skep.domain.engine.admin.setting.SettingCommand;
 import io.skep.domain.engine.admin.slot.SlotCommand;
@@ -96,6 +97,7 @@ public sealed interface Command extends PartitionRequest
         ClusterVariableCommand,
         DocumentCommand,
         DirectoryCommand,
+        SavedViewCommand,
         PurgeCommand,
         GlobalListenerCommand,
         BusinessIdCommand,
@@ -118,7 +120,8 @@ public sealed interface Command extends PartitionRequest
     INSTANCES,
     MESSAGES,
     FILES,
-    IDENTITY_DATA
+    IDENTITY_DATA,
+    SAVED_VIEWS
   }
 
   /// A command that [Engine] runs itself, because it takes several turns or changes the time.

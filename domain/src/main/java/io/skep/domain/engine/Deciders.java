@@ -25,6 +25,8 @@ import io.skep.domain.engine.admin.purge.PurgeCommand;
 import io.skep.domain.engine.admin.purge.Purges;
 import io.skep.domain.engine.admin.recovery.Recoveries;
 import io.skep.domain.engine.admin.recovery.RecoveryCommand;
+import io.skep.domain.engine.admin.savedview.SavedViewCommand;
+import io.skep.domain.engine.admin.savedview.SavedViews;
 import io.skep.domain.engine.admin.scale.ScaleCommand;
 import io.skep.domain.engine.admin.scale.Scaling;
 import io.skep.domain.engine.admin.setting.ClusterSettings;
@@ -166,6 +168,7 @@ final class Deciders {
       case ClockCommand c -> Clocks.process(c, turn);
       case ClusterVariableCommand c -> ClusterVariables.process(c, turn);
       case DocumentCommand c -> Documents.process(c, turn);
+      case SavedViewCommand c -> SavedViews.process(c, turn);
       case DirectoryCommand c -> Directories.process(c, turn);
       case PurgeCommand c -> Purges.process(c, turn);
       case ErasureCommand c -> Erasures.process(c, turn);

@@ -10,6 +10,7 @@ import io.skep.domain.engine.admin.erasure.ScrubChanged;
 import io.skep.domain.engine.admin.history.HistoryEvent;
 import io.skep.domain.engine.admin.idempotency.IdempotencyEvent;
 import io.skep.domain.engine.admin.purge.PurgeEvent;
+import io.skep.domain.engine.admin.savedview.SavedViewEvent;
 import io.skep.domain.engine.admin.scale.ScaleEvent;
 import io.skep.domain.engine.kernel.due.DueEvent;
 import io.skep.domain.engine.kernel.outbox.OutboxEvent;
@@ -70,6 +71,7 @@ public sealed interface Event
         ClockEvent,
         ClusterVariableEvent,
         DocumentEvent,
+        SavedViewEvent,
         DirectoryEvent,
         SettingChanged,
         BusinessIdEvent,

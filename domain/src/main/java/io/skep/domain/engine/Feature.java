@@ -466,6 +466,9 @@ public enum Feature {
   /// An erasure removes stored responses that contain a value or name an erased item.
   ERASED_RESPONSES(17),
 
+  /// Partition 1 stores the saved views and dashboards of the console.
+  SAVED_VIEWS(17),
+
   /// A process version can be deleted while its instances run, also those on partition 1.
   DRAINING_VERSIONS(17),
 

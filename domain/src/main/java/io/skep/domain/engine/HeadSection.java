@@ -4,6 +4,7 @@ import io.skep.domain.encoding.StateReader;
 import io.skep.domain.encoding.StateWriter;
 import io.skep.domain.engine.admin.erasure.ErasureMark;
 import io.skep.domain.engine.admin.recovery.RecoveryMark;
+import io.skep.domain.engine.admin.savedview.SavedViewTable;
 import io.skep.domain.engine.admin.scale.ScaleTable.Scale;
 import io.skep.domain.engine.admin.setting.ClusterSettings;
 import io.skep.domain.engine.kernel.outbox.MailboxTable;
@@ -123,6 +124,12 @@ record HeadSection(
                 (s, out) -> out.writeLong(s.variables().values().lastKey()),
                 (s, in) -> s.variables().values().restoreLastKey(in.readLong()))
             .onlyIf(s -> s.variables().values().lastKey() > 0),
+        immutable(
+                "saved-views",
+                s -> s.savedViews().all(),
+                SavedViewTable::write,
+                (s, in) -> s.savedViews().read(in))
+            .onlyIf(s -> s.savedViews().count() > 0),
         ofSetting(RecoveryMark.SETTING));
   }
 

@@ -21,6 +21,8 @@ import io.skep.domain.engine.admin.idempotency.IdempotencyEvent;
 import io.skep.domain.engine.admin.idempotency.IdempotencyTable;
 import io.skep.domain.engine.admin.purge.PurgeCommand;
 import io.skep.domain.engine.admin.purge.PurgeEvent.PartitionPurged;
+import io.skep.domain.engine.admin.savedview.SavedViewEvent;
+import io.skep.domain.engine.admin.savedview.SavedViewTable;
 import io.skep.domain.engine.admin.scale.ScaleEvent;
 import io.skep.domain.engine.admin.scale.ScaleTable;
 import io.skep.domain.engine.admin.setting.ClusterSettings;
@@ -133,6 +135,7 @@ public final class State {
   private SignalSubscriptionTable signalSubscriptions;
   private FollowUpBacklog backlog;
   private BatchTable batches;
+  private SavedViewTable savedViews;
   private ClusterVariableTable clusterVariables;
   private ExpressionObserver observer;
   private ProcessReader reader;
@@ -194,6 +197,7 @@ public final class State {
     signalSubscriptions = new SignalSubscriptionTable(journal, elements, fingerprints);
     backlog = new FollowUpBacklog(journal);
     batches = new BatchTable(journal);
+    savedViews = new SavedViewTable(journal);
     clusterVariables = new ClusterVariableTable(settings);
   }
 
@@ -341,6 +345,7 @@ public final class State {
       case IdempotencyEvent e -> idempotencyKeys.apply(e);
       case ClusterVariableEvent e -> clusterVariables.apply(e);
       case DocumentEvent e -> documents.apply(e);
+      case SavedViewEvent e -> savedViews.apply(e);
       case DirectoryEvent e -> directory.apply(e);
       case PartitionPurged e -> purge(e);
     }
@@ -364,6 +369,7 @@ public final class State {
     return aggregates.count() == directory.pageCount()
         && backlog.isEmpty()
         && batches.all().isEmpty()
+        && savedViews.count() == 0
         && startTimers.pausedCount() == 0
         && settings.isPurged(ClusterSettings.ALL)
         && !mailboxes.hasUnacknowledged()
@@ -391,6 +397,10 @@ public final class State {
   /// Users, groups and permissions. Empty on all partitions but the first.
   public DirectoryTable directory() {
     return directory;
+  }
+
+  public SavedViewTable savedViews() {
+    return savedViews;
   }
 
   public ScaleTable scale() {

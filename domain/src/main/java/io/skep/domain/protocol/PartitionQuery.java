@@ -6,6 +6,8 @@ import io.skep.domain.directory.DirectoryCursor;
 import io.skep.domain.engine.admin.directory.DirectoryCommand;
 import io.skep.domain.engine.admin.document.Document;
 import io.skep.domain.engine.admin.erasure.StateSearch;
+import io.skep.domain.engine.admin.savedview.SavedViewCommand;
+import io.skep.domain.engine.admin.savedview.ViewSelection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -172,6 +174,17 @@ public sealed interface PartitionQuery extends PartitionRequest {
     @Override
     public String toString() {
       return "FindResponses on partition " + partitionId;
+    }
+  }
+
+  /// Asks for one page of saved views. Answered with [QueryResult.SavedViewsListed]. A broker that
+  /// is too old for it refuses it as malformed.
+  ///
+  /// @param afterKey the last key of the previous page; 0 for the first page
+  record ListSavedViews(ViewSelection selection, long afterKey) implements PartitionQuery {
+    @Override
+    public int partitionId() {
+      return SavedViewCommand.PARTITION;
     }
   }
 

@@ -8,6 +8,7 @@ import io.skep.domain.directory.DirectoryContent;
 import io.skep.domain.directory.DirectoryUpdate;
 import io.skep.domain.engine.admin.document.Document;
 import io.skep.domain.engine.admin.erasure.StateSearch;
+import io.skep.domain.engine.admin.savedview.SavedViewTable;
 import io.skep.domain.engine.operation.transfer.Export;
 import io.skep.domain.engine.process.deployment.InboundVersion;
 import io.skep.domain.engine.process.job.type.JobTypeSetting;
@@ -163,6 +164,9 @@ public sealed interface QueryResult extends PartitionResponse {
   ///   [Long#MAX_VALUE] if forever
   /// @param keepAuditMs the same for the audit log
   record ValuesFound(StateSearch.Page page, long keepMs, long keepAuditMs) implements QueryResult {}
+
+  /// One page of saved views.
+  record SavedViewsListed(SavedViewTable.Page page) implements QueryResult {}
 
   /// One page of documents; empty after the last page.
   record DocumentsListed(List<Document> documents) implements QueryResult {}

@@ -11,6 +11,7 @@ import io.skep.domain.engine.admin.erasure.ScrubChanged;
 import io.skep.domain.engine.admin.history.HistoryEvent;
 import io.skep.domain.engine.admin.idempotency.IdempotencyEvent;
 import io.skep.domain.engine.admin.purge.PurgeEvent;
+import io.skep.domain.engine.admin.savedview.SavedViewEvent;
 import io.skep.domain.engine.admin.scale.ScaleEvent;
 import io.skep.domain.engine.kernel.due.DueEvent;
 import io.skep.domain.engine.kernel.outbox.OutboxEvent;
@@ -136,6 +137,7 @@ public record Changed(Entity entity, long processInstanceKey, @Nullable String t
           IdempotencyEvent _,
           HistoryEvent _,
           DocumentEvent _,
+          SavedViewEvent _,
           DirectoryEvent _,
           ScaleEvent _ ->
           null;

@@ -12,6 +12,7 @@ import io.skep.domain.engine.admin.erasure.ScrubChanged;
 import io.skep.domain.engine.admin.history.HistoryEvent;
 import io.skep.domain.engine.admin.idempotency.IdempotencyEvent;
 import io.skep.domain.engine.admin.purge.PurgeEvent;
+import io.skep.domain.engine.admin.savedview.SavedViewEvent;
 import io.skep.domain.engine.admin.scale.ScaleEvent;
 import io.skep.domain.engine.kernel.due.DueEvent;
 import io.skep.domain.engine.kernel.outbox.OutboxEvent;
@@ -111,6 +112,7 @@ final class Trace {
           AuditEvent _,
           ScaleEvent _,
           DocumentEvent _,
+          SavedViewEvent _,
           DirectoryEvent _,
           BatchEvent _,
           SettingChanged<?> _,

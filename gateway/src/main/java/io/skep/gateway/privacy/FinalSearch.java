@@ -82,6 +82,7 @@ final class FinalSearch {
         "other spellings and encodings of the values, such as other capitalization, or File and Bytes variables that are compressed or not in UTF-8");
     if (state.areSupported()) {
       attempt("buffered messages, stored responses and identity data", this::searchState);
+      attempt("saved views", this::searchSavedViews);
       attempt("documents", () -> searchDocuments(selector, documents, documentsInUse));
     } else {
       receipt.notSearched(
@@ -123,9 +124,7 @@ final class FinalSearch {
   private void searchState() {
     inState = state.find(values, scope);
     boolean readsMessages = ReadRule.readsAll(scope.grants(), Entity.MESSAGE);
-    // These have no tenant or process by which they could be narrowed.
-    boolean readsRest =
-        scope.tenantIds().isEmpty() && ReadRule.readsAll(scope.grants(), Entity.AUDIT_LOG);
+    boolean readsRest = readsUnscopedData();
     if (!readsMessages)
       receipt.notSearched("buffered messages, because the caller cannot read all messages");
     if (!readsRest)
@@ -159,6 +158,21 @@ final class FinalSearch {
             receipt.add(Entity.BATCH_OPERATION.path(), Reason.IN_OPERATION, key, 0);
         case IDENTITIES -> receipt.add("identity-data", Reason.MANAGED, "", 0);
       }
+    }
+  }
+
+  /// Whether the caller may learn of data that has no tenant or process to narrow it by.
+  private boolean readsUnscopedData() {
+    return scope.tenantIds().isEmpty() && ReadRule.readsAll(scope.grants(), Entity.AUDIT_LOG);
+  }
+
+  private void searchSavedViews() {
+    if (readsUnscopedData()) {
+      for (long key : state.savedViews(values))
+        receipt.add("saved-views", Reason.MANAGED, Long.toString(key), 0);
+    } else {
+      receipt.notSearched(
+          "saved views, because the caller cannot read the whole audit log of all tenants");
     }
   }
 

@@ -6,13 +6,17 @@ import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.admin.document.Document;
 import io.skep.domain.engine.admin.erasure.SearchedValues;
 import io.skep.domain.engine.admin.erasure.StateSearch;
+import io.skep.domain.engine.admin.savedview.SavedView;
+import io.skep.domain.engine.admin.savedview.ViewSelection;
 import io.skep.domain.protocol.PartitionQuery;
 import io.skep.domain.protocol.PartitionQuery.FindResponses;
 import io.skep.domain.protocol.PartitionQuery.FindValues;
 import io.skep.domain.protocol.PartitionQuery.ListDocuments;
+import io.skep.domain.protocol.PartitionQuery.ListSavedViews;
 import io.skep.domain.protocol.PartitionQuery.ReadLayout;
 import io.skep.domain.protocol.QueryResult.DocumentsListed;
 import io.skep.domain.protocol.QueryResult.LayoutRead;
+import io.skep.domain.protocol.QueryResult.SavedViewsListed;
 import io.skep.domain.protocol.QueryResult.ValuesFound;
 import io.skep.domain.view.Entity;
 import io.skep.port.in.CommandGateway;
@@ -109,6 +113,22 @@ final class StateReads {
       }
     }
     return found;
+  }
+
+  /// The keys of the saved views that contain a value. There are none until all brokers support
+  /// them.
+  List<Long> savedViews(SearchedValues values) {
+    var keys = new ArrayList<Long>();
+    boolean isMore = Feature.SAVED_VIEWS.isIn(membership.commonLogicVersion(Engine.LOGIC_VERSION));
+    for (long after = 0; isMore; ) {
+      var page = ask(new ListSavedViews(ViewSelection.ALL, after), SavedViewsListed.class).page();
+      for (SavedView view : page.views()) {
+        if (ViewTexts.contain(view, values)) keys.add(view.key());
+        after = view.key();
+      }
+      isMore = page.isMore();
+    }
+    return keys;
   }
 
   /// All documents of the scope's tenants.

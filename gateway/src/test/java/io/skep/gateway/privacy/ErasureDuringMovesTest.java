@@ -16,14 +16,17 @@ import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.admin.erasure.SearchedValues;
 import io.skep.domain.engine.admin.erasure.StateSearch;
+import io.skep.domain.engine.admin.savedview.SavedViewTable;
 import io.skep.domain.protocol.PartitionQuery.FindResponses;
 import io.skep.domain.protocol.PartitionQuery.FindValues;
 import io.skep.domain.protocol.PartitionQuery.ListDocuments;
+import io.skep.domain.protocol.PartitionQuery.ListSavedViews;
 import io.skep.domain.protocol.PartitionQuery.ReadLayout;
 import io.skep.domain.protocol.PartitionRequest;
 import io.skep.domain.protocol.PartitionResponse;
 import io.skep.domain.protocol.QueryResult.DocumentsListed;
 import io.skep.domain.protocol.QueryResult.LayoutRead;
+import io.skep.domain.protocol.QueryResult.SavedViewsListed;
 import io.skep.domain.protocol.QueryResult.ValuesFound;
 import io.skep.domain.search.Hits;
 import io.skep.domain.search.QueryRejectedException;
@@ -60,6 +63,8 @@ class ErasureDuringMovesTest {
 
   private PartitionResponse answer(PartitionRequest request) {
     if (request instanceof ReadLayout) return new LayoutRead(layout, "", true);
+    if (request instanceof ListSavedViews)
+      return new SavedViewsListed(new SavedViewTable.Page(List.of(), false));
     if (request instanceof ListDocuments) return new DocumentsListed(List.of());
     if (request instanceof FindResponses)
       return new ValuesFound(new StateSearch.Page(List.of(), null), 0, 0);

@@ -56,6 +56,7 @@ record Capacity(
       case MESSAGES ->
           full > 0 ? mailIsFull(full) : lack(heap.messages(), "rejects messages and signals");
       case IDENTITY_DATA -> lack(heap.messages(), "rejects new users and permissions");
+      case SAVED_VIEWS -> lack(heap.messages(), "rejects saved views");
       case FILES ->
           heap.instances().isEnough() && large.isFullOfUndeliveredFiles()
               ? "Expected all partitions to have received earlier deployments, but too many files still wait on partition %d: check that each partition has a leader, and try again"

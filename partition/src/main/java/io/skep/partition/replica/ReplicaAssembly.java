@@ -12,6 +12,7 @@ import io.skep.domain.protocol.PartitionQuery.FindResponses;
 import io.skep.domain.protocol.PartitionQuery.FindRunning;
 import io.skep.domain.protocol.PartitionQuery.FindValues;
 import io.skep.domain.protocol.PartitionQuery.ListDocuments;
+import io.skep.domain.protocol.PartitionQuery.ListSavedViews;
 import io.skep.domain.protocol.PartitionQuery.QueryHistory;
 import io.skep.domain.protocol.PartitionQuery.ReadDefinition;
 import io.skep.domain.protocol.PartitionQuery.ReadHistoryStatus;
@@ -20,6 +21,7 @@ import io.skep.domain.protocol.PartitionQuery.ReadLayout;
 import io.skep.domain.protocol.PartitionQuery.ReportPollers;
 import io.skep.domain.protocol.PeerCall.CopyHistory;
 import io.skep.domain.protocol.PeerCall.ReadRecords;
+import io.skep.domain.protocol.QueryResult.SavedViewsListed;
 import io.skep.domain.protocol.RecordErasure;
 import io.skep.partition.backup.BackupRequests;
 import io.skep.partition.document.ReplicaDocuments;
@@ -101,6 +103,10 @@ final class ReplicaAssembly {
         .fromConfirmedState(FindResponses.class, searches::findResponses)
         .fromConfirmedState(FindValues.class, searches::findValues)
         .fromConfirmedState(ListDocuments.class, searches::listDocuments)
+        .fromConfirmedState(
+            ListSavedViews.class,
+            (query, state) ->
+                new SavedViewsListed(state.savedViews().page(query.selection(), query.afterKey())))
         .on(CopyHistory.class, history.copies::give)
         .on(ReadHistoryStatus.class, history.copies::tell)
         .on(QueryHistory.class, history.queries::answer)

@@ -42,7 +42,7 @@ public record ErasureReceipt(
     SHARED("Another process instance or a cluster variable refers to the document"),
     RETAINED("It cannot be erased, and expires with its retention period"),
     MANAGED(
-        "An erasure does not change settings, users or deployed files. Change or delete it yourself"),
+        "An erasure does not change settings, users, saved views or deployed files. Change or delete it yourself"),
     IN_OPERATION(
         "A batch operation sets a variable with the value. Let it end or stop it, and erase again"),
     FILES_PENDING("The brokers are still replacing their files"),

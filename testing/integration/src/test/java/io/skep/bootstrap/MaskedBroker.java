@@ -38,7 +38,7 @@ final class MaskedBroker implements AutoCloseable {
         new InJvmCluster(ClusterSpec.in(directory).inMemory().with(settings)).start().embedded();
     client = new Client(broker.restPort(), broker.gatewayPort(), this::createStreamedJob);
     try {
-      things = new Things(client, provider.tokenOf("root", List.of()));
+      things = new Things(client, provider);
       values = new MaskedValues(things);
       Groups.createWithAllBut(things, "others", MaskedVariables.REVEAL);
       Groups.createWithOnly(things, "reveal", MaskedVariables.REVEAL);

@@ -74,7 +74,7 @@ class PermissionTableTest {
             broker.restPort(),
             broker.gatewayPort(),
             () -> broker.create("simple", "{\"id\":\"streamed\"}"));
-    things = new Things(client, provider.tokenOf("root", List.of()));
+    things = new Things(client, provider);
     groups = new Groups(things);
     trail = new AuditTrail(client, provider.tokenOf("root", List.of()), "ada");
   }
@@ -180,7 +180,9 @@ class PermissionTableTest {
     String root = provider.tokenOf("root", List.of());
     for (Row row : ROWS) {
       if (row.call().matches("(GET|gRPC) .*")) continue;
-      boolean onlyReads = row.role().startsWith("LOOK") || READS.matcher(row.call()).find();
+      boolean onlyReads =
+          (row.role().startsWith("LOOK") && row.entry().isEmpty())
+              || READS.matcher(row.call()).find();
       for (String query : List.of("?dryRun=true", "?dry_run")) {
         String call = Row.routeOf(row.call()).replace("{}", "1") + query;
 

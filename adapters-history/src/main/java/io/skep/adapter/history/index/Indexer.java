@@ -20,6 +20,7 @@ import io.skep.domain.engine.admin.history.Expiry;
 import io.skep.domain.engine.admin.history.HistoryEvent;
 import io.skep.domain.engine.admin.idempotency.IdempotencyEvent;
 import io.skep.domain.engine.admin.purge.PurgeEvent;
+import io.skep.domain.engine.admin.savedview.SavedViewEvent;
 import io.skep.domain.engine.admin.scale.ScaleEvent;
 import io.skep.domain.engine.kernel.due.DueEvent;
 import io.skep.domain.engine.kernel.outbox.OutboxEvent;
@@ -282,6 +283,7 @@ public final class Indexer {
           ReceiptChanged _,
           IdempotencyEvent _,
           DocumentEvent _,
+          SavedViewEvent _,
           DirectoryEvent _,
           ScaleEvent _ -> {}
     }

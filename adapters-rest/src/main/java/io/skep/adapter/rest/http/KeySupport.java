@@ -2,6 +2,7 @@ package io.skep.adapter.rest.http;
 
 import io.skep.adapter.rest.http.RouteTable.Route;
 import io.skep.port.in.access.Clearance;
+import io.skep.port.in.access.Operation;
 import java.util.List;
 
 /// What a route does with an idempotency key.
@@ -45,6 +46,8 @@ public enum KeySupport {
 
   /// Whether a route changes nothing.
   static boolean onlyReads(Route route) {
+    // Readers may save views too.
+    if (route.operation() == Operation.CHANGE_SAVED_VIEW) return false;
     Clearance clearance = route.operation().clearance();
     return route.method().equals("GET")
         || clearance == Clearance.LOOK

@@ -74,6 +74,7 @@ public sealed interface Auditing {
       case REVEAL_SECRETS -> new ByGateway(AuditAction.SECRET_ACCESS);
       case ERASE_INSTANCES -> new ByGateway(AuditAction.ERASURE);
       case TRY_ERASURE -> new ByGateway(AuditAction.ERASURE_DRY_RUN);
+      case CHANGE_SAVED_VIEW -> new ByGateway(AuditAction.SAVED_VIEW_CHANGE);
       case UPDATE_CLUSTER -> new ByGateway(AuditAction.CLUSTER_CHANGE);
       case CREATE_BACKUP -> new ByGateway(AuditAction.BACKUP);
       case DELETE_BACKUP -> new ByGateway(AuditAction.BACKUP_DELETION);
@@ -117,6 +118,7 @@ public sealed interface Auditing {
           READ_GLOBAL_LISTENER,
           LIST_SECRETS,
           READ_ERASURE,
+          READ_SAVED_VIEWS,
           SEARCH_USERS,
           READ_USER,
           SEARCH_GROUPS,

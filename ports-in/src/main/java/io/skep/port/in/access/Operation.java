@@ -200,6 +200,12 @@ public enum Operation {
   UPDATE_GLOBAL_LISTENER(ADMINISTER, on(GLOBAL_LISTENER, UPDATE_TASK_LISTENER)),
   DELETE_GLOBAL_LISTENER(ADMINISTER, on(GLOBAL_LISTENER, DELETE_TASK_LISTENER)),
 
+  // ---- saved views
+  /// Reads the caller's own views, and those that are shared with the caller.
+  READ_SAVED_VIEWS(LOOK_OR_WORK, ofLists()),
+  /// Changes only the caller's own views, unless the caller is an administrator.
+  CHANGE_SAVED_VIEW(LOOK_OR_WORK, ofLists()),
+
   // ---- secrets
 
   LIST_SECRETS(LOOK, Lack.FINDS_NOTHING, on(ResourceType.SECRET, READ)),
@@ -293,6 +299,17 @@ public enum Operation {
 
   private static List<Permit> on(ResourceType type, PermissionType... permissions) {
     return Stream.of(permissions).map(permission -> new Permit(type, permission)).toList();
+  }
+
+  /// The permits with which the console shows a list that can be saved as a view.
+  private static List<Permit> ofLists() {
+    return any(
+        on(PROCESS_DEFINITION, READ_PROCESS_INSTANCE, READ_PROCESS_DEFINITION),
+        TaskAction.READ.permits(),
+        on(DECISION_DEFINITION, READ_DECISION_DEFINITION, PermissionType.READ_DECISION_INSTANCE),
+        on(MESSAGE, READ),
+        on(BATCH, READ),
+        on(AUDIT_LOG, READ));
   }
 
   private static List<Permit> ofAuditLog() {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.access.PermissionType;
 import io.skep.domain.access.Permit;
+import io.skep.domain.access.ResourceType;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.kernel.permission.Permissions;
 import io.skep.harness.Await;
@@ -52,13 +53,16 @@ public final class Things {
   private final Identities identities = new Identities(this);
   private final Client client;
   private final String administrator;
+  private final Provider provider;
   private final Map<String, String> lasting = new HashMap<>();
   private int count;
 
-  /// @param administrator a token
-  public Things(Client client, String administrator) {
+  /// @param provider signs the tokens of `root`, the administrator, and of `ada`, who makes the
+  ///   calls
+  public Things(Client client, Provider provider) {
     this.client = client;
-    this.administrator = administrator;
+    this.provider = provider;
+    administrator = provider.tokenOf("root", List.of());
     // Until the gateway has the directory, with the administrator in it.
     await("GET /v2/roles/admin", "", "roleId");
     lasting.put("form", deploy("check.form", FORM.formatted("check"), "formKey"));
@@ -124,6 +128,16 @@ public final class Things {
     return switch (name) {
       case "member" -> identities.member();
       case "missing" -> "missing";
+      case "sharedView" ->
+          field(
+              run(
+                  "POST /v2/saved-views",
+                  "{\"name\":\"Shared\",\"path\":\"tasks\",\"visibility\":\"TENANT\"}"),
+              "savedViewKey");
+      case "viewers" -> {
+        Groups.createWithOnly(this, name, new Permit(ResourceType.BATCH, PermissionType.READ));
+        yield name;
+      }
       case "orderId" -> "order";
       case "quickId" -> "quick";
       case "amountName" -> "amount";
@@ -298,6 +312,13 @@ public final class Things {
       }
       case "newTakenName" -> putClusterVariables(get("newFreeName"));
       case "newDocument" -> field(run("POST /v2/documents", "@file"), "documentId");
+      case "newOwnView" -> {
+        String token = provider.tokenOf("ada", List.of(get("viewers")));
+        String body = "{\"name\":\"%s\",\"path\":\"tasks\"}".formatted(id);
+        yield field(
+            client.send(token, "POST /v2/saved-views", body, Client.PATIENCE).text(),
+            "savedViewKey");
+      }
       case "newListener" -> {
         run(
             "POST /v2/global-task-listeners",

@@ -28,6 +28,7 @@ import io.skep.domain.engine.admin.directory.DirectoryCommand.UpdateIdentity;
 import io.skep.domain.engine.admin.directory.DirectoryEvent.AuthorizationChanged;
 import io.skep.domain.engine.admin.directory.DirectoryEvent.Change;
 import io.skep.domain.engine.admin.directory.DirectoryEvent.IdentityChanged;
+import io.skep.domain.engine.admin.savedview.SavedViews;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -132,6 +133,7 @@ public final class Directories {
     Identity identity = changeable("delete", type, id);
     if (identity == null || (type == IdentityType.TENANT && refusesInUse(id))) return;
     edit.delete(identity);
+    SavedViews.forget(identity, turn);
     done(identity);
   }
 

@@ -15,6 +15,7 @@ public enum AuditAction {
   ERASURE_DRY_RUN(Subject.AUTHORIZATION, "erasure dry run"),
   SECRET_ACCESS(Subject.AUTHORIZATION, "secret access"),
   GLOBAL_LISTENER_CHANGE(Subject.AUTHORIZATION, "global listener change"),
+  SAVED_VIEW_CHANGE(Subject.AUTHORIZATION, "saved view change"),
   BACKUP(Subject.AUTHORIZATION, "backup"),
   BACKUP_DELETION(Subject.AUTHORIZATION, "backup deletion"),
   EXPORTING_CHANGE(Subject.AUTHORIZATION, "exporting change"),
