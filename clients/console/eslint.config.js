@@ -79,6 +79,7 @@ export default [
       'src/notes/{Notes,TaskNotes}.tsx',
       'src/ui/{Dialog,Empty,SaveButton,Table}.tsx',
       'src/variables/{ValueField,VariablesEditor}.tsx',
+      'src/views/*.tsx',
     ],
     plugins: { skep: { rules: { 'literal-text': literalText } } },
     rules: { 'skep/literal-text': 'error' },

@@ -513,16 +513,17 @@ describe('with accounts', () => {
 
     await page.getByLabel('Process', { exact: true }).selectOption({ label: 'Claims' });
     await page.getByRole('link', { name: 'Remove Business ID none' }).click();
-    await button(page, 'Save filter').click();
+    await button(page, 'Save view').click();
     await page.getByLabel('Name', { exact: true }).fill('Open claims');
     await confirm(page, 'Save');
     await page.getByRole('link', { name: 'Completed', exact: true }).click();
     await page.reload();
-    await page.getByLabel('Saved filters').selectOption('Open claims');
+    await page.getByLabel('Saved views').selectOption({ label: 'Open claims' });
     await page.getByRole('cell', { name: 'S-1' }).waitFor();
-    await button(page, 'Delete filter').click();
-    await confirm(page, 'Delete filter');
-    await page.getByLabel('Saved filters').waitFor({ state: 'detached' });
+    await button(page, 'Edit view').click();
+    await button(page, 'Delete…').click();
+    await confirm(page, 'Delete');
+    await page.getByLabel('Saved views').waitFor({ state: 'detached' });
 
     await button(page, 'Start a process').click();
     await button(page, 'Start Notes').waitFor();

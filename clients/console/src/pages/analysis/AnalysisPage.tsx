@@ -13,6 +13,7 @@ import { adding, choiceIn, understood, valueIn } from '../../search/query';
 import { Empty, Loading } from '../../ui/Empty';
 import { PageHead, Section } from '../../ui/Page';
 import { Tabs } from '../../ui/Tabs';
+import { SavedViews } from '../../views/SavedViews';
 import { nameOf } from '../instances/definitions';
 import { Comparison } from './Comparison';
 import { CoverageNote } from './CoverageNote';
@@ -72,6 +73,7 @@ export default function AnalysisPage() {
     <>
       <PageHead title="Analysis" />
       <FilterBar
+        views={<SavedViews />}
         search={VARIABLE}
         fields={{ group: 'Group by variable' }}
         submit="Apply"

@@ -21,6 +21,7 @@ import { SaveButton } from '../../ui/SaveButton';
 import { offset, PAGE, Pager, SortHead, sortOf, Table } from '../../ui/Table';
 
 import { Time } from '../../ui/Time';
+import { SavedViews } from '../../views/SavedViews';
 import { DATES, filterOf, VIEWS } from './filter';
 
 const SORT = '-timestamp';
@@ -76,6 +77,7 @@ export default function AuditPage() {
         }
       />
       <FilterBar
+        views={<SavedViews />}
         switches={{ label: 'Entry type', all: switchesOf(query, 'view', VIEWS) }}
         fields={{ actor: 'Actor', instance: 'Instance key' }}
         process={{ rows: data?.items }}

@@ -1,6 +1,6 @@
 // Loads and draws a pinned chart, with the permissions and masks that the user has now.
 import { explain } from '../../api/client';
-import type { ProcessDefinition } from '../../api/types';
+import type { ProcessDefinition, SavedViewChart } from '../../api/types';
 import { Diagram } from '../../diagram/Diagram';
 import { useModel } from '../../diagram/models';
 import { MaskedNote } from '../../search/MaskedNote';
@@ -10,7 +10,8 @@ import { GapNote } from '../analysis/CoverageNote';
 import { heatOf, hottest, measureOf } from '../analysis/heat';
 import { useDefinitions, useDurations, useThroughput, variablesOf, type View } from '../analysis/statistics';
 
-import type { Pin } from './pins';
+const TYPES = ['instances', 'incidents', 'groups', 'heat'] as const;
+export type ChartType = (typeof TYPES)[number];
 
 const Failure = ({ error }: { error: unknown }) =>
   error ? (
@@ -19,7 +20,13 @@ const Failure = ({ error }: { error: unknown }) =>
     </p>
   ) : null;
 
-export function PinnedChart({ pin: { chart, query: text } }: { pin: Pin }) {
+export function PinnedChart({ chart }: { chart: SavedViewChart }) {
+  const type = TYPES.find((one) => one === chart.type);
+  if (!type) return <Empty title="Unknown type of chart">This version of Skep cannot draw it.</Empty>;
+  return <KnownChart chart={type} text={chart.query} />;
+}
+
+function KnownChart({ chart, text }: { chart: ChartType; text: string }) {
   const query = new URLSearchParams(text);
   const process = {
     processDefinitionId: query.get('process') ?? undefined,
@@ -44,7 +51,7 @@ export function PinnedChart({ pin: { chart, query: text } }: { pin: Pin }) {
   );
 }
 
-function Throughput({ view, chart }: { view: View; chart: Exclude<Pin['chart'], 'heat'> }) {
+function Throughput({ view, chart }: { view: View; chart: Exclude<ChartType, 'heat'> }) {
   const { data, error } = useThroughput(view);
   if (!data) return error ? <Failure error={error} /> : <Loading />;
   const Content = { instances: InstanceChart, incidents: IncidentChart, groups: GroupChart }[chart];

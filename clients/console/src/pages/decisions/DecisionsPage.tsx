@@ -22,6 +22,7 @@ import { State } from '../../ui/State';
 import { offset, PAGE, Pager, SortHead, sortOf, Table } from '../../ui/Table';
 import { Tabs } from '../../ui/Tabs';
 import { Time } from '../../ui/Time';
+import { SavedViews } from '../../views/SavedViews';
 import { instanceOf, linkTo, nameOf } from './evaluations';
 import './decisions.css';
 
@@ -115,6 +116,7 @@ function Evaluations({ address, deployed }: { address: Address; deployed?: Decis
       />
       <Views isDeployed={false} />
       <FilterBar
+        views={<SavedViews />}
         switches={{ label: 'Outcome', all: switchesOf(query, 'failed', { '': 'All', yes: 'Failed' }) }}
         fields={{ instance: 'Instance key' }}
         period={{ dates: DATES }}

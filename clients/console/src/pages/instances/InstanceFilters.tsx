@@ -11,6 +11,7 @@ import { FilterBar } from '../../search/FilterBar';
 import { EXAMPLES, readTerm, variableFilter } from '../../search/grammar';
 import type { MoreFiltersProps } from '../../search/MoreFilters';
 import { adding } from '../../search/query';
+import { SavedViews } from '../../views/SavedViews';
 import { DATES, NAMES } from './filters';
 
 /** States as one choice, since “with an incident” is how people think of it. */
@@ -79,6 +80,7 @@ export function InstanceFilters({ definitions, rows, fault }: InstanceFiltersPro
   return (
     <>
       <FilterBar
+        views={<SavedViews />}
         switches={{ label: 'State', all: states }}
         search={{
           label: 'Find instances',

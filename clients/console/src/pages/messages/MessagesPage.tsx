@@ -5,6 +5,7 @@ import { FilterBar, switchesOf } from '../../search/FilterBar';
 import { understood } from '../../search/query';
 import { PageHead } from '../../ui/Page';
 import { Tabs } from '../../ui/Tabs';
+import { SavedViews } from '../../views/SavedViews';
 
 import { DATES, messageFilter, STATES, VIEWS } from './filter';
 import { MessageDetails } from './MessageDetails';
@@ -30,6 +31,7 @@ export default function MessagesPage({ id }: PageProps) {
       <PageHead title="Messages" />
       <Tabs label="Messages and subscriptions" tabs={tabs} />
       <FilterBar
+        views={<SavedViews />}
         switches={view ? undefined : { label: 'State', all: switchesOf(query, 'state', STATES) }}
         fields={{ name: 'Message name', ...(view === 'starts' ? {} : { key: 'Correlation key' }) }}
         process={{}}

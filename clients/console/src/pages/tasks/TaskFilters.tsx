@@ -13,6 +13,7 @@ import { readTerm } from '../../search/grammar';
 import { adding, understood, without } from '../../search/query';
 import { count } from '../../ui/format';
 import { displayName, findUsers, knownUsers, mayFindUsers, useUserNames } from '../../ui/UserName';
+import { SavedViews } from '../../views/SavedViews';
 import {
   MOST_COLUMNS,
   namesIn,
@@ -24,7 +25,6 @@ import {
   whoInLink,
   whoOf,
 } from './filter';
-import { SavedFilters } from './SavedFilters';
 
 /** A long number may be the key of a task or of an instance. */
 async function meaningOf(typed: string): Promise<Query> {
@@ -115,7 +115,7 @@ export function TaskFilters({ tasks, fault, class: more }: { tasks: Task[]; faul
         candidate: t.filters.candidate,
         var: '',
       }}
-      views={<SavedFilters />}
+      views={<SavedViews />}
       chipTexts={{ assignee: displayName, candidate: displayName }}
       fault={fault}
     >

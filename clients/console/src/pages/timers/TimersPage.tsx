@@ -17,6 +17,7 @@ import { offset, PAGE, Pager, SortHead, sortOf, Table } from '../../ui/Table';
 
 import { typedFilter } from '../../ui/TextFilters';
 import { Time } from '../../ui/Time';
+import { SavedViews } from '../../views/SavedViews';
 import { Progress } from '../instances/batch';
 import { ManyTimers, TimerActions } from './TimerActions';
 
@@ -69,6 +70,7 @@ export default function TimersPage() {
         }
       />
       <FilterBar
+        views={<SavedViews />}
         switches={{ label: 'Timer type', all: switchesOf(query, 'type', { '': 'All', ...TYPES }) }}
         fields={{ element: 'Element ID', instance: 'Instance key' }}
         process={{ rows: data?.items, resets: { element: null } }}
