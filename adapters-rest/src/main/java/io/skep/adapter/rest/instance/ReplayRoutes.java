@@ -14,6 +14,7 @@ import io.skep.port.in.query.InstanceReplays.Difference;
 import io.skep.port.in.query.InstanceReplays.Example;
 import io.skep.port.in.query.InstanceReplays.Group;
 import io.skep.port.in.query.InstanceReplays.Result;
+import io.skep.port.in.query.InstanceReplays.UnusedModel;
 import jakarta.inject.Inject;
 import java.util.Base64;
 import java.util.List;
@@ -98,6 +99,10 @@ public final class ReplayRoutes implements RouteTable.Source {
     out.open()
         .text("outcome", difference.outcome().name())
         .textOrNull("obstacle", difference.obstacle() == null ? null : difference.obstacle().name())
+        .openArray("unusedModels");
+    for (UnusedModel model : difference.unusedModels())
+      out.open().text("fileName", model.fileName()).text("id", model.id()).close();
+    out.closeArray()
         .text("description", difference.description())
         .number("count", group.count())
         .text("processDefinitionId", difference.processId())

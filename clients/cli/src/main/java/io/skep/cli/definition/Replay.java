@@ -125,7 +125,15 @@ public final class Replay implements Runnable {
       progress.clear();
     }
     if (!output.tookJson(report.json())) report.print(output);
-    if (failsOnDifference) report.requireNoDifference(files.stream().anyMatch(Files::isDirectory));
+    if (failsOnDifference) report.requireNoDifference(namedFiles());
+  }
+
+  /// The names of the files that are arguments themselves.
+  private List<String> namedFiles() {
+    return files.stream()
+        .filter(file -> !Files.isDirectory(file))
+        .map(file -> file.getFileName().toString())
+        .toList();
   }
 
   private ObjectNode request() {

@@ -170,24 +170,15 @@ final class ReplayReport {
       output.say("  %s  %s", example.processInstanceKey(), Table.whole(example.detail()));
   }
 
-  /// @param allowsUnusedFiles whether the files may include new, unrelated models
+  /// @param namedFiles the files whose models must be used. A directory may have new, unrelated
+  ///   ones
   /// @throws Problem if an instance has another outcome, or should have been compared and was not
-  void requireNoDifference(boolean allowsUnusedFiles) {
+  void requireNoDifference(List<String> namedFiles) {
     long same = countOf(Outcome.SAME);
     long different = total() - same - countOf(Outcome.NOT_REPLAYABLE);
     if (different > 0) throw new Problem("Found a difference in " + instances(different));
     if (same == 0) throw new Problem("No instance could be replayed, so nothing was compared");
-    if (byDescription.values().stream().noneMatch(Sum::hasPassed)) {
-      Sum unused =
-          groupsOf(Outcome.SAME).stream()
-              .filter(sum -> sum.first.obstacle().equals("UNUSED_FILE"))
-              .findFirst()
-              .orElse(null);
-      if (unused == null)
-        throw new Problem(
-            "The change was not tested: no instance uses a process or decision of the files");
-      if (!allowsUnusedFiles) throw new Problem(unused.first.description());
-    }
+    if (byDescription.values().stream().noneMatch(Sum::hasPassed)) requireUse(namedFiles);
     if (unmatched() > 0)
       throw new Problem("Not all instances were compared: " + describeUnmatched());
     long unknown =
@@ -199,6 +190,29 @@ final class ReplayReport {
       throw new Problem(
           "%s could not be replayed. Select others with --since, --version or --instance"
               .formatted(instances(unknown)));
+  }
+
+  /// A model is unused only if every instance that has reached the change leaves it unused.
+  private void requireUse(List<String> namedFiles) {
+    List<List<String>> unusedByGroup =
+        groupsOf(Outcome.SAME).stream()
+            .filter(sum -> sum.first.obstacle().equals("UNUSED_FILE"))
+            .map(
+                sum ->
+                    sum.first.unusedModels().stream()
+                        .filter(model -> namedFiles.contains(model.fileName()))
+                        .map(model -> "'%s' in %s".formatted(model.id(), model.fileName()))
+                        .toList())
+            .toList();
+    if (unusedByGroup.isEmpty())
+      throw new Problem(
+          "The change was not tested: no instance uses a process or decision of the files");
+    var unused = new ArrayList<>(unusedByGroup.getFirst());
+    unusedByGroup.forEach(unused::retainAll);
+    if (!unused.isEmpty())
+      throw new Problem(
+          "Not tested: %s. Nothing with the same ID is deployed, and no instance calls it. Check the ID."
+              .formatted(String.join("; ", unused)));
   }
 
   private static String instances(long count) {

@@ -17,6 +17,7 @@ import io.skep.domain.expression.ProcessReader.Reading;
 import io.skep.domain.limit.Footprint;
 import io.skep.domain.search.QueryRejectedException;
 import io.skep.port.in.query.InstanceReplays.Obstacle;
+import io.skep.port.in.query.InstanceReplays.UnusedModel;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -112,6 +113,11 @@ record ChangedFiles(List<Resource> files, List<Reading> readings, boolean namesC
   /// The IDs and the name of the only file.
   String describe() {
     return "'%s' in %s".formatted(String.join("', '", ids()), files.getFirst().name());
+  }
+
+  /// The processes and decisions of the only file.
+  Stream<UnusedModel> asUnused() {
+    return ids().stream().map(id -> new UnusedModel(files.getFirst().name(), id));
   }
 
   /// @throws QueryRejectedException unless the files have exactly one process

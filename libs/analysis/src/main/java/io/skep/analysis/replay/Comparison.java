@@ -8,6 +8,7 @@ import io.skep.domain.access.MaskedVariables;
 import io.skep.port.in.query.InstanceReplays.Difference;
 import io.skep.port.in.query.InstanceReplays.Obstacle;
 import io.skep.port.in.query.InstanceReplays.Outcome;
+import io.skep.port.in.query.InstanceReplays.UnusedModel;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -50,18 +51,32 @@ record Comparison(Difference difference, @Nullable String detail) {
   }
 
   /// Marks the same outcome of an instance beside models that replace nothing.
-  Comparison withUnused(List<String> parts) {
+  Comparison withUnused(List<ChangedFiles> parts) {
     if (difference.outcome() != Outcome.SAME) return this;
     String text =
-        "Not tested: %s. Nothing with the same ID is deployed, and nothing calls it. Check the ID."
-            .formatted(String.join("; ", parts));
-    return plain(Outcome.SAME, Obstacle.UNUSED_FILE, difference.processId(), text);
+        "Not tested: %s. Nothing with the same ID is deployed, and these instances do not call it. Check the ID."
+            .formatted(String.join("; ", parts.stream().map(ChangedFiles::describe).toList()));
+    List<UnusedModel> models = parts.stream().flatMap(ChangedFiles::asUnused).toList();
+    return new Comparison(
+        new Difference(
+            Outcome.SAME,
+            Obstacle.UNUSED_FILE,
+            text,
+            difference.processId(),
+            null,
+            null,
+            null,
+            null,
+            null,
+            models),
+        null);
   }
 
   private static Comparison plain(
       Outcome outcome, @Nullable Obstacle obstacle, String processId, String description) {
     return new Comparison(
-        new Difference(outcome, obstacle, description, processId, null, null, null, null, null),
+        new Difference(
+            outcome, obstacle, description, processId, null, null, null, null, null, List.of()),
         null);
   }
 
@@ -207,7 +222,8 @@ record Comparison(Difference difference, @Nullable String detail) {
         fork.recordedNextId,
         fork.replayedNextId,
         stoppedAtId,
-        null);
+        null,
+        List.of());
   }
 
   static String abbreviated(String text, int maxChars) {

@@ -89,15 +89,21 @@ final class PageReplay {
     return isDeployed(
             Entity.PROCESS_DEFINITION,
             ProcessDefinitionFields.PROCESS_DEFINITION_ID,
+            ProcessDefinitionFields.TENANT_ID,
             some.processIds())
         || isDeployed(
             Entity.DECISION_DEFINITION,
             DecisionDefinitionFields.DECISION_DEFINITION_ID,
+            DecisionDefinitionFields.TENANT_ID,
             some.decisionIds());
   }
 
-  private boolean isDeployed(Entity entity, TypedField<String> id, List<String> ids) {
-    return !ids.isEmpty() && !history.first(entity, id.in(ids), 1).isEmpty();
+  private boolean isDeployed(
+      Entity entity, TypedField<String> id, TypedField<String> tenant, List<String> ids) {
+    if (ids.isEmpty()) return false;
+    var all = new ArrayList<Condition>(List.of(id.in(ids)));
+    if (request.tenantId() != null) all.add(tenant.equalTo(request.tenantId()));
+    return !history.first(entity, new Condition.All(all), 1).isEmpty();
   }
 
   Result run() {
@@ -168,9 +174,10 @@ final class PageReplay {
               recording, changed, stubs.of(recording, () -> library.namesFor(past)), allowance);
       Comparison comparison =
           Comparison.of(recording, replay, !stubs.isEmpty(), allowance.masked());
+      List<ChangedFiles> unused =
+          strays.stream().filter(part -> !replay.trace().uses(part)).toList();
       if (!replay.trace().uses(files)) comparison = comparison.withoutChange();
-      else if (!strays.isEmpty() && strays.stream().noneMatch(replay.trace()::uses))
-        comparison = comparison.withUnused(strays.stream().map(ChangedFiles::describe).toList());
+      else if (!unused.isEmpty()) comparison = comparison.withUnused(unused);
       String shownId = comparison.difference().processId();
       groups.add(
           key,

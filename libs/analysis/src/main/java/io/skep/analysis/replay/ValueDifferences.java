@@ -104,7 +104,8 @@ final class ValueDifferences {
         null,
         null,
         null,
-        subject.isVariable() ? subject.name() : null);
+        subject.isVariable() ? subject.name() : null,
+        List.of());
   }
 
   /// Both values of the first differences; `null` if there are none.

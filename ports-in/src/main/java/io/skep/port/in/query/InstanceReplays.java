@@ -77,6 +77,7 @@ public interface InstanceReplays {
   /// @param recordedNextId the element that followed in the history and not in the replay
   /// @param replayedNextId the element that followed in the replay and not in the history
   /// @param stoppedAtId the element of `processId` that has the incident or lacks the input
+  /// @param unusedModels empty unless the obstacle is [Obstacle#UNUSED_FILE]
   record Difference(
       Outcome outcome,
       @Nullable Obstacle obstacle,
@@ -86,7 +87,11 @@ public interface InstanceReplays {
       @Nullable String recordedNextId,
       @Nullable String replayedNextId,
       @Nullable String stoppedAtId,
-      @Nullable String variableName) {}
+      @Nullable String variableName,
+      List<UnusedModel> unusedModels) {}
+
+  /// A process or decision of the files that replaces nothing, and that an instance has not called.
+  record UnusedModel(String fileName, String id) {}
 
   /// What the changed models would have done. If several apply, the first one counts.
   enum Outcome {
@@ -111,7 +116,8 @@ public interface InstanceReplays {
     NOT_REPRODUCED,
     /// With [Outcome#SAME]: the instance uses none of the changed processes and decisions.
     CHANGE_NOT_REACHED,
-    /// With [Outcome#SAME]: a model in the files replaces nothing, and nothing calls it.
+    /// With [Outcome#SAME]: a model in the files replaces nothing, and the instance has not called
+    /// it.
     UNUSED_FILE
   }
 }

@@ -26,6 +26,7 @@ import io.skep.domain.engine.operation.modification.ModificationCommand.MigrateP
 import io.skep.domain.engine.operation.transfer.ImportCommand.ImportInstance;
 import io.skep.domain.engine.operation.transfer.ImportOptions;
 import io.skep.domain.engine.operation.transfer.InstanceExport;
+import io.skep.domain.engine.process.deployment.DeploymentCommand.DeployResources;
 import io.skep.domain.engine.process.deployment.Resource;
 import io.skep.domain.engine.process.incident.IncidentCommand.ResolveIncident;
 import io.skep.domain.engine.process.instance.InstanceCommand.CancelProcessInstance;
@@ -202,6 +203,42 @@ class HardHistoriesTest {
     // then
     assertEquals(Obstacle.UNUSED_FILE, group.difference().obstacle());
     assertTrue(group.difference().description().startsWith("Not tested: 'chlid' in order.bpmn."));
+  }
+
+  @Test
+  void shouldReportAnUnusedModelBesideAnUndeployedOneThatIsUsed() {
+    // given
+    String called = "<zeebe:calledDecision decisionId='=name' resultVariable='fee'/>";
+    Resource model = order(element("businessRuleTask", "fee", called));
+    Resource rate = OrderModels.decision("1");
+    production.deploy(model, rate);
+    start("{\"name\":\"rate\"}");
+    production.hidesDecisionDefinitions = true;
+
+    // when
+    List<Group> groups =
+        production.replay("order", List.of(), model, rate, model("stray", script("fee", "1")));
+
+    // then
+    assertEquals(Obstacle.UNUSED_FILE, groups.getFirst().difference().obstacle(), groups::toString);
+    assertTrue(groups.getFirst().difference().description().startsWith("Not tested: 'stray' in"));
+  }
+
+  @Test
+  void shouldReportAModelThatIsDeployedOnlyInAnotherTenant() {
+    // given
+    Resource model = order(script("fee", "1"));
+    Resource foreign = model("foreign", script("fee", "1"));
+    production.deploy(model);
+    production.process(new DeployResources(List.of(foreign), "blue"));
+    start("{}");
+    production.tenantId = "<default>";
+
+    // when
+    Group group = production.replay("order", List.of(), model, foreign).getFirst();
+
+    // then
+    assertEquals(Obstacle.UNUSED_FILE, group.difference().obstacle());
   }
 
   @Test

@@ -110,6 +110,13 @@ final class Production implements AutoCloseable, Queries {
   boolean recordsCauses = true;
 
   Consumer<Event> listener = _ -> {};
+
+  /// The tenant whose instances are replayed; `null` for all.
+  String tenantId;
+
+  /// As if the caller could read DMN files, but not find the decisions in them.
+  volatile boolean hidesDecisionDefinitions;
+
   String workers = "{}";
   String mocks = "{}";
 
@@ -217,7 +224,7 @@ final class Production implements AutoCloseable, Queries {
               EngineFixture.json(mocks.replace('\'', '"')),
               processId,
               0,
-              null,
+              tenantId,
               sinceMs,
               Long.MAX_VALUE,
               keys,
@@ -233,6 +240,8 @@ final class Production implements AutoCloseable, Queries {
   @Override
   public CompletionStage<Hits> search(TenantScope scope, Search search) {
     searches.incrementAndGet();
+    if (hidesDecisionDefinitions && search.entity() == Entity.DECISION_DEFINITION)
+      return CompletableFuture.completedFuture(Hits.NONE);
     CompletionStage<Hits> found =
         once(List.of(position, search), () -> history.search(1, position, search));
     return hidesCalledInstances && search.entity() == Entity.PROCESS_INSTANCE

@@ -1,0 +1,78 @@
+package io.skep.cli.definition;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.skep.cli.Shell;
+import io.skep.cli.StubServer;
+import io.skep.cli.StubServer.Response;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The verdict of `--fail-on-difference` on models that replace nothing.
+class ReplayUnusedFilesTest {
+  @AutoClose private final StubServer server = new StubServer();
+  private final Shell shell = new Shell(server);
+  private String directory;
+  private String named;
+
+  @BeforeEach
+  void writeFiles(@TempDir Path folder) throws IOException {
+    Path models = Files.createDirectory(folder.resolve("models"));
+    Files.writeString(models.resolve("new.bpmn"), "<definitions/>");
+    directory = models.toString();
+    named = Files.writeString(folder.resolve("named.bpmn"), "<definitions/>").toString();
+  }
+
+  /// A page with one instance that has not used these processes, each in a file of its name.
+  private void addPage(boolean isLast, String... unused) {
+    String models =
+        Stream.of(unused)
+            .map("{\"fileName\":\"%1$s.bpmn\",\"id\":\"%1$s\"}"::formatted)
+            .collect(Collectors.joining(","));
+    String page =
+        """
+        {"processDefinitionId":"order","endCursor":%s,"groups":[{"outcome":"SAME",
+          "obstacle":"UNUSED_FILE","description":"%s","unusedModels":[%s],"count":1,"examples":[]}]}
+        """
+            .formatted(isLast ? "null" : "\"1-1\"", List.of(unused), models);
+    server.once("POST /v2/process-instances/replay", _ -> Response.json(200, page));
+  }
+
+  @Test
+  void shouldExcuseAFileFromADirectory() {
+    addPage(true, "new");
+
+    Shell.Result result = shell.run(List.of("replay", directory, named, "--fail-on-difference"));
+
+    assertEquals(0, result.code(), result::toString);
+  }
+
+  @Test
+  void shouldNotExcuseANamedFileBesideADirectory() {
+    addPage(true, "new", "named");
+
+    Shell.Result result = shell.run(List.of("replay", directory, named, "--fail-on-difference"));
+
+    assertEquals(1, result.code(), result::toString);
+    assertTrue(result.err().contains("Not tested: 'named' in named.bpmn."), result::err);
+  }
+
+  @Test
+  void shouldAcceptAFileThatAnInstanceOnAnotherPageUses() {
+    addPage(false, "named");
+    addPage(true, "other");
+
+    Shell.Result result = shell.run(List.of("replay", named, "--fail-on-difference"));
+
+    assertEquals(0, result.code(), result::toString);
+  }
+}
