@@ -21,7 +21,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Every later version opens blocks, packed segments, causes, and values that are stored once.
+/// Every later version opens blocks, packed segments, causes, values that are stored once, notes
+/// and the summaries of tasks.
 @Tag("slow")
 @Tag("storage")
 class PackedDataIT {
@@ -73,7 +74,14 @@ class PackedDataIT {
               .startEvent()
               .callActivity("call", call -> call.zeebeProcessId("child"))
               .done());
+      Models.deploy(
+          client,
+          Bpmn.createExecutableProcess("review")
+              .startEvent()
+              .userTask("ask", task -> task.zeebeUserTask().zeebeProperty("skep.summary", "=text"))
+              .done());
     }
+    create(skep, "review", "Acme");
     String caller = create(skep, "caller", LARGE).path("processInstanceKey").asText();
     new RestApi(skep.ports.rest())
         .send(
@@ -85,6 +93,13 @@ class PackedDataIT {
             "PUT",
             "/v2/element-instances/" + caller + "/variables",
             "{\"variables\":{\"text\":\"" + LARGE + "2\"}}");
+    post(skep, "/v2/process-instances/" + caller + "/notes", "{\"text\":\"Waits\"}");
+    String canceled = create(skep, "child", "").path("processInstanceKey").asText();
+    new RestApi(skep.ports.rest())
+        .send(
+            "POST",
+            "/v2/process-instances/" + canceled + "/cancellation",
+            "{\"reason\":\"Twice\"}");
     for (int i = 0; i < ENDED; i++) create(skep, "ended", textOf(i));
   }
 
@@ -134,7 +149,34 @@ class PackedDataIT {
               "/v2/jobs/activation",
               "{\"type\":\"work\",\"timeout\":60000,\"maxJobsToActivate\":1}");
       assertEquals(LARGE, jobs.at("/jobs/0/variables/text").asText());
+      JsonNode notes = search(skep, "notes", "");
+      assertEquals(
+          List.of("Twice", "Waits"), notes.findValuesAsText("text").stream().sorted().toList());
+      expectNoteInState(skep);
+      expectSummaryInState(skep);
     }
+  }
+
+  /// Only a note that the engine has restored can be deleted.
+  private static void expectNoteInState(SkepProcess skep) {
+    JsonNode note = search(skep, "notes", "\"text\":\"Waits\"").at("/items/0");
+    String path =
+        "/v2/process-instances/%s/notes/%s"
+            .formatted(note.path("processInstanceKey").asText(), note.path("noteKey").asText());
+    new RestApi(skep.ports.rest()).send("DELETE", path, "");
+    assertEquals(List.of("Twice"), search(skep, "notes", "").findValuesAsText("text"));
+  }
+
+  /// Only a summary whose variables the engine has restored follows their changes.
+  private static void expectSummaryInState(SkepProcess skep) {
+    JsonNode task = search(skep, "tasks", "").at("/items/0");
+    assertEquals("Acme", task.path("summary").asText());
+    new RestApi(skep.ports.rest())
+        .send(
+            "PUT",
+            "/v2/element-instances/" + task.path("processInstanceKey").asText() + "/variables",
+            "{\"variables\":{\"text\":\"Globex\"}}");
+    assertEquals("Globex", search(skep, "tasks", "").at("/items/0/summary").asText());
   }
 
   private static JsonNode create(SkepProcess skep, String processId, String text) {
