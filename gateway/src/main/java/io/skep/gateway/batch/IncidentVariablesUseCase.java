@@ -107,7 +107,7 @@ final class IncidentVariablesUseCase implements IncidentVariables {
     throw new ReadingException(rejection.message(), new Reply.Answered(rejection));
   }
 
-  /// Tells the audit log which instances' personal values the result may show.
+  /// Reports to the audit log which instances' personal values the result may show.
   private static Trial reported(Trial trial, VariableUpdate update, Reveals reveals) {
     if (!update.isPersonal() && update.expression().isEmpty()) return trial;
     for (Change change : trial.changes()) reveals.read(change.incident().processInstanceKey());

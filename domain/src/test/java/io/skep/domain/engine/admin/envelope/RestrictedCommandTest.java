@@ -17,6 +17,7 @@ import io.skep.domain.engine.Event;
 import io.skep.domain.engine.Events;
 import io.skep.domain.engine.ModelBuilder;
 import io.skep.domain.engine.Rejection;
+import io.skep.domain.engine.operation.batch.BatchCommand;
 import io.skep.domain.engine.operation.batch.BatchCommand.ChangeBatch;
 import io.skep.domain.engine.operation.batch.BatchCommand.ContinueBatches;
 import io.skep.domain.engine.operation.batch.BatchCommand.CreateBatch;
@@ -25,6 +26,7 @@ import io.skep.domain.engine.operation.batch.BatchItem;
 import io.skep.domain.engine.operation.batch.BatchStatus;
 import io.skep.domain.engine.operation.batch.BatchType;
 import io.skep.domain.engine.operation.batch.BatchWork;
+import io.skep.domain.engine.operation.batch.VariableUpdate;
 import io.skep.domain.engine.operation.dryrun.DryRun;
 import io.skep.domain.engine.operation.modification.ModificationCommand.MigrateProcessInstance;
 import io.skep.domain.engine.operation.modification.ModificationCommand.ModifyProcessInstance;
@@ -201,6 +203,8 @@ class RestrictedCommandTest {
             .collect(Collectors.toCollection(TreeSet::new));
     // The first changes nothing of others, see below. The others make something new.
     tried.addAll(List.of("YieldJobs", "WithholdJobs", "CreateBatch", "NoteBatchChange"));
+    // It reports a failure in its answer instead of a rejection, see below.
+    tried.add("TryVariableUpdate");
 
     // then
     var all = new TreeSet<String>();
@@ -212,6 +216,24 @@ class RestrictedCommandTest {
       }
     }
     assertEquals(all, tried);
+  }
+
+  @Test
+  void shouldPreviewNoVariableUpdateOfOthers() {
+    // given
+    long incidentKey =
+        commands().stream()
+            .filter(ResolveIncident.class::isInstance)
+            .mapToLong(command -> ((ResolveIncident) command).incidentKey())
+            .findFirst()
+            .orElseThrow();
+    var command =
+        new BatchCommand.TryVariableUpdate(
+            incidentKey, new VariableUpdate("n", "1", "", false, List.of(), false));
+
+    // then
+    assertEquals(new EngineFixture().process(command).answer(), process(command, OTHERS));
+    assertEquals("1", ((Answer.VariableUpdateTried) process(command, OWN)).newValue());
   }
 
   @Test
