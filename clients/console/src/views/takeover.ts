@@ -105,7 +105,7 @@ async function moveAll(key: string, moves: Move[]) {
   if (failure) reported.add(key);
 }
 
-/** Never fails: what cannot be moved stays in the browser for the next call, and the user is told once. */
+/** Never fails: what cannot be moved stays in the browser for the next call, and a notice appears once. */
 export async function takeOver(path: string) {
   const source = sourceOf(path);
   const moves = source?.moves(read(source.key)) ?? [];
