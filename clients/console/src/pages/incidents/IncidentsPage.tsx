@@ -16,6 +16,7 @@ import { PageHead } from '../../ui/Page';
 import { SaveButton } from '../../ui/SaveButton';
 import { offset, PAGE, Pager, SortHead, sortOf, Table } from '../../ui/Table';
 import { Time } from '../../ui/Time';
+import { SavedViews } from '../../views/SavedViews';
 import { GroupActions } from './GroupActions';
 import { GroupPage } from './GroupPage';
 import { DATES, elementOf, type Filter, incidentFilter, linesOf, processOf, readGroups } from './groups';
@@ -70,6 +71,7 @@ function Groups() {
         }
       />
       <FilterBar
+        views={<SavedViews />}
         fields={{ error: 'Error text', element: 'Element ID' }}
         process={{ rows: data?.items, resets: { element: null } }}
         period={{ dates: DATES }}
