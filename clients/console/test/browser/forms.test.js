@@ -195,7 +195,7 @@ test('should refuse what the form does not allow, and lead to the first such fie
   await enter(view.getByLabel('Until'), '01/01/2001');
   await view.getByLabel('Code').fill('abc');
   await view.getByLabel('Amount').fill('7');
-  await expectRefusal(view.getByLabel('Until'), 'but it was “01/01/2001”');
+  await expectRefusal(view.getByLabel('Until'), '“01/01/2001” is in the past');
   await view.locator('.flatpickr-calendar.open').waitFor({ state: 'detached' });
   await expectAccessible(page);
   await screenshots(page, 'form-refused');

@@ -264,7 +264,7 @@ test('should link a restart both ways, and list it in Operations and in the audi
   await page.getByText(`Restart instance new instance ${running}`).waitFor();
 });
 
-test('should show failed and paused operations, paused exporters and HTTP status codes on Overview', async () => {
+test('should show failed and paused operations and paused exporters on Overview', async () => {
   const page = await open(null);
   const patch = (path, change) =>
     page.route(`**/v2/${path}`, async (route) => {
@@ -292,7 +292,6 @@ test('should show failed and paused operations, paused exporters and HTTP status
   assert.equal(await row('refund').count(), 1);
   await row(/^Paused\s*Batch operation: delete/).waitFor();
   await row(/^Paused\s*Batch operation: erase/).waitFor();
-  for (const status of [401, 503]) await page.getByRole('link', { name: `HTTP ${status} for order #` }).waitFor();
   await expectAccessible(page);
   await page.unrouteAll({ behavior: 'wait' });
   await row(/^Failed\s*Batch operation: modify/)
@@ -302,4 +301,9 @@ test('should show failed and paused operations, paused exporters and HTTP status
   await page.keyboard.press('Control+k');
   await page.getByRole('dialog').getByRole('combobox').fill(keys.erasure);
   await page.getByRole('option', { name: /Erase process instance/ }).waitFor();
+});
+
+test('should group incidents with different HTTP status codes separately', async () => {
+  const page = await open('#/incidents');
+  for (const status of [401, 503]) await page.getByRole('link', { name: `HTTP ${status} for order #` }).waitFor();
 });

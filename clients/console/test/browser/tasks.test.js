@@ -155,7 +155,7 @@ describe('without accounts', () => {
     assert.equal(lines.length, 4);
 
     await find(page, 'amount=>5');
-    await page.getByRole('alert').getByText('Expected').waitFor();
+    await page.getByRole('alert').getByText("Cannot read 'amount=>5'").waitFor();
     await find(page, 'amount>1000');
     await expectIds('C-3', 'C-2');
     await page.getByLabel('Group').selectOption('buyers');
