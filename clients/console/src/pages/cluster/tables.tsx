@@ -206,8 +206,8 @@ export function Backups({ backups: { hasStore, problem, items, totalItems } }: {
       </Table>
       {totalItems > items.length && (
         <p class="quiet">
-          Showing the latest {items.length} of {count(totalItems)}. <code class="mono">skep backup list</code> lists all of
-          them.
+          Showing the latest {items.length} of {count(totalItems)}. <code class="mono">skep backup list</code> lists all
+          of them.
         </p>
       )}
     </>
