@@ -44,7 +44,7 @@ public record ErasureReceipt(
     MANAGED(
         "An erasure does not change settings, users, saved views or deployed files. Change or delete it yourself"),
     IN_OPERATION(
-        "A batch operation sets a variable with the value. Let it end or stop it, and erase again"),
+        "A batch operation has the value in its variable or reason. Let it end or stop it, and erase again"),
     FILES_PENDING("The brokers are still replacing their files"),
     IN_BACKUP(
         "Backups are not changed. A restore erases the same items again, but not data that had already expired or was deleted"),

@@ -44,7 +44,7 @@ public final class StateSearch {
     /// The responses that are stored with idempotency keys.
     STORED_RESPONSES(2),
     IDENTITIES(3),
-    /// The values of variable updates that have not ended. They are few, and on the first page.
+    /// The values and reasons of batches that have not ended. They are few, and on the first page.
     BATCH_OPERATIONS(4);
 
     private final int number;
@@ -165,14 +165,12 @@ public final class StateSearch {
       boolean isVisible =
           tenantIds.isEmpty()
               || (!batch.tenantIds().isEmpty() && tenantIds.containsAll(batch.tenantIds()));
-      if (update != null && isVisible)
-        search(
-            Part.BATCH_OPERATIONS,
-            batch.key(),
-            0,
-            update.name(),
-            update.value(),
-            update.expression());
+      if (!isVisible) continue;
+      String[] texts =
+          update == null
+              ? new String[] {batch.work().reason()}
+              : new String[] {update.name(), update.value(), update.expression()};
+      search(Part.BATCH_OPERATIONS, batch.key(), 0, texts);
     }
   }
 

@@ -192,4 +192,20 @@ class VariableUpdateTest {
     // then
     assertEquals(List.of(), found.apply(List.of()));
   }
+
+  @Test
+  void shouldFindTheReasonOfAnUnfinishedCancellation() {
+    // given
+    var work = BatchWork.canceling("Asked by ada@example.com");
+    partition.process(new CreateBatch(1, 0, work, List.of(new BatchItem(7, 7))));
+    var values = new SearchedValues(List.of("ada@example.com"));
+
+    // when
+    var page = StateSearch.page(partition.state(), values, List.of(), StateSearch.Cursor.START);
+
+    // then
+    assertEquals(
+        List.of(StateSearch.Part.BATCH_OPERATIONS),
+        page.found().stream().map(StateSearch.Found::part).toList());
+  }
 }
