@@ -63,7 +63,7 @@ class AliasesTest {
 
   @Test
   void shouldKeepEveryReleasedName() {
-    for (String name : RELEASED.strip().split("\\s+")) {
+    for (String name : RELEASED.strip().split("\\s+", -1)) {
       assertTrue(CommandNames.has(name), name);
       String help = shell.run(name + " --help").out();
       assertTrue(help.contains("skep " + name + " [-h"), help);

@@ -60,8 +60,9 @@ class TaskInboxTest {
 
   private static void deploy(String processId, String kind, String summary) {
     String task =
-        "<userTask id='task'><extensionElements>%s<zeebe:assignmentDefinition candidateGroups='clerks' candidateUsers='lea,joakim'/><zeebe:properties><zeebe:property name='skep.summary' value='%s'/></zeebe:properties></extensionElements></userTask>";
-    broker.deploy("root", "<default>", processId, task.formatted(kind, summary)).json();
+        "<userTask id='task'><extensionElements>%s<zeebe:assignmentDefinition candidateGroups='clerks' candidateUsers='lea,joakim'/><zeebe:properties><zeebe:property name='skep.summary' value='%s'/></zeebe:properties></extensionElements></userTask>"
+            .formatted(kind, summary);
+    broker.deploy("root", "<default>", processId, task).json();
   }
 
   /// Returns the new instance's task, as `root` sees it.

@@ -221,8 +221,12 @@ public final class FieldSource {
     all.put(TaskFields.TAGS, ofInstance("o.tags"));
 
     all.put(TaskFields.CUSTOM_HEADERS, "coalesce(@.customHeaders, '{}')");
-    String element = "(SELECT o.%s FROM element_instance o WHERE o.id = @.elementInstanceKey)";
-    TASK_FIELDS_OF_ELEMENT.forEach((field, its) -> all.put(field, element.formatted(its.name())));
+    TASK_FIELDS_OF_ELEMENT.forEach(
+        (field, its) ->
+            all.put(
+                field,
+                "(SELECT o.%s FROM element_instance o WHERE o.id = @.elementInstanceKey)"
+                    .formatted(its.name())));
     String entry =
         "(SELECT o.%s FROM task_entry o WHERE o.id = @.id AND @.state = "
             + UserTaskState.COMPLETED.number()

@@ -20,9 +20,13 @@ public interface UserNames {
   /// username is the text comes first. It is for callers who may assign tasks.
   Found find(Caller caller, TenantScope scope, String text);
 
+  /// A user with the name that people know.
+  ///
   /// @param name empty if the user has none
   record Named(String username, String name) {}
 
+  /// The first users that match a text.
+  ///
   /// @param hasMore whether a longer text may find other users
   record Found(List<Named> users, boolean hasMore) {}
 }
