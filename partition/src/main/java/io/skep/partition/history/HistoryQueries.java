@@ -3,7 +3,12 @@ package io.skep.partition.history;
 import static java.util.Objects.requireNonNull;
 
 import io.skep.domain.encoding.CorruptStateException;
+import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Rejection;
+import io.skep.domain.engine.process.instance.InstanceCommand.CancelProcessInstance;
+import io.skep.domain.engine.process.instance.note.NoteCommand.AddIncidentNote;
+import io.skep.domain.engine.process.instance.note.NoteCommand.AddInstanceNote;
+import io.skep.domain.engine.process.instance.note.NoteCommand.AddTaskNote;
 import io.skep.domain.problem.ProblemCode;
 import io.skep.domain.protocol.PartitionQuery.QueryHistory;
 import io.skep.domain.protocol.QueryResult;
@@ -61,6 +66,25 @@ public final class HistoryQueries {
     this.own = own;
     this.position = position;
     running = new RunningQueries(scheduler, clock);
+  }
+
+  /// Notes are read only from the history, so a leader without one accepts none.
+  ///
+  /// @return `null` if the command adds no note, or the note can be read
+  public @Nullable Reply refusalOfNote(Command command) {
+    if (history.isPresent() && own.state() != HistoryState.DISABLED) return null;
+    String advice =
+        switch (command.itself()) {
+          case AddInstanceNote _, AddIncidentNote _, AddTaskNote _ -> "Set";
+          case CancelProcessInstance cancel when !cancel.reason().isEmpty() ->
+              "Omit the reason, or set";
+          default -> null;
+        };
+    if (advice == null) return null;
+    if (!sequencer.isLeading()) return sequencer.notLeader();
+    return disabled(
+        "Expected a history from which the text can be read, but it is disabled on this broker. %s skep.broker.history.enabled=true"
+            .formatted(advice));
   }
 
   public void answer(QueryHistory command, Reply.Listener listener) {

@@ -7,6 +7,7 @@ import io.skep.domain.engine.process.job.JobCommand.ActivateJobs;
 import io.skep.domain.engine.process.job.JobCommand.EndJobStream;
 import io.skep.domain.engine.process.job.JobCommand.StreamJobs;
 import io.skep.domain.protocol.PartitionRequest;
+import io.skep.partition.history.HistoryQueries;
 import io.skep.partition.jobs.JobRequests;
 import io.skep.partition.log.Pending;
 import io.skep.partition.log.Sequencer;
@@ -33,6 +34,7 @@ final class Intake {
   private final JobRequests jobs;
   private final Capacity capacity;
   private final RequestHandlers handlers;
+  private final HistoryQueries history;
   private volatile boolean isClosing;
 
   Intake(
@@ -44,7 +46,8 @@ final class Intake {
       Sequencer sequencer,
       JobRequests jobs,
       Capacity capacity,
-      RequestHandlers handlers) {
+      RequestHandlers handlers,
+      HistoryQueries history) {
     this.partitionId = partitionId;
     this.codec = codec;
     this.clock = clock;
@@ -54,6 +57,7 @@ final class Intake {
     this.jobs = jobs;
     this.capacity = capacity;
     this.handlers = handlers;
+    this.history = history;
   }
 
   /// @param isClosing whether the partition is about to be deleted, and takes no new work
@@ -85,6 +89,11 @@ final class Intake {
     }
     if (isClosing && command.kind().isForAnyPartition(command) && !hasIdempotencyKey(command)) {
       refuseNewWork(listener);
+      return;
+    }
+    Reply unreadable = history.refusalOfNote(command);
+    if (unreadable != null) {
+      harmless(listener).onReply(unreadable);
       return;
     }
     String diskShortage = capacity.diskShortage();

@@ -72,7 +72,8 @@ final class ReplicaAssembly {
             log.sequencer,
             leader.jobs,
             capacity,
-            handlers);
+            handlers,
+            history.queries);
   }
 
   private boolean hasTestClock() {

@@ -154,6 +154,24 @@ class NoteRoutesTest {
   }
 
   @Test
+  void shouldRefuseATextThatNobodyCouldReadWithoutTheHistory(@TempDir Path own) throws IOException {
+    try (var plain = new BrokerWithCallers(own, "skep.broker.history.enabled=false")) {
+      // given
+      Api api = plain.as(PersonalDataInputs.ADMIN);
+      String path = "process-instances/" + new PersonalDataInputs(api).start("ask", "{}");
+
+      // when
+      Answer note = api.post(path + "/notes", "{'text':'Lost'}");
+      Answer reason = api.post(path + "/cancellation", "{'reason':'Lost'}");
+
+      // then
+      for (Answer refused : List.of(note, reason))
+        assertTrue(refused.body().contains("HISTORY_DISABLED"), refused::body);
+      assertEquals(204, api.post(path + "/cancellation", "{}").status());
+    }
+  }
+
+  @Test
   void shouldLimitTheTextAndAddARepeatedNoteOnce() {
     // given
     String instance = inputs.start("ask", "{}");
