@@ -8,6 +8,7 @@ import io.skep.mover.source.Candidate;
 import io.skep.mover.source.Deployment;
 import io.skep.mover.source.DocumentReferences;
 import io.skep.mover.source.InstanceTree;
+import io.skep.mover.source.Notes;
 import io.skep.mover.source.Source;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -24,6 +25,9 @@ public final class Export {
   /// An instance is whole in memory until it is written, and may have megabytes.
   private static final Pipeline PIPELINE = new Pipeline(1, 8);
 
+  /// The losses of at most so many instances are listed.
+  private static final int MAX_TOLD = 20;
+
   /// Which models go into the file.
   public enum Models {
     NONE,
@@ -36,7 +40,7 @@ public final class Export {
   /// @param running how many of the instances are not suspended, with all that they have called
   /// @param ended the ids of those that did not run when they were read
   /// @param refused a sentence for each instance that could not be read
-  /// @param losses a sentence for each document that is not there
+  /// @param losses a sentence for each missing document, and for what the file omits of an instance
   public record Result(
       long instances,
       long running,
@@ -55,6 +59,7 @@ public final class Export {
   private final List<String> losses = new ArrayList<>();
   private long instances;
   private long running;
+  private long withLosses;
 
   private Export(Source source, ExportWriter out) {
     this.source = source;
@@ -105,6 +110,9 @@ public final class Export {
     }
     Renaming.addVersions(passage.instance, used);
     instances++;
+    List<Notes.Note> lost = passage.notes.of(Notes.Kind.LOST);
+    if (!lost.isEmpty() && ++withLosses <= MAX_TOLD)
+      lost.forEach(each -> losses.add("Instance %s: %s".formatted(id, each.text())));
     if (!InstanceTree.of(passage.instance).running().isEmpty()) running++;
   }
 
@@ -137,6 +145,8 @@ public final class Export {
         };
     for (Deployment deployment : deployments) out.deployment(deployment);
     out.end();
+    if (withLosses > MAX_TOLD)
+      losses.add("%,d more instances have such losses".formatted(withLosses - MAX_TOLD));
     return new Result(instances, running, deployments.size(), ended, refused, losses);
   }
 }

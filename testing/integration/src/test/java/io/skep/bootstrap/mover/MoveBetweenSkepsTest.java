@@ -291,6 +291,27 @@ class MoveBetweenSkepsTest {
   }
 
   @Test
+  void shouldSayThatNotesStayAtTheSource() {
+    // given
+    old.deploy(caller("noted", "noted-called", "latest"), task("noted-called", "t"));
+    String key = old.start("noted");
+    String called =
+        old.find(
+                "process-instances", "{'processDefinitionId':'noted-called'}", "processInstanceKey")
+            .getFirst();
+    for (String owner : List.of(key, called))
+      old.post("/process-instances/" + owner + "/notes", "{'text':'Call first'}");
+    String loss = "Notes stay at the source: it has 2";
+
+    // when, then
+    type("export %s -o %s --address %s"
+            .formatted(key, directory.resolve("noted.jsonl"), old.address))
+        .expect(0, "Instance " + key + ": " + loss);
+    move("--process noted --strict").expect(1, "1 refused");
+    move("--process noted").expect(0, loss, "1 moved, 1 with losses");
+  }
+
+  @Test
   void shouldInstallNothingOfAFileThatIsCutOrContradictsItself() throws IOException {
     // given
     old.deploy(task("faulty", "t"));
