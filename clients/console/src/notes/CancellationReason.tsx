@@ -25,7 +25,7 @@ export function CancellationReason({ instanceKey }: { instanceKey: string }) {
       <dt>
         {reason.author ? (
           <>
-            Canceled by <UserName id={reason.author} />:
+            Canceled by <UserName id={reason.author} name={reason.authorName} />:
           </>
         ) : (
           'Reason:'

@@ -43,7 +43,7 @@ export function Notes({ notes, changes, subject }: NotesProps) {
               <div class="note-head">
                 {note.author && (
                   <strong>
-                    <UserName id={note.author} />
+                    <UserName id={note.author} name={note.authorName} />
                   </strong>
                 )}
                 <span class="quiet">

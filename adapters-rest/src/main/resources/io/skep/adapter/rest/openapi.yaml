@@ -7781,7 +7781,7 @@ components:
         $or: {type: array, items: {$ref: '#/components/schemas/CauseFilter'}}
     Note:
       type: object
-      required: [noteKey, type, text, author, creationTime, processInstanceKey, incidentKey, userTaskKey, elementInstanceKey, elementId, tenantId]
+      required: [noteKey, type, text, author, creationTime, processInstanceKey, incidentKey, userTaskKey, elementInstanceKey, elementId, tenantId, authorName]
       properties:
         noteKey: {type: string, pattern: '^-?[0-9]+$'}
         type: {type: string, enum: [PROCESS_INSTANCE, INCIDENT, USER_TASK, CANCELLATION]}
@@ -7794,6 +7794,7 @@ components:
         elementInstanceKey: {type: [string, 'null'], pattern: '^-?[0-9]+$'}
         elementId: {type: [string, 'null']}
         tenantId: {type: string}
+        authorName: {type: [string, 'null'], description: The display name of its author}
     NotePage:
       type: object
       required: [items, page]

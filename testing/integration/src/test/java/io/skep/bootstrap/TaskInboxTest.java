@@ -190,6 +190,21 @@ class TaskInboxTest {
   }
 
   @Test
+  void shouldNameTheAuthorsOfNotesToAClerk() {
+    // given
+    deploy("noted", NATIVE, "Noted");
+    String notes = "POST " + path(start("noted", "{}")) + "/notes";
+    for (String author : List.of("lea", "root"))
+      broker.send(author, notes, "{'text':'Call'}").json();
+
+    // when
+    JsonNode page = broker.send("kim", notes + "/search", "{}").json();
+
+    // then: root has no display name
+    assertEquals(List.of("Lea Kimmel", "null"), page.findValuesAsText("authorName"));
+  }
+
+  @Test
   void shouldNameOnlyTheUsersThatACallerNeeds() {
     // given
     deploy("named", NATIVE, "Named");

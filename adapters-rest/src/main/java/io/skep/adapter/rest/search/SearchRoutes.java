@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
 import io.skep.domain.access.Grants;
+import io.skep.domain.search.Hits;
 import io.skep.domain.search.Search;
 import io.skep.domain.view.AuditLogFields;
 import io.skep.domain.view.Entity;
@@ -18,9 +19,13 @@ import io.skep.http.Problem;
 import io.skep.http.Response;
 import io.skep.policy.access.PermissionBypass;
 import io.skep.port.in.access.Operation;
+import io.skep.port.in.directory.UserNames;
 import io.skep.port.in.query.Queries;
 import jakarta.inject.Inject;
 import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
@@ -46,10 +51,12 @@ public final class SearchRoutes implements RouteTable.Source {
           Entity.NOTE);
 
   private final Queries queries;
+  private final UserNames userNames;
 
   @Inject
-  SearchRoutes(Queries queries) {
+  SearchRoutes(Queries queries, UserNames userNames) {
     this.queries = queries;
+    this.userNames = userNames;
   }
 
   @Override
@@ -116,7 +123,26 @@ public final class SearchRoutes implements RouteTable.Source {
     Search search = SearchReader.read(entity, ReadCall.body(request), ReadCall.wantsWhole(request));
     return queries
         .search(request.tenants(), search)
-        .thenApply(hits -> PageWriter.response(search, hits));
+        .thenApply(
+            hits ->
+                entity == Entity.NOTE
+                    ? notes(request, search, hits)
+                    : PageWriter.response(search, hits));
+  }
+
+  /// Adds the authors' display names, which a clerk could not look up.
+  private Response notes(Request request, Search search, Hits page) {
+    List<String> authors =
+        page.hits().stream().map(NoteFields.AUTHOR::of).filter(Objects::nonNull).toList();
+    Map<String, String> names = userNames.of(request.caller(), request.tenants(), authors);
+    ItemWriter items =
+        ItemWriter.of(Entity.NOTE, false)
+            .and(
+                (note, out) -> {
+                  String author = NoteFields.AUTHOR.of(note);
+                  out.text("authorName", author == null ? null : names.get(author));
+                });
+    return PageWriter.response(items, search, page);
   }
 
   /// A caller who may read a task may also read its audit log entries.
@@ -143,7 +169,7 @@ public final class SearchRoutes implements RouteTable.Source {
                 queries.search(
                     PermissionBypass.toPartsOf(task, request.tenants()),
                     search.with(Condition.all(notesOf(task), search.condition()))))
-        .thenApply(hits -> PageWriter.response(search, hits));
+        .thenApply(hits -> notes(request, search, hits));
   }
 
   private static Condition notesOf(Hit task) {

@@ -64,7 +64,7 @@ public final class SearchFixture {
     var start = new BatchStart(cluster.selection, recorded);
     for (RouteTable.Source source :
         List.of(
-            new SearchRoutes(cluster.queries),
+            new SearchRoutes(cluster.queries, UserNameUseCases.withoutAuthentication()),
             new TaskSearchRoutes(
                 cluster.queries,
                 cluster.inbox,

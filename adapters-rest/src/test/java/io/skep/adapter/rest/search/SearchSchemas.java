@@ -86,6 +86,11 @@ final class SearchSchemas {
       String notNull = property(field, false);
       properties.add(before.contains(notNull) ? notNull : property(field, true));
     }
+    if (entity == Entity.NOTE) {
+      required.add("authorName");
+      properties.add(
+          "authorName: {type: [string, 'null'], description: The display name of its author}");
+    }
     if (entity == Entity.TASK) {
       required.add("permittedActions");
       properties.add("permittedActions: {%s}".formatted(arrayOf("TaskAction")));
