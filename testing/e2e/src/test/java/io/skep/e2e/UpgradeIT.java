@@ -2,7 +2,9 @@ package io.skep.e2e;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.camunda.zeebe.client.ZeebeClient;
 import io.skep.harness.Await;
 import io.skep.harness.SkepProcess;
@@ -11,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -98,6 +101,37 @@ class UpgradeIT {
 
     // then
     expectAll(directory, true);
+  }
+
+  @Test
+  void shouldGroupAndRepairAnIncidentOfAFormerVersion() throws IOException {
+    // given
+    PackedData.resource("/data-of-1a13aaba.zip", directory.resolve("data"));
+    String filter = "\"filter\":{\"processDefinitionId\":\"incident\"%s}";
+
+    try (var skep =
+        StoredControls.configured(StoredJobs.configured(SkepProcess.broker(directory))).start()) {
+      var rest = new RestApi(skep.ports.rest());
+      Supplier<JsonNode> groups =
+          () ->
+              rest.post("/v2/incidents/statistics/groups", "{" + filter.formatted("") + "}")
+                  .path("items");
+
+      // when
+      JsonNode group = RestApi.patiently(groups).path(0);
+
+      // then
+      JsonNode cause = group.path("errorCause");
+      assertTrue(cause.asText().contains("No variable found with name 'amount'"), group::toString);
+      assertEquals(1, group.path("incidentCount").asInt());
+      rest.post(
+          "/v2/incidents/variable-update",
+          "{%s,\"name\":\"amount\",\"value\":11,\"retry\":true,\"expectedCount\":1}"
+              .formatted(filter.formatted(",\"errorCause\":" + cause)));
+      Await.within(Duration.ofMinutes(2))
+          .every(100)
+          .until("the repair", () -> groups.get().isEmpty());
+    }
   }
 
   /// In a directory that is kept a snapshot holds the first part, and the log the rest.
