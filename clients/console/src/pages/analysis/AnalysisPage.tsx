@@ -25,7 +25,7 @@ import { useDefinitions, useThroughput, variablesOf } from './statistics';
 
 const VARIABLE = {
   label: 'Filter by variable',
-  placeholder: 'Filter by variable, such as amount>1000',
+  placeholder: 'Filter, such as amount>1000',
   title: EXAMPLES,
   read(term: string) {
     variableFilter(term);

@@ -51,7 +51,7 @@ export function GroupPage({ id }: { id: string }) {
         class="incident-group-head"
         crumbs={<a href={to('incidents', without(address.query, 'sort', 'page'))}>Incidents</a>}
         title={<span class="user-text">{lines?.title ?? 'Incident group'}</span>}
-        total={data && count(data.group.incidentCount)}
+        total={data && `${count(data.group.incidentCount)} open`}
         actions={data && <GroupActions group={data.group} filter={data.filter} />}
       >
         {data && (

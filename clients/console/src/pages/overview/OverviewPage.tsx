@@ -52,7 +52,7 @@ export default function OverviewPage() {
           <Figure
             value={tasks?.totalItems}
             isMore={tasks?.hasMoreTotalItems}
-            label="open user tasks"
+            label={tasks?.totalItems === 1 ? 'open user task' : 'open user tasks'}
             href={to('tasks', { who: 'all' })}
           />
         )}
