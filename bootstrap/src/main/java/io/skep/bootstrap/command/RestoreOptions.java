@@ -5,6 +5,7 @@ import io.skep.adapter.config.Configuration;
 import io.skep.adapter.config.keys.RestoreKeys;
 import io.skep.adapter.config.value.Durations;
 import io.skep.bootstrap.command.CommandLine.UsageException;
+import io.skep.cli.argument.TimeSpans;
 import io.skep.gateway.backup.RestoreRequest;
 import java.nio.file.Path;
 import java.time.DateTimeException;
@@ -39,9 +40,9 @@ public record RestoreOptions(
     RestoreOptions given = parse(arguments, variables);
     RestoreRequest request = given.request();
     if (given.maxAge() != null)
-      throw new UsageException("Expected --max-age only for 'skep backup verify'");
+      throw new UsageException("Use --max-age only with 'skep backup verify'");
     if (!hasTarget(request) && request.clusterId() == null && !isOrderedBy(variables))
-      throw new UsageException("Expected --backup=ID or --to-time=TIME, but both are missing");
+      throw new UsageException("Add --backup=ID or --to-time=TIME");
     var settings = new ArrayList<>(given.settings());
     if (given.directory() != null) settings.add(DIRECTORY + given.directory());
     return new RestoreOptions(request, given.directory(), null, settings);
@@ -163,7 +164,8 @@ public record RestoreOptions(
         default -> {
           if (name.matches("[a-z-]+"))
             throw new UsageException(
-                "Expected an option of this command or a configuration key, but got --" + name);
+                "Unknown option --%s. Use an option of this command or a configuration key"
+                    .formatted(name));
           settings.add(argument);
         }
       }
@@ -175,8 +177,7 @@ public record RestoreOptions(
         && directory != null
         && isTime(directory))
       throw new UsageException(
-          "Expected a directory after --to, but got the time '%s'. Use --to-time for a time"
-              .formatted(directory));
+          "Use --to-time for the time '%s'. --to takes a directory".formatted(directory));
     if (Stream.of("backup", "from", "to-time").noneMatch(options::containsKey)) {
       putVariable(variables.get("ZEEBE_RESTORE_FROM_BACKUP_ID"), "backup", options);
       putVariable(variables.get("ZEEBE_RESTORE_FROM_TIMESTAMP"), "from", options);
@@ -198,14 +199,14 @@ public record RestoreOptions(
     Long fromMs = from == null ? null : time(from);
     Long toMs = to == null ? null : time(to);
     if (fromMs != null && backup != null)
-      throw new UsageException("Expected either --backup or --from, but got both");
+      throw new UsageException("Use either --backup or --from, not both");
     if (fromMs != null && toMs != null && fromMs > toMs)
       throw new UsageException(
-          "Expected --from to be before --to-time, but got '%s' and '%s'".formatted(from, to));
+          "Use a --from before --to-time: '%s' is after '%s'".formatted(from, to));
     String skips = options.getOrDefault("skip-damaged-history", "false");
     if (!skips.matches("|true|false"))
       throw new UsageException(
-          "Expected no value after --skip-damaged-history, but got '%s'".formatted(skips));
+          "Remove '%s'. --skip-damaged-history takes no value".formatted(skips));
     return new RestoreRequest(
         options.get("cluster"),
         backup == null ? null : id(backup),
@@ -219,12 +220,14 @@ public record RestoreOptions(
     try {
       // A number alone would be milliseconds.
       if (text == null) return null;
+      Duration duration = TimeSpans.read(text);
+      if (duration != null) return duration;
       if (!text.strip().matches("\\d*")) return Durations.parse(text);
     } catch (IllegalArgumentException _) {
       // Said below.
     }
     throw new UsageException(
-        "Expected a duration such as 5m or 25h after --max-age, but got '%s'".formatted(text));
+        "Use a duration such as 5m or 25h for --max-age, not '%s'".formatted(text));
   }
 
   private static long id(String text) {
@@ -232,7 +235,7 @@ public record RestoreOptions(
       return Long.parseLong(text.strip());
     } catch (NumberFormatException _) {
       throw new UsageException(
-          "Expected the id of a backup, which is a whole number, but got '%s'".formatted(text));
+          "Use a whole number as the ID of a backup, not '%s'".formatted(text));
     }
   }
 
@@ -255,8 +258,7 @@ public record RestoreOptions(
       return OffsetDateTime.parse(hasOffset ? time : time + "Z").toInstant().toEpochMilli();
     } catch (DateTimeException | ArithmeticException _) {
       throw new UsageException(
-          "Expected a time such as 2026-12-28T04:16:55Z, or 'latest', but got '%s'"
-              .formatted(text));
+          "Use a time such as 2026-12-28T04:16:55Z, or 'latest', not '%s'".formatted(text));
     }
   }
 }

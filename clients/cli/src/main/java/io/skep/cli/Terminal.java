@@ -99,7 +99,21 @@ public final class Terminal {
     else if (!arguments.isEmpty() && !CommandNames.ofNoun(arguments.getFirst()).isEmpty())
       return explainNoun(tree, arguments, out, err);
     else tree.addAll();
-    return EarlierName.run(isEarlier, () -> execute(tree.root(), entry, out, err, arguments));
+    int code = EarlierName.run(isEarlier, () -> execute(tree.root(), entry, out, err, arguments));
+    if (isEarlier && code == MISUSED) pointToLateVerb(arguments, err);
+    return code;
+  }
+
+  /// `skep job --json list` is read as the earlier `skep job KEY`.
+  private static void pointToLateVerb(List<String> arguments, PrintWriter err) {
+    String noun = arguments.getFirst();
+    arguments.stream()
+        .filter(CommandHelp.verbsOf(noun)::contains)
+        .findFirst()
+        .ifPresent(
+            verb ->
+                err.printf("Put the verb directly after the noun: 'skep %s %s ...'%n", noun, verb));
+    err.flush();
   }
 
   /// Answers a noun that no verb follows.

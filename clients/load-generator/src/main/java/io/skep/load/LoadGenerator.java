@@ -65,7 +65,7 @@ public final class LoadGenerator {
       err.println(e.getMessage());
       return FAILED;
     } catch (IOException e) {
-      err.println("Expected to write the results, but: " + e);
+      err.println("Cannot write the results: " + e);
       return FAILED;
     } catch (InterruptedException _) {
       return FAILED;
@@ -78,9 +78,9 @@ public final class LoadGenerator {
       Files.newOutputStream(file, StandardOpenOption.CREATE).close();
     } catch (NoSuchFileException e) {
       throw new UsageException(
-          "Expected to write %s, but there is no such folder".formatted(file.toAbsolutePath()));
+          "Cannot write %s: there is no such folder".formatted(file.toAbsolutePath()));
     } catch (IOException e) {
-      throw new UsageException("Expected to write %s, but: %s".formatted(file, e));
+      throw new UsageException("Cannot write %s: %s".formatted(file, e));
     }
   }
 

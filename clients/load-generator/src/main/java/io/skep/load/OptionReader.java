@@ -63,7 +63,7 @@ final class OptionReader {
       String name = equals < 0 ? argument : argument.substring(0, equals);
       if (!NAMES.contains(name)) {
         throw new UsageException(
-            "Expected one of %s, but got '%s'".formatted(String.join(", ", NAMES), name));
+            "Use one of %s, not '%s'".formatted(String.join(", ", NAMES), name));
       }
       String value;
       if (equals >= 0) {
@@ -73,11 +73,10 @@ final class OptionReader {
       } else if (++i < arguments.size()) {
         value = arguments.get(i);
       } else {
-        throw new UsageException(
-            "Expected a value after %s, but there is nothing".formatted(argument));
+        throw new UsageException("Add a value after %s".formatted(argument));
       }
       if (given.put(name, value) != null) {
-        throw new UsageException("Expected %s once, but got it twice".formatted(name));
+        throw new UsageException("Use %s only once".formatted(name));
       }
     }
   }
@@ -87,13 +86,11 @@ final class OptionReader {
     boolean streaming = choice("--jobs", "poll", "stream").equals("stream");
     if (given.containsKey("--jobs") && scenario.tasks() == 0) {
       throw new UsageException(
-          "Expected --jobs with a scenario that has a worker, but the scenario is "
-              + scenario.text());
+          "Use --jobs with a scenario that has a worker, not " + scenario.text());
     }
     var protocol = Protocol.valueOf(choice("--protocol", "grpc", "rest").toUpperCase(Locale.ROOT));
     if (streaming && protocol == Protocol.REST) {
-      throw new UsageException(
-          "Expected --jobs poll with --protocol rest, but got stream, which only gRPC has");
+      throw new UsageException("Use --jobs poll with --protocol rest. Only gRPC can stream");
     }
     int connections =
         number(
@@ -151,14 +148,14 @@ final class OptionReader {
     boolean isGiven = given.containsKey("--rest-address");
     if (isGiven && !isApart) {
       throw new UsageException(
-          "Expected --rest-address only with the realistic scenario over grpc, but this is %s over %s. Use --address"
+          "Use --address for %s over %s. --rest-address is only for the realistic scenario over grpc"
               .formatted(scenario.text(), target.protocol().text()));
     }
     if (!isApart) return scenario == Scenario.REALISTIC ? target : null;
     // At the usual port there may be another server, with tasks of the same keys.
     if (!isGiven && given.containsKey("--address")) {
       throw new UsageException(
-          "Expected --rest-address with --address, because gRPC cannot complete the user task of the realistic scenario");
+          "Add --rest-address to --address, because gRPC cannot complete the user task of the realistic scenario");
     }
     return target(Protocol.REST, "--rest-address", Options.DEFAULT_REST_CONNECTIONS);
   }
@@ -171,14 +168,13 @@ final class OptionReader {
     if (host.startsWith("[") && host.endsWith("]")) host = host.substring(1, host.length() - 1);
     if (host.isEmpty() || host.contains("/")) {
       throw new UsageException(
-          "Expected %s as HOST:PORT, such as %s, but got '%s'".formatted(option, usual, address));
+          "Use %s as HOST:PORT, such as %s, not '%s'".formatted(option, usual, address));
     }
     int port = number(option, "a port", address.substring(colon + 1), 1, 65_535);
     boolean tls = flag("--tls");
     Path ca = file("--ca");
     if (ca != null && !Files.isReadable(ca)) {
-      throw new UsageException(
-          "Expected a PEM file at --ca %s, but it cannot be read".formatted(ca));
+      throw new UsageException("Cannot read the PEM file %s of --ca".formatted(ca));
     }
     return new Target(
         protocol,
@@ -194,7 +190,7 @@ final class OptionReader {
   private boolean flag(String name) {
     String value = given.getOrDefault(name, "false");
     if (!value.equals("true") && !value.equals("false")) {
-      throw new UsageException("Expected %s alone, but got '%s' with it".formatted(name, value));
+      throw new UsageException("Use %s alone, without '%s'".formatted(name, value));
     }
     return value.equals("true");
   }
@@ -219,8 +215,7 @@ final class OptionReader {
     }
     if (!(perSecond >= 0.01 && perSecond <= 1_000_000)) {
       throw new UsageException(
-          "Expected operations per second, 0.01 to 1000000, for --rate, but got '%s'"
-              .formatted(rate));
+          "Use operations per second, 0.01 to 1000000, for --rate, not '%s'".formatted(rate));
     }
     return new Pace.Open(
         perSecond, number("--in-flight", Options.DEFAULT_OPEN_IN_FLIGHT, 1, 100_000));
@@ -231,7 +226,7 @@ final class OptionReader {
     // It becomes a part of an XML id.
     if (!id.matches("[A-Za-z_][A-Za-z0-9_.-]{0,99}")) {
       throw new UsageException(
-          "Expected letters, digits, '_', '.' or '-', a letter first, for --process, but got '%s'"
+          "Use letters, digits, '_', '.' or '-', a letter first, for --process, not '%s'"
               .formatted(id));
     }
     return id;
@@ -241,7 +236,7 @@ final class OptionReader {
     String value = given.get(name);
     if (value == null) return null;
     if (value.isBlank()) {
-      throw new UsageException("Expected a file for %s, but got nothing".formatted(name));
+      throw new UsageException("Add a file for %s".formatted(name));
     }
     return Path.of(value);
   }
@@ -251,7 +246,7 @@ final class OptionReader {
     String value = given.getOrDefault(name, choices[0]);
     if (!List.of(choices).contains(value)) {
       throw new UsageException(
-          "Expected %s for %s, but got '%s'"
+          "Use %s for %s, not '%s'"
               .formatted(Arrays.stream(choices).collect(Collectors.joining(" or ")), name, value));
     }
     return value;
@@ -270,6 +265,6 @@ final class OptionReader {
       // Told below.
     }
     throw new UsageException(
-        "Expected %s from %d to %d for %s, but got '%s'".formatted(what, least, most, name, value));
+        "Use %s from %d to %d for %s, not '%s'".formatted(what, least, most, name, value));
   }
 }

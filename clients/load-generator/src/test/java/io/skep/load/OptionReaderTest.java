@@ -93,29 +93,29 @@ class OptionReaderTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "--scenario tasks | Expected create or task or result or ten-tasks or realistic for --scenario, but got 'tasks'",
-        "--address localhost | Expected --address as HOST:PORT, such as 127.0.0.1:26500, but got 'localhost'",
-        "--address http://a:1 | Expected --address as HOST:PORT, such as 127.0.0.1:26500, but got 'http://a:1'",
-        "--address a:x | Expected a port from 1 to 65535 for --address, but got 'x'",
-        "--address a:65536 | Expected a port from 1 to 65535 for --address, but got '65536'",
-        "--duration 0 | Expected a number from 1 to 86400 for --duration, but got '0'",
+        "--scenario tasks | Use create or task or result or ten-tasks or realistic for --scenario, not 'tasks'",
+        "--address localhost | Use --address as HOST:PORT, such as 127.0.0.1:26500, not 'localhost'",
+        "--address http://a:1 | Use --address as HOST:PORT, such as 127.0.0.1:26500, not 'http://a:1'",
+        "--address a:x | Use a port from 1 to 65535 for --address, not 'x'",
+        "--address a:65536 | Use a port from 1 to 65535 for --address, not '65536'",
+        "--duration 0 | Use a number from 1 to 86400 for --duration, not '0'",
         "--warm-up 2d | Use whole seconds from 0s to 1d for --warm-up, such as 30s or 5m, not '2d'",
-        "--in-flight 0 | Expected a number from 1 to 100000 for --in-flight, but got '0'",
-        "--rate NaN | Expected operations per second, 0.01 to 1000000, for --rate, but got 'NaN'",
-        "--rate 0 | Expected operations per second, 0.01 to 1000000, for --rate, but got '0'",
-        "--jobs push | Expected poll or stream for --jobs, but got 'push'",
-        "--scenario create --jobs poll | Expected --jobs with a scenario that has a worker, but the scenario is create",
-        "--protocol soap | Expected grpc or rest for --protocol, but got 'soap'",
-        "--protocol rest --jobs stream | Expected --jobs poll with --protocol rest, but got stream, which only gRPC has",
-        "--rest-address a:1 | Expected --rest-address only with the realistic scenario over grpc, but this is task over grpc. Use --address",
-        "--scenario realistic --rest-address a | Expected --rest-address as HOST:PORT, such as 127.0.0.1:8080, but got 'a'",
-        "--scenario realistic --address a:1 | Expected --rest-address with --address, because gRPC cannot complete the user task of the realistic scenario",
-        "--process 1 | Expected letters, digits, '_', '.' or '-', a letter first, for --process, but got '1'",
-        "--tls=maybe | Expected --tls alone, but got 'maybe' with it",
-        "--ca no-such.pem | Expected a PEM file at --ca no-such.pem, but it cannot be read",
-        "--json | Expected a value after --json, but there is nothing",
-        "--json= | Expected a file for --json, but got nothing",
-        "--rate 1 --rate=2 | Expected --rate once, but got it twice",
+        "--in-flight 0 | Use a number from 1 to 100000 for --in-flight, not '0'",
+        "--rate NaN | Use operations per second, 0.01 to 1000000, for --rate, not 'NaN'",
+        "--rate 0 | Use operations per second, 0.01 to 1000000, for --rate, not '0'",
+        "--jobs push | Use poll or stream for --jobs, not 'push'",
+        "--scenario create --jobs poll | Use --jobs with a scenario that has a worker, not create",
+        "--protocol soap | Use grpc or rest for --protocol, not 'soap'",
+        "--protocol rest --jobs stream | Use --jobs poll with --protocol rest. Only gRPC can stream",
+        "--rest-address a:1 | Use --address for task over grpc. --rest-address is only for the realistic scenario over grpc",
+        "--scenario realistic --rest-address a | Use --rest-address as HOST:PORT, such as 127.0.0.1:8080, not 'a'",
+        "--scenario realistic --address a:1 | Add --rest-address to --address, because gRPC cannot complete the user task of the realistic scenario",
+        "--process 1 | Use letters, digits, '_', '.' or '-', a letter first, for --process, not '1'",
+        "--tls=maybe | Use --tls alone, without 'maybe'",
+        "--ca no-such.pem | Cannot read the PEM file no-such.pem of --ca",
+        "--json | Add a value after --json",
+        "--json= | Add a file for --json",
+        "--rate 1 --rate=2 | Use --rate only once",
       })
   void shouldSayWhatMakesNoSense(String arguments, String message) {
     // when
@@ -131,8 +131,8 @@ class OptionReaderTest {
     String message = assertThrows(UsageException.class, () -> read("--adress a:1")).getMessage();
 
     // then
-    assertTrue(message.startsWith("Expected one of --scenario, --protocol, "), message);
-    assertTrue(message.endsWith(", but got '--adress'"), message);
+    assertTrue(message.startsWith("Use one of --scenario, --protocol, "), message);
+    assertTrue(message.endsWith(", not '--adress'"), message);
     var names =
         Pattern.compile("--[a-z-]+").matcher(message.substring(0, message.indexOf(", but")));
     assertEquals(

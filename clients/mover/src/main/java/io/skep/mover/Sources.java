@@ -37,7 +37,7 @@ public final class Sources {
     for (SourceKind kind : all())
       if (kind.names().contains(name.toLowerCase(Locale.ROOT))) return kind;
     throw new ClientException.Misuse(
-        "Expected one of %s after --from, but got '%s'"
+        "Use one of %s after --from, not '%s'"
             .formatted(
                 String.join(", ", all().stream().flatMap(kind -> kind.names().stream()).toList()),
                 name));

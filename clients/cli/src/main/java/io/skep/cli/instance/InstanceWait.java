@@ -11,6 +11,7 @@ import io.skep.cli.argument.TimeSpans;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
+import io.skep.cli.output.Table;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.concurrent.CompletableFuture;
@@ -160,16 +161,16 @@ final class InstanceWait {
     String in = incident.processInstanceKey();
     var explained = ExplanationText.ofIncident(server, incident, true);
     var lines = new ArrayList<String>();
+    // `start` is a released name, so scripts look for the element's ID and the message.
     lines.add(
         "Instance %s stopped with incident %s at %s%s: %s"
             .formatted(
                 key,
                 incident.incidentKey(),
-                explained.elementName(),
+                Table.whole(incident.elementId()),
                 in.equals(key) ? "" : " in the called instance " + in,
                 incident.errorType()));
-    if (!explained.coversMessage())
-      incident.errorMessage().lines().forEach(line -> lines.add("  " + line));
+    incident.errorMessage().lines().forEach(line -> lines.add("  " + line));
     lines.addAll(explained.lines());
     lines.add("Correct the cause, and run 'skep incident retry %s'".formatted(key));
     return String.join(System.lineSeparator(), lines);

@@ -100,9 +100,17 @@ public final class Start implements Runnable {
     public boolean preprocess(
         Stack<String> words, CommandSpec command, ArgSpec option, Map<String, Object> info) {
       boolean isAttached = "=".equals(info.get("separator"));
-      if (!isAttached && !words.isEmpty() && !words.peek().matches("-?\\d.*"))
+      if (!isAttached && !words.isEmpty() && !isDuration(words.peek(), command))
         words.push(((OptionSpec) option).fallbackValue());
       return false;
+    }
+
+    /// `P1D` can be a process ID too, so it is a duration only after the process.
+    private static boolean isDuration(String word, CommandSpec command) {
+      boolean hasProcess =
+          !command.positionalParameters().getFirst().originalStringValues().isEmpty();
+      return word.matches("-?\\d.*")
+          || (TimeSpans.read(word) != null && (hasProcess || word.startsWith("PT")));
     }
   }
 

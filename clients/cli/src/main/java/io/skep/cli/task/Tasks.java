@@ -137,7 +137,9 @@ public final class Tasks implements Runnable {
     if (unassigned) search.without("assignee");
     if (postponed) search.where("isPostponed", true);
     if (summary != null)
-      search.matching("summary", Json.object().put("$containsIgnoreCase", summary));
+      search.matching(
+          "summary",
+          Json.object().put("$containsIgnoreCase", ScopeFilter.given("--summary", summary)));
     if (!where.isEmpty()) search.matching("variables", where.read());
     if (dueBefore != null) {
       String time = TaskTime.read("--due-before", dueBefore);

@@ -35,7 +35,7 @@ public final class SourceEndpoint {
   public static URI address(String text) {
     if (text.contains("@"))
       throw new ClientException.Misuse(
-          "Expected an address without credentials, but it has some. Set SKEP_SOURCE_USERNAME and SKEP_SOURCE_PASSWORD");
+          "Use an address without credentials. Set SKEP_SOURCE_USERNAME and SKEP_SOURCE_PASSWORD");
     return Connection.address(text, "http://old:8080");
   }
 
@@ -61,7 +61,7 @@ public final class SourceEndpoint {
     String url = variable(environment, "TOKEN_URL");
     if (client.secret().isEmpty() || url.isEmpty())
       throw new ClientException.Misuse(
-          "Expected SKEP_SOURCE_CLIENT_SECRET and SKEP_SOURCE_TOKEN_URL with SKEP_SOURCE_CLIENT_ID, but one is not set");
+          "Set both SKEP_SOURCE_CLIENT_SECRET and SKEP_SOURCE_TOKEN_URL to use SKEP_SOURCE_CLIENT_ID");
     return new ClientTokens(client, address(url), environment);
   }
 

@@ -78,15 +78,14 @@ public final class OperatonKind implements SourceKind {
                   .flatMap(names -> Stream.of(names.split(",")))
                   .toList());
     else if (settings.has(BEAN))
-      throw new ClientException.Misuse(
-          "Expected %s with %s, but it is missing".formatted(STARTER, BEAN));
+      throw new ClientException.Misuse("Add %s to use %s".formatted(STARTER, BEAN));
     try {
       for (String feel : settings.values(KEY)) options = options.withCorrelationKey(feel);
       for (String pair : settings.values(KEY_OF)) {
         int cut = pair.indexOf('=');
         if (cut < 1)
           throw new ClientException.Misuse(
-              "Expected NAME=FEEL after %s, but got '%s'".formatted(KEY_OF, pair));
+              "Use NAME=FEEL after %s, not '%s'".formatted(KEY_OF, pair));
         options = options.withCorrelationKey(pair.substring(0, cut), pair.substring(cut + 1));
       }
     } catch (IllegalArgumentException e) {

@@ -33,8 +33,9 @@ public record Settings(
   public String location() {
     if (locations.size() == 1) return locations.getFirst();
     throw new ClientException.Misuse(
-        "Expected one address of the source, but got %s"
-            .formatted(locations.isEmpty() ? "none" : locations));
+        locations.isEmpty()
+            ? "Add the address of the source"
+            : "Use one address of the source, not " + locations);
   }
 
   /// The last value of an option; `null` if it was not given.

@@ -78,16 +78,22 @@ class ExplainCommandsTest {
     causes.forEach(
         (variables, cause) -> {
           String key = skep.start("p -v '" + variables.replace('\'', '"') + "'");
-          String shown = skep.ok("instance " + key);
+          String earlier = skep.ok("instance " + key);
+          assertContains(" at Gateway_2: EXTRACT_VALUE_ERROR since ", earlier);
+          assertContains("Expected result of the expression", earlier);
+          String shown = skep.ok("instance show " + key);
           assertContains(heading, shown);
           assertContains("\n  Cause: " + cause, shown);
           assertFalse(shown.contains("Expected result"), shown);
-          String whole = skep.ok("instance " + key + " --explain");
+          String whole = skep.ok("instance show " + key + " --explain");
           assertContains("Expected result of the expression", whole);
           assertContains("Default: the flow to the gateway before 'Approved'", whole);
           JsonNode answer = skep.json("instance " + key + " --explain").get("explanation");
           assertEquals("[\"Flow_1\"]", answer.findValue("flowIds").toString());
         });
+    String waited = skep.fails("start p --wait PT10M");
+    assertContains(" at Gateway_2: EXTRACT_VALUE_ERROR", waited);
+    assertContains("Expected result of the expression", waited);
   }
 
   @Test

@@ -65,6 +65,39 @@ class NounCommandsTest {
   }
 
   @Test
+  void shouldCompleteOnlyWhatTheNounNames() {
+    // given
+    skep.deploy(
+        """
+    <definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" targetNamespace="t"
+        xmlns:zeebe="http://camunda.org/schema/zeebe/1.0">
+      <process id="review" isExecutable="true">
+        <startEvent id="start"/>
+        <sequenceFlow id="f" sourceRef="start" targetRef="check"/>
+        <userTask id="check"><extensionElements><zeebe:userTask/></extensionElements></userTask>
+      </process>
+    </definitions>
+    """);
+    skep.start("review");
+    String job = skep.jobOf(skep.start("order"));
+    String task = skep.single("task list", "userTaskKey");
+
+    // then
+    assertContains("No open job has the key " + task, skep.fails("job complete " + task));
+    assertContains("No open task has the key " + job, skep.fails("task complete " + job));
+    skep.ok("job complete " + job);
+    skep.ok("task complete " + task);
+  }
+
+  @Test
+  void shouldPointToAVerbThatFollowsAnOption() {
+    Result result = skep.run("job --json list");
+
+    assertEquals(2, result.code());
+    assertContains("Put the verb directly after the noun: 'skep job list ...'", result.err());
+  }
+
+  @Test
   void shouldFilterListsAlike() {
     // given
     String order = skep.start("order");
