@@ -49,11 +49,17 @@ final class CommandForm {
     if (form == null || !form.contains("(")) return;
     List<String> names = namesIn(form.substring(form.indexOf('('), form.indexOf(')')));
     CommandSpec command = parsed.commandSpec();
-    if (names.stream().noneMatch(name -> parsed.matchedArgs().contains(find(name, command))))
+    if (names.stream().noneMatch(name -> isGiven(find(name, command), parsed)))
       throw new ParameterException(command.commandLine(), "Add one of " + String.join(", ", names));
   }
 
-  private static List<String> namesIn(String word) {
+  /// A list such as `,` has no values, and the class would run as if the option were absent.
+private static boolean isGiven(ArgSpec argument, ParseResult parsed) {
+Object value = argument.getValue();
+return parsed.matchedArgs().contains(argument) && !(value instanceof List<?> list && list.isEmpty());
+}
+
+private static List<String> namesIn(String word) {
     return List.of(word.replaceAll("[\\[\\]()]", "").split("\\|", -1));
   }
 

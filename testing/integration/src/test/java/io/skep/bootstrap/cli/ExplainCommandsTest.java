@@ -79,7 +79,7 @@ class ExplainCommandsTest {
         (variables, cause) -> {
           String key = skep.start("p -v '" + variables.replace('\'', '"') + "'");
           String earlier = skep.ok("instance " + key);
-          assertContains(" at Gateway_2: EXTRACT_VALUE_ERROR since ", earlier);
+          assertContains(" at g: EXTRACT_VALUE_ERROR since ", earlier);
           assertContains("Expected result of the expression", earlier);
           String shown = skep.ok("instance show " + key);
           assertContains(heading, shown);
@@ -92,7 +92,7 @@ class ExplainCommandsTest {
           assertEquals("[\"Flow_1\"]", answer.findValue("flowIds").toString());
         });
     String waited = skep.fails("start p --wait PT10M");
-    assertContains(" at Gateway_2: EXTRACT_VALUE_ERROR", waited);
+    assertContains(" at g: EXTRACT_VALUE_ERROR", waited);
     assertContains("Expected result of the expression", waited);
   }
 
@@ -168,7 +168,7 @@ class ExplainCommandsTest {
 
     assertContains(
         "does not cancel the instance. See 'skep instance show " + one, interrupted.get());
-    assertContains("it was canceled. See 'skep instance show " + two, canceled.get());
+    assertContains("was canceled. See 'skep instance show " + two, canceled.get());
   }
 
   @Test

@@ -98,7 +98,12 @@ class NounCommandsTest {
   }
 
   @Test
-  void shouldFilterListsAlike() {
+void shouldRejectAChangeWhoseOnlyListIsEmpty() {
+assertEquals(2, skep.run("worker set-policy pay --backoff ,").code());
+skep.ok("worker set-policy pay --backoff 1s,2s");
+}
+
+@Test void shouldFilterListsAlike() {
     // given
     String order = skep.start("order");
     String refund = skep.start("refund");
