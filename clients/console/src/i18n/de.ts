@@ -232,7 +232,7 @@ export const de: Strings = {
     twoPeriods: 'Die Adresse hat sowohl „period“ als auch „from“ oder „to“. Wählen Sie den Zeitraum erneut.',
   },
   views: {
-    title: 'Ansichten',
+    title: 'Gespeicherte Ansichten',
     own: 'Meine Ansichten',
     shared: 'Mit mir geteilt',
     save: 'Ansicht speichern',

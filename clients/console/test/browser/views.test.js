@@ -53,7 +53,7 @@ test('should let a clerk share a view with a group, whose member saves a copy in
   await confirm(ada, 'Save');
 
   const bob = await skep.open('#/tasks', { user: 'bob', locale: 'de-DE' });
-  await bob.getByLabel('Ansichten').selectOption({ label: '<b>Urgent (ada)' });
+  await bob.getByLabel('Gespeicherte Ansichten').selectOption({ label: '<b>Urgent (ada)' });
   await hasQuery(bob, 'business=A-1&who=all');
   await screenshots(bob, 'views-shared');
   assert.equal(await button(bob, 'Ansicht bearbeiten').count(), 0);
