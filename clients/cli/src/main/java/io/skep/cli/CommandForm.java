@@ -54,12 +54,13 @@ final class CommandForm {
   }
 
   /// A list such as `,` has no values, and the class would run as if the option were absent.
-private static boolean isGiven(ArgSpec argument, ParseResult parsed) {
-Object value = argument.getValue();
-return parsed.matchedArgs().contains(argument) && !(value instanceof List<?> list && list.isEmpty());
-}
+  private static boolean isGiven(ArgSpec argument, ParseResult parsed) {
+    Object value = argument.getValue();
+    return parsed.matchedArgs().contains(argument)
+        && !(value instanceof List<?> list && list.isEmpty());
+  }
 
-private static List<String> namesIn(String word) {
+  private static List<String> namesIn(String word) {
     return List.of(word.replaceAll("[\\[\\]()]", "").split("\\|", -1));
   }
 

@@ -134,7 +134,7 @@ class OptionReaderTest {
     assertTrue(message.startsWith("Use one of --scenario, --protocol, "), message);
     assertTrue(message.endsWith(", not '--adress'"), message);
     var names =
-        Pattern.compile("--[a-z-]+").matcher(message.substring(0, message.indexOf(", but")));
+        Pattern.compile("--[a-z-]+").matcher(message.substring(0, message.indexOf(", not")));
     assertEquals(
         18, names.results().map(name -> name.group()).filter(Options.HELP::contains).count());
   }

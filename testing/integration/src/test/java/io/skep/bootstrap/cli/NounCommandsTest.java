@@ -98,12 +98,13 @@ class NounCommandsTest {
   }
 
   @Test
-void shouldRejectAChangeWhoseOnlyListIsEmpty() {
-assertEquals(2, skep.run("worker set-policy pay --backoff ,").code());
-skep.ok("worker set-policy pay --backoff 1s,2s");
-}
+  void shouldRejectAChangeWhoseOnlyListIsEmpty() {
+    assertEquals(2, skep.run("worker set-policy pay --backoff ,").code());
+    skep.ok("worker set-policy pay --backoff 1s,2s");
+  }
 
-@Test void shouldFilterListsAlike() {
+  @Test
+  void shouldFilterListsAlike() {
     // given
     String order = skep.start("order");
     String refund = skep.start("refund");
