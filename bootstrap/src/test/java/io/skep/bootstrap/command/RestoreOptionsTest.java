@@ -69,7 +69,7 @@ class RestoreOptionsTest {
   void shouldNotTakeAMistypedOptionForAKey() {
     var refusal = assertThrows(UsageException.class, () -> parse("clustr=00ff"));
 
-    assertTrue(refusal.getMessage().endsWith("--clustr"), refusal::getMessage);
+    assertTrue(refusal.getMessage().contains("--clustr."), refusal::getMessage);
   }
 
   @Test
