@@ -67,7 +67,8 @@ async function countWithNewIncidents({ batchOperationKey, startDate }: BatchOper
     signal,
   });
   const instances = new Set(items.map((one) => one.processInstanceKey)).size;
-  return instances ? { instances, isMore: raised.length === MOST_CHECKED } : null;
+  const isMore = raised.length === MOST_CHECKED;
+  return instances || isMore ? { instances, isMore } : null;
 }
 
 async function readProgress({ key, retries }: Repair, signal: AbortSignal) {
@@ -100,7 +101,10 @@ function Progress({ repair }: { repair: Repair }) {
         Dismiss
       </Button>
       {failure && <p class="wrong user-text">The first failure: {failure.errorMessage}</p>}
-      {again && (
+      {again?.instances === 0 && (
+        <p class="wrong">Too many incidents are new to check whether the retry caused any. See the groups.</p>
+      )}
+      {again && again.instances > 0 && (
         <p class="wrong">
           After the retry, new incidents were raised in {again.isMore && 'at least '}
           {counted(again.instances, 'instance')}.
