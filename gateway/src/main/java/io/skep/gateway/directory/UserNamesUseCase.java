@@ -18,7 +18,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.junit.jupiter.api.Named;
 
 /// Reads the names of users from this gateway's copy of the directory.
 final class UserNamesUseCase implements UserNames {
