@@ -71,8 +71,8 @@ class AliasesTest {
     }
   }
 
-  /// The earlier `complete` takes jobs and tasks, so it sends other requests than the verb of either
-  /// noun. `NounCommandsTest` covers those.
+  /// The earlier `complete` takes jobs and tasks, so it sends other requests than the verb of
+  /// either noun. `NounCommandsTest` covers those.
   static Stream<CommandEntry> renamed() {
     return CommandNames.all().stream()
         .filter(each -> each.isRunnable() && !each.earlier().isEmpty())

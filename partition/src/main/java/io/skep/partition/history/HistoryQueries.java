@@ -6,6 +6,7 @@ import io.skep.domain.encoding.CorruptStateException;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.process.instance.InstanceCommand.CancelProcessInstance;
+import io.skep.domain.engine.process.instance.note.NoteCommand;
 import io.skep.domain.engine.process.instance.note.NoteCommand.AddIncidentNote;
 import io.skep.domain.engine.process.instance.note.NoteCommand.AddInstanceNote;
 import io.skep.domain.engine.process.instance.note.NoteCommand.AddTaskNote;
@@ -73,18 +74,21 @@ public final class HistoryQueries {
   /// @return `null` if the command adds no note, or the note can be read
   public @Nullable Reply refusalOfNote(Command command) {
     if (history.isPresent() && own.state() != HistoryState.DISABLED) return null;
-    String advice =
-        switch (command.itself()) {
-          case AddInstanceNote _, AddIncidentNote _, AddTaskNote _ -> "Set";
-          case CancelProcessInstance cancel when !cancel.reason().isEmpty() ->
-              "Omit the reason, or set";
-          default -> null;
-        };
-    if (advice == null) return null;
+    boolean hasReason =
+        command.itself() instanceof CancelProcessInstance cancel && !cancel.reason().isEmpty();
+    if (!hasReason && !(command.itself() instanceof NoteCommand note && isAddition(note)))
+      return null;
     if (!sequencer.isLeading()) return sequencer.notLeader();
     return disabled(
         "Expected a history from which the text can be read, but it is disabled on this broker. %s skep.broker.history.enabled=true"
-            .formatted(advice));
+            .formatted(hasReason ? "Omit the reason, or set" : "Set"));
+  }
+
+  private static boolean isAddition(NoteCommand command) {
+    return switch (command) {
+      case AddInstanceNote _, AddIncidentNote _, AddTaskNote _ -> true;
+      case NoteCommand.DeleteInstanceNote _, NoteCommand.DeleteTaskNote _ -> false;
+    };
   }
 
   public void answer(QueryHistory command, Reply.Listener listener) {
