@@ -8,7 +8,7 @@ const skip = !process.env.PICTURES && 'PICTURES is not set';
 const skep = skip ? null : useConsole({ prepare: fillWithDemo });
 
 async function picture(name, address, ...texts) {
-  const page = await skep.open(address, { width: 1280, height: 800 });
+  const page = await skep.open(address, { width: 1440, height: 900 });
   for (const text of texts) await page.getByText(text).filter({ visible: true }).first().waitFor();
   await page.getByText('Loading…').first().waitFor({ state: 'detached' });
   await expectAccessible(page);
