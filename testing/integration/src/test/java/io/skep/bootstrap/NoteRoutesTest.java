@@ -154,7 +154,7 @@ class NoteRoutesTest {
   }
 
   @Test
-  void shouldRefuseATextThatNobodyCouldReadWithoutTheHistory(@TempDir Path own) throws IOException {
+  void shouldRefuseATextThatCannotBeReadWithoutTheHistory(@TempDir Path own) throws IOException {
     try (var plain = new BrokerWithCallers(own, "skep.broker.history.enabled=false")) {
       // given
       Api api = plain.as(PersonalDataInputs.ADMIN);
