@@ -47,6 +47,7 @@ class SourceRulesTest {
           "DocumentClusterIT",
           "KeptHistoryIT",
           "PackedDataIT",
+          "SavedViewsDataIT",
           "ScalingIT",
           "UpgradeIT",
           // They exhaust or break the disk or the heap of a process.
