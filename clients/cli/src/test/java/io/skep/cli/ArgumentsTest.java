@@ -56,7 +56,7 @@ class ArgumentsTest {
           instance list -w a=1,b=2               | Use one --where per condition
           import                                 | Name one file, or use --from
           import http://127.0.0.1                | Add the type of source
-          import --from nothing x                | Expected one of skep
+          import --from nothing x                | Use one of skep
           import --from skep x --suspend-source --delete-source | not both
           import f --process=                    | one is empty
           import f --allow-gaps                  | Use --allow-gaps only with --from records
