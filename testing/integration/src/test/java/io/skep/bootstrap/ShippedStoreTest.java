@@ -233,7 +233,7 @@ class ShippedStoreTest {
         "that of partition 1 ends at",
         skep("restore", store, "--to-time=2101-01-01 00:00:00", to).fails());
     assertContains("Use a time such as", skep("restore --to-time yesterday", store).fails());
-    assertContains("Expected --backup=ID or --to-time=TIME", skep("restore", store).fails());
+    assertContains("Add --backup=ID or --to-time=TIME", skep("restore", store).fails());
     assertContains(
         "Expected backup 5 in the store", skep("backups verify --backup 5", store).fails());
     assertContains("Usage: skep backup verify", skep("backups verify --help", store).ok());
