@@ -46,7 +46,7 @@ class NoteCommandsTest {
     // then
     assertEquals(
         List.of("A large order", "The bank is down", "Called"),
-        skep.list("note list " + instance, "text"));
+        skep.json("note list " + instance).findValuesAsText("text"));
     assertEquals(List.of("The bank is down"), skep.list("note list " + incident, "text"));
     assertContains("task approve  Called", skep.ok("note list " + task));
     assertContains("incident at pay  The bank is down", skep.ok("instance show " + instance));
