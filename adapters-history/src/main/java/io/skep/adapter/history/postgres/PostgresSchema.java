@@ -107,6 +107,12 @@ final class PostgresSchema {
       createTable(connection, table, columns, key, ranges);
       return true;
     }
+    // Every release has created this column. Without it, the table is a user's.
+    if (columns.containsKey(PostgresTable.END)
+        && !there.contains(PostgresTable.END.toLowerCase(Locale.ROOT)))
+      throw new SQLException(
+          "Expected the table '%s' to be Skep's, but it has other columns: rename it, or move it to another schema"
+              .formatted(table));
     for (var column : columns.entrySet())
       if (!there.contains(column.getKey().toLowerCase(Locale.ROOT)))
         Statements.execute(

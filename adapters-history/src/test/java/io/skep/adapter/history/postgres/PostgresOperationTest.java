@@ -93,6 +93,29 @@ class PostgresOperationTest {
     await(() -> archive.problems().contains("to have the schema " + server.schema() + "_not"));
   }
 
+  @Test
+  void shouldLeaveATableOfAUserWithTheSameNameUnchanged() throws Exception {
+    // given
+    server.execute("CREATE TABLE note(text text); INSERT INTO note VALUES ('Mine')");
+
+    // when
+    archive.open();
+
+    // then
+    await(() -> archive.problems().contains("the table 'note' to be Skep's"));
+    assertEquals(
+        1,
+        server.number(
+            "SELECT count(*) FROM information_schema.columns"
+                + " WHERE table_schema = current_schema() AND table_name = 'note'"));
+
+    // when
+    server.execute("ALTER TABLE note RENAME TO my_note");
+
+    // then
+    await(() -> server.number("SELECT count(to_regclass('note'))") == 1);
+  }
+
   private long tablesWithoutKey() throws SQLException {
     return server.number(
         "SELECT count(*) FROM pg_class c WHERE relkind = 'r' AND relnamespace = current_schema()::regnamespace"

@@ -378,11 +378,11 @@ class PostgresPartitionsTest {
     server.execute(
         """
         CREATE VIEW report AS SELECT * FROM variable;
-        CREATE TABLE note(key bigint REFERENCES process_instance);
+        CREATE TABLE remark(key bigint REFERENCES process_instance);
         ALTER TABLE incident ENABLE ROW LEVEL SECURITY
         """);
     assertEquals(
-        "constraint note_key_fkey on table note depends on process_instance; incident has row security; view report depends on variable",
+        "constraint remark_key_fkey on table remark depends on process_instance; incident has row security; view report depends on variable",
         awaitObstacles(settings("skep", 0)));
     await(() -> !convert(settings("skep", 0)).isEmpty() && !exists(TableConversion.LEASE));
     assertFalse(exists("job_new_key"));
