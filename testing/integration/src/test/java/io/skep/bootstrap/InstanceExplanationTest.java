@@ -19,6 +19,7 @@ import io.skep.domain.access.ResourceType;
 import io.skep.domain.access.caller.Caller;
 import io.skep.domain.access.caller.Role;
 import io.skep.domain.engine.process.element.lifecycle.InputMappings;
+import io.skep.domain.engine.process.element.model.ProcessModel;
 import io.skep.domain.expression.Expression;
 import io.skep.harness.Await;
 import io.skep.port.in.CommandGateway;
@@ -209,9 +210,12 @@ class InstanceExplanationTest {
     noClasses()
         .that()
         .resideOutsideOfPackage("..explain")
-        // It needs the targets, and only for a retry with current inputs.
+        // They need the names only for a retry with current inputs, once for a model with task
+        // summaries, and for a batch that sets a variable.
         .and()
-        .doNotBelongToAnyOf(InputMappings.class)
+        .doNotBelongToAnyOf(InputMappings.class, ProcessModel.class)
+        .and()
+        .doNotHaveSimpleName("UpdateTarget")
         .should()
         .callMethod(Expression.class, "paths")
         .orShould()

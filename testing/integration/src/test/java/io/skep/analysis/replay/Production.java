@@ -75,6 +75,12 @@ final class Production implements AutoCloseable, Queries {
           return isBpmn ? BPMN.describe(file) : ProcessReader.super.describe(file);
         }
 
+        /// A generated model has no names.
+        @Override
+        public ModelDescription describe(String xml) {
+          return built.containsKey(xml) ? null : BPMN.describe(xml);
+        }
+
         @Override
         public Expression readExpression(String text) {
           return BPMN.readExpression(text);
