@@ -75,7 +75,7 @@ final class Production implements AutoCloseable, Queries {
           return isBpmn ? BPMN.describe(file) : ProcessReader.super.describe(file);
         }
 
-        /// A generated model has no names.
+        // A generated model has no names.
         @Override
         public ModelDescription describe(String xml) {
           return built.containsKey(xml) ? null : BPMN.describe(xml);
