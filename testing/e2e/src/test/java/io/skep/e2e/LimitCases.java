@@ -86,6 +86,14 @@ record LimitCases(RestApi rest, GatewayBlockingStub grpc) {
       case "values in a JSON document" ->
           List.of(grpcStart(values(n), 0), restStart(values(n - 2), 0));
       case "entries in all lists of a command" -> List.of(grpcStart("{}", n), restStart("{}", n));
+      case "characters in a note or a cancellation reason" -> List.of(note("n".repeat(n)));
+      // The quotes of the value count too.
+      case "bytes in the value or expression that a batch operation sets" ->
+          List.of(
+              rest(
+                  "POST",
+                  "/v2/incidents/variable-update",
+                  "{\"all\":true,\"name\":\"a\",\"value\":\"%s\"}".formatted("v".repeat(n - 2))));
       case "instances in an import" ->
           List.of(
               rest(
@@ -229,6 +237,19 @@ record LimitCases(RestApi rest, GatewayBlockingStub grpc) {
 
   private List<Call> search(String filter) {
     return List.of(rest("POST", SEARCH, "{\"filter\":%s}".formatted(filter)));
+  }
+
+  /// A note on a new instance.
+  private Call note(String text) {
+    String start = "{\"processDefinitionId\":\"%s\"}".formatted(PROCESS);
+    String key =
+        RestApi.patiently(() -> rest.post("/v2/process-instances", start))
+            .get("processInstanceKey")
+            .asText();
+    return rest(
+        "POST",
+        "/v2/process-instances/%s/notes".formatted(key),
+        "{\"text\":\"%s\"}".formatted(text));
   }
 
   private List<Call> deploys(Map<String, String> files) {

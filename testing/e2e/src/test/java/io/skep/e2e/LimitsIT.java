@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.camunda.zeebe.client.ZeebeClient;
 import io.camunda.zeebe.client.api.command.ClientStatusException;
 import io.camunda.zeebe.gateway.protocol.GatewayGrpc;
@@ -76,8 +75,8 @@ class LimitsIT {
         for (Call call : everything) assertEquals(Kind.DONE, patiently(call).kind());
         sendAtOnce(everything, served);
         for (Limit limit : limits) {
-          List<Call> allowed = callsAt(cases, limit, limit.max());
-          List<Call> refused = callsAt(cases, limit, limit.max() + 1);
+          List<Call> allowed = cases.of(limit, limit.max());
+          List<Call> refused = cases.of(limit, limit.max() + 1);
           for (Call call : refused) assertRefused(limit, patiently(call));
           for (Call call : allowed) assertTaken(limit, patiently(call));
           sendAtOnce(allowed, served);
@@ -229,35 +228,6 @@ class LimitsIT {
       }
       SkepProcess.pause(100);
     }
-  }
-
-  private static List<Call> callsAt(LimitCases cases, Limit limit, int n) {
-    RestApi rest = cases.rest();
-    return switch (limit.what()) {
-      case "characters in a note or a cancellation reason" -> {
-        String start = "{\"processDefinitionId\":\"%s\"}".formatted(LimitCases.PROCESS);
-        JsonNode instance = RestApi.patiently(() -> rest.post("/v2/process-instances", start));
-        String notes =
-            "/v2/process-instances/%s/notes".formatted(instance.get("processInstanceKey").asText());
-        yield List.of(post(rest, notes, "{\"text\":\"%s\"}".formatted("n".repeat(n))));
-      }
-      // The quotes of the value count too.
-      case "bytes in the value or expression that a batch operation sets" ->
-          List.of(
-              post(
-                  rest,
-                  "/v2/incidents/variable-update",
-                  "{\"all\":true,\"name\":\"a\",\"value\":\"%s\"}".formatted("v".repeat(n - 2))));
-      default -> cases.of(limit, n);
-    };
-  }
-
-  private static Call post(RestApi rest, String path, String json) {
-    return () -> {
-      RestApi.Response response = RestApi.patiently(() -> rest.send("POST", path, json));
-      Kind failure = response.status() == 400 ? Kind.INVALID : Kind.OTHER;
-      return new Result(response.status() == 200 ? Kind.DONE : failure, response.toString());
-    };
   }
 
   /// Waits for room, as a client does.
