@@ -78,6 +78,16 @@ export const ROUTES = new Map<string, Route>([
     },
   ],
   [
+    'editor',
+    {
+      title: 'Editor',
+      group: 'Work',
+      icon: 'edit',
+      load: () => import('../pages/editor/EditorPage'),
+      needs: [needs.READ_PROCESS, needs.READ_RESOURCE, needs.DEPLOY],
+    },
+  ],
+  [
     'replay',
     { title: 'Replay', load: () => import('../pages/replay/ReplayPage'), needs: [needs.REPLAY], under: 'processes' },
   ],

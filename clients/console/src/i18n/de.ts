@@ -558,6 +558,7 @@ export const de: Strings = {
     Instances: 'Instanzen',
     Instance: 'Instanz',
     Processes: 'Prozesse',
+    Editor: 'Editor',
     Tasks: 'Aufgaben',
     Decisions: 'Entscheidungen',
     Decision: 'Entscheidung',

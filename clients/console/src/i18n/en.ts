@@ -548,6 +548,7 @@ export const en = {
     'Instances',
     'Instance',
     'Processes',
+    'Editor',
     'Tasks',
     'Decisions',
     'Decision',

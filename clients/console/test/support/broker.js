@@ -1,10 +1,10 @@
 // A real broker from the built jar, with its data in a folder that goes when it stops.
 import { spawn } from 'node:child_process';
 import { pbkdf2Sync, randomBytes } from 'node:crypto';
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 export const HOME = fileURLToPath(new URL('../../../..', import.meta.url));
@@ -42,6 +42,9 @@ export const startBroker = (...settings) => start(settings);
 /** Starts a broker with authentication: `{ada: 'operate', bob: 'look,work'}`. Its `api` calls as an administrator. */
 export const startBrokerWithUsers = (roles, ...settings) => start(settings, { ...roles, admin: 'administer' });
 
+/** Starts `skep dev` on a new folder with these files, given as contents by their names. Also gives the `folder`. */
+export const startDev = (files, ...settings) => start(settings, undefined, files);
+
 /** As `skep user` writes it, but with a hash that takes no time. */
 async function usersFile(folder, roles) {
   const salt = randomBytes(16);
@@ -56,7 +59,17 @@ async function usersFile(folder, roles) {
   return join(folder, 'users');
 }
 
-async function start(settings, roles) {
+/** The arguments of `skep dev` for a new folder with these files. */
+async function devCommand(folder, files, offset) {
+  await mkdir(folder);
+  for (const [name, content] of Object.entries(files)) {
+    await mkdir(dirname(join(folder, name)), { recursive: true });
+    await writeFile(join(folder, name), content);
+  }
+  return ['dev', folder, `--port=${8080 + offset * 10}`, `--grpc-port=${26500 + offset * 10}`];
+}
+
+async function start(settings, roles, files) {
   const folder = await mkdtemp(join(tmpdir(), 'skep-console-'));
   const { offset, claim } = await claimOffset();
   const standard = {
@@ -69,10 +82,15 @@ async function start(settings, roles) {
   const own = Object.entries(standard)
     .filter(([key]) => !settings.some((one) => one.startsWith(`--${key}=`)))
     .map(([key, value]) => `--${key}=${value}`);
+  const project = join(folder, 'project');
+  const command = files ? await devCommand(project, files, offset) : ['broker', ...own];
   const started = performance.now();
   const javaOptions = process.env.JAVA_OPTS ?? '-XX:TieredStopAtLevel=1';
-  const env = { ...process.env, JAVA_OPTS: `${javaOptions} -Dskep.test.passwordHashIterations=1000` };
-  const child = spawn(SKEP, ['broker', ...own, ...settings], { env, stdio: ['ignore', 'pipe', 'pipe'] });
+  const env = {
+    ...process.env,
+    JAVA_OPTS: `${javaOptions} -Dskep.test.passwordHashIterations=1000${files ? ` -Djava.io.tmpdir=${folder}` : ''}`,
+  };
+  const child = spawn(SKEP, [...command, ...settings], { env, stdio: ['ignore', 'pipe', 'pipe'] });
   const kill = () => child.kill('SIGKILL');
   process.once('exit', kill);
   const log = [];
@@ -104,9 +122,11 @@ async function start(settings, roles) {
   }
 
   const isReady = () =>
-    fetch(`http://127.0.0.1:${9600 + offset * 10}/ready`)
-      .then((answer) => answer.ok && api('GET', 'status').then(() => true))
-      .catch(() => false);
+    files
+      ? log.join('').includes('Waiting for changes')
+      : fetch(`http://127.0.0.1:${9600 + offset * 10}/ready`)
+          .then((answer) => answer.ok && api('GET', 'status').then(() => true))
+          .catch(() => false);
   while (!(await isReady())) {
     if (child.exitCode !== null || performance.now() - started > 120_000) {
       await stop();
@@ -114,7 +134,7 @@ async function start(settings, roles) {
     }
     await new Promise((resolve) => setTimeout(resolve, 100));
   }
-  return { url, api, text, stop, log, readyMs: performance.now() - started };
+  return { url, folder: project, api, text, stop, log, readyMs: performance.now() - started };
 }
 
 /** Deploys files, given as contents by their names. */

@@ -1,7 +1,7 @@
 // What a file of browser tests begins with.
 import assert from 'node:assert/strict';
 import { after, afterEach, before } from 'node:test';
-import { PASSWORD, startBroker, startBrokerWithUsers } from './broker.js';
+import { PASSWORD, startBroker, startBrokerWithUsers, startDev } from './broker.js';
 import { launch, openWindow } from './browser.js';
 
 export { deploy, PASSWORD, work } from './broker.js';
@@ -10,8 +10,9 @@ export { expectAccessible, screenshots, until } from './browser.js';
 /**
  * One broker and one Chromium for the tests of a file. `users` are roles by names, `settings` are the broker's, and
  * `prepare` is given the broker before the first test. After each test its windows are closed, and their problems fail it.
+ * With `folder`, the broker is that of `skep dev`: see editor.js.
  */
-export function useConsole({ settings = [], users, prepare } = {}) {
+export function useConsole({ settings = [], users, folder, prepare } = {}) {
   let windows = [];
   const it = {
     broker: null,
@@ -32,7 +33,11 @@ export function useConsole({ settings = [], users, prepare } = {}) {
     },
   };
   before(async () => {
-    const broker = users ? startBrokerWithUsers(users, ...settings) : startBroker(...settings);
+    const broker = folder
+      ? startDev(folder, ...settings)
+      : users
+        ? startBrokerWithUsers(users, ...settings)
+        : startBroker(...settings);
     const started = await Promise.allSettled([broker, launch()]);
     [it.broker, it.browser] = started.map(({ value }) => value);
     for (const { reason } of started) if (reason) throw reason;
