@@ -1,4 +1,4 @@
-// A BPMN diagram as its author drew it, with what happens in it.
+// A BPMN diagram as its author drew it or with an automatic layout, and what happens in it.
 import 'bpmn-js/dist/assets/bpmn-js.css';
 import './diagram.css';
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
@@ -40,6 +40,12 @@ function tryToRead(xml: string, processId: string | undefined) {
   }
 }
 
+async function withDiagram(model: Model) {
+  if (model.diagram >= 0) return model;
+  const { withLayout } = await import('./layout/layout');
+  return readModel(withLayout(model.xml), model.processId);
+}
+
 /** It is `--diagram-height` high, 380 px unless set, or fills a column of flex. Put it into a card. */
 export function Diagram(props: DiagramProps) {
   const { definitionKey, xml, processId } = props;
@@ -52,7 +58,6 @@ export function Diagram(props: DiagramProps) {
     return <Empty title={lack ? 'You do not have permission to view the model' : t.diagram.gone}>{lack}</Empty>;
   }
   if (model instanceof Error) return <Empty title={t.diagram.broken}>{model.message}</Empty>;
-  if (model.diagram < 0) return <Empty title={t.diagram.none}>{t.diagram.noneHint}</Empty>;
   return <Drawn {...props} model={model} />;
 }
 
@@ -73,9 +78,9 @@ function Drawn(props: DiagramProps & { model: Model }) {
       if (selectsCollapsed || !made?.enter(id)) onSelect?.(id);
     }
     async function draw() {
-      const { Drawing } = await import('./drawing');
+      const [{ Drawing }, laidOut] = await Promise.all([import('./drawing'), withDiagram(model)]);
       if (!isWanted) return;
-      made = new Drawing(container.current!, model);
+      made = new Drawing(container.current!, laidOut);
       await made.open(latest.current.label ?? t.diagram.title, choose);
       if (!isWanted) return;
       made.paint(looksOf(latest.current, model.nodes));

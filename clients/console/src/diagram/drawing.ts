@@ -57,7 +57,7 @@ export class Drawing {
     const { signal } = this.#ended;
     if (signal.aborted) return;
     this.undrawn = elementsOf(this.#model).filter(({ id }) => !this.#elements.get(id));
-    if (this.undrawn.length === elementsOf(this.#model).length)
+    if (this.undrawn.length > 0 && this.undrawn.length === elementsOf(this.#model).length)
       throw new Error('The file shows this process only inside another one, which bpmn-js cannot render.');
     this.#viewer.on('element.click', ({ element }: { element: Shape & { labelTarget?: Shape } }) => {
       const { id } = element.labelTarget ?? element;

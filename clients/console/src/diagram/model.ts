@@ -106,16 +106,13 @@ function detailsOf(element: Element, byId: Map<string, Element>): Details {
   return Object.fromEntries(Object.entries(details).filter(([, value]) => value));
 }
 
-/** The first diagram with a shape of the process itself; else the first that has shapes and is of no other process. */
+/** The first diagram with a shape of the process itself. */
 function diagramOf(file: Document, processId: string, nodes: Map<string, ModelNode>): number {
-  const planes = [...file.getElementsByTagNameNS('*', 'BPMNDiagram')].map((one) => child(one, 'BPMNPlane'));
-  const shapes = planes.map((plane) =>
-    children(plane)
-      .filter((one) => one.localName === 'BPMNShape')
-      .map((one) => nodes.get(reference(one, 'bpmnElement'))),
+  const isOwn = (one: Element) =>
+    one.localName === 'BPMNShape' && nodes.get(reference(one, 'bpmnElement'))?.parent === processId;
+  return [...file.getElementsByTagNameNS('*', 'BPMNDiagram')].findIndex((one) =>
+    children(child(one, 'BPMNPlane')).some(isOwn),
   );
-  const own = shapes.findIndex((drawn) => drawn.some((node) => node?.parent === processId));
-  return own >= 0 ? own : shapes.findIndex((drawn) => drawn.length > 0 && drawn.every((node) => !node));
 }
 
 /** What people call an element: its name, else its id. */

@@ -482,8 +482,6 @@ export const de: Strings = {
     title: 'Diagramm',
     gone: 'Das Modell ist nicht mehr verfügbar',
     broken: 'Das Diagramm kann nicht angezeigt werden',
-    none: 'Dieses Modell hat kein Diagramm',
-    noneHint: 'Die BPMN-Datei enthält kein Layout. Auf die Ausführung hat das keinen Einfluss.',
     zoomIn: 'Vergrößern',
     zoomInHint: 'Vergrößern (Strg + Mausrad)',
     zoomOut: 'Verkleinern',

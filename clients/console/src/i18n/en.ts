@@ -470,8 +470,6 @@ export const en = {
     title: 'Diagram',
     gone: 'The model is no longer available',
     broken: 'The diagram cannot be displayed',
-    none: 'This model has no diagram',
-    noneHint: 'The BPMN file contains no layout information. This does not affect execution.',
     zoomIn: 'Zoom in',
     zoomInHint: 'Zoom in (Ctrl + mouse wheel)',
     zoomOut: 'Zoom out',

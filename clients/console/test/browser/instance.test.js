@@ -351,11 +351,14 @@ test('should name an element that has no shape, and draw the rest', async () => 
   await marked(page, 'partial-job', 'running');
 });
 
-test('should list all that can move an instance, also without a diagram', async () => {
+test('should list all that can move an instance, and lay out a model without a diagram', async () => {
   const page = await skep.open(`#/instance/${await start('waits', { order: 'o-1' })}`);
   const [task, process] = [rows(page).first(), rows(page).last()];
 
-  await page.getByText('This model has no diagram').waitFor();
+  await marked(page, 'pack', 'running');
+  for (const id of ['start', 'on-change', 'on-delay', 'on-recall', 'end', 'withdrawal', 'deadline'])
+    await page.locator(`.diagram-element[data-element-id="${id}"]`).waitFor();
+  assert.equal(await page.locator('.diagram-note').count(), 0);
   await task.getByText('message changed with key o-1 (Changed, interrupting)').waitFor();
   await task.getByText(/timer, due .* \(in (1 d 23 h|2 d)\) \(Two days, interrupting\)/).waitFor();
   await task.getByText('signal recall (Recalled, interrupting)').waitFor();

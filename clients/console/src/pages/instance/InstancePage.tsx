@@ -71,7 +71,6 @@ function Instance({ present }: { present: Standing }) {
   const { instance, model, counts, taken, past } = standing;
   const selection = latestSelection && past ? selectionAt(latestSelection, past) : latestSelection;
   const faulty = useFaultyFlows();
-  const hasDiagram = (model?.diagram ?? -1) >= 0;
   const scope =
     selection && (!past || past.elements.has(selection.element.elementInstanceKey)) ? selection.element : undefined;
 
@@ -93,7 +92,7 @@ function Instance({ present }: { present: Standing }) {
         onModify={() => setPlanned(modification ? null : { steps: [], chosen: null })}
       />
       <div class="instance-panels">
-        <div class={`card instance-top ${hasDiagram ? '' : 'missing'}`}>
+        <div class={`card instance-top ${model ? '' : 'missing'}`}>
           {!modification && <StepSlider history={history} error={historyError} index={step} onChange={setStep} />}
           <div class="instance-diagram">
             <Diagram
