@@ -4,11 +4,13 @@ import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
 import { markButtons, marksIn } from './buttons.js';
+import { codeMirrorSheets, editorSheets, elementTemplates } from './editors.js';
 import { bundledPackages } from './packages.js';
 
 const HOME = fileURLToPath(new URL('..', import.meta.url));
 const OUT = join(HOME, 'target/classes/console');
 
+const sheets = [];
 const { metafile, outputFiles } = await build({
   absWorkingDir: HOME,
   entryPoints: ['src/main.tsx'],
@@ -26,7 +28,12 @@ const { metafile, outputFiles } = await build({
   legalComments: 'none',
   preserveSymlinks: true,
   loader: { '.woff2': 'file', '.woff': 'file', '.ttf': 'file', '.eot': 'empty', '.svg': 'file', '.png': 'file' },
-  plugins: [markButtons(join(HOME, 'src'))],
+  plugins: [
+    markButtons(join(HOME, 'src')),
+    editorSheets(sheets),
+    codeMirrorSheets,
+    elementTemplates(join(HOME, '../../packaging/element-templates')),
+  ],
   metafile: true,
   write: false,
   logLevel: 'warning',
@@ -41,7 +48,7 @@ const head = [
     .map(({ path }) => `<link rel="modulepreload" href="${address(path)}" />`),
   `<script type="module" src="${address(script)}"></script>`,
 ];
-// The first style sheet has all styles, also those of what is loaded later.
+// The first style sheet has the styles of all pages, also of those that are loaded later, except the editors'.
 const files = outputFiles.filter(({ path }) => !path.endsWith('.css') || basename(path) === basename(main.cssBundle));
 const page = await readFile(join(HOME, 'src/index.html'), 'utf8');
 const buttons = files.filter(({ path }) => path.endsWith('.js')).flatMap(({ text }) => marksIn(text));
@@ -50,7 +57,10 @@ const wanted = new Map([
   ...files.map(({ path, contents }) => [path, contents]),
   [join(OUT, 'index.html'), page.replace('<!-- bundle -->', head.join('\n    '))],
   [join(OUT, 'icon.svg'), await readFile(join(HOME, 'src/icon.svg'))],
-  [join(HOME, 'target/packages.tsv'), bundledPackages(metafile, HOME).join('\n')],
+  [
+    join(HOME, 'target/packages.tsv'),
+    bundledPackages([...Object.values(metafile.outputs), ...sheets], HOME).join('\n'),
+  ],
   [join(HOME, 'target/buttons.txt'), [...new Set(buttons)].sort().join('\n')],
 ]);
 

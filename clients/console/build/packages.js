@@ -6,8 +6,8 @@ import { join } from 'node:path';
 const BPMN_IO = /^Copyright[^\n]*\s+Permission is hereby granted, free of charge.*bpmn\.io project watermark/s;
 
 /** A line for each, divided by tabs: name, version, licence, and its folder below `home`. */
-export function bundledPackages(metafile, home) {
-  const folders = Object.values(metafile.outputs)
+export function bundledPackages(outputs, home) {
+  const folders = outputs
     .flatMap(({ inputs }) => Object.entries(inputs))
     .filter(([, { bytesInOutput }]) => bytesInOutput > 0)
     .flatMap(([path]) => /^.*node_modules\/(@[^/]+\/)?[^/]+/.exec(path)?.[0] ?? []);

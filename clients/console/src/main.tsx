@@ -15,7 +15,8 @@ applyTheme();
 
 // A slash leads to the page's search, as in many tools.
 window.addEventListener('keydown', (event) => {
-  const isTyping = event.target instanceof Element && event.target.closest('input, textarea, select, dialog');
+  const isTyping =
+    event.target instanceof Element && event.target.closest('input, textarea, select, dialog, [contenteditable]');
   const search = document.querySelector<HTMLElement>('main input[type="search"]');
   if (event.key !== '/' || isTyping || event.ctrlKey || event.metaKey || !search) return;
   event.preventDefault();

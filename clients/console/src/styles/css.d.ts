@@ -1,2 +1,2 @@
-// Style sheets are imported for their effect.
+// Style sheets are imported for their effect, except those that `useSheet` takes.
 declare module '*.css';

@@ -17,6 +17,15 @@ final class PagePolicy {
           "'sha256-GAdrtwahSjGXI0UQQnfyEVtPn+wfgQxvyrjyQuByfuU='",
           "'sha256-ZG9bHUWWXDZyu7zfItuLwGK+cah/hweM0RfXpZpxZVM='");
 
+  /// The `style` attributes that the editors parse from text: two of the properties panels, and one
+  /// of a dragged row in a decision table.
+  private static final String EDITOR_STYLES =
+      String.join(
+          " ",
+          "'sha256-nR5hyLltSjfvi2rqC26RbcredWrJvTaPA1yqPX96jpY='",
+          "'sha256-LIWyuNLBDBQuKJLr4mOx2cFEzHX9lM0BrbfcAAzCvSU='",
+          "'sha256-T+dPSjRVHalDc/mwQm0/E2bredKPUxLfYOuU3MOV1BE='");
+
   private PagePolicy() {}
 
   /// The page may load only from its own server, may run no inline script, and may not be framed.
@@ -30,7 +39,7 @@ final class PagePolicy {
         "default-src 'none'",
         "script-src 'self'",
         "style-src 'self'",
-        "style-src-attr 'unsafe-hashes' " + WATERMARK_STYLES,
+        "style-src-attr 'unsafe-hashes' " + WATERMARK_STYLES + " " + EDITOR_STYLES,
         "font-src 'self' data:",
         "img-src 'self' data:" + hosts,
         "frame-src blob:" + hosts,

@@ -1,0 +1,62 @@
+// Plugins of esbuild for the editors, whose styles must neither load with other pages nor break the security policy.
+import { readdir, readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { build } from 'esbuild';
+
+/**
+ * Turns each CSS file below `src/editor` and `src/pages/editor`, with its `@import`s and fonts, into a module that exports
+ * a constructed style sheet. A plain import also applies the sheet. `outputs` receives what went into the sheets.
+ */
+export const editorSheets = (outputs) => ({
+  name: 'editor-sheets',
+  setup({ initialOptions: { absWorkingDir, minify, preserveSymlinks }, onLoad }) {
+    const folders = ['src/editor/', 'src/pages/editor/'].map((folder) => join(absWorkingDir, folder));
+    onLoad({ filter: /\.css$/ }, async ({ path, with: attributes }) => {
+      if (!folders.some((folder) => path.startsWith(folder))) return undefined;
+      const { metafile, outputFiles } = await build({
+        absWorkingDir,
+        minify,
+        preserveSymlinks,
+        entryPoints: [path],
+        bundle: true,
+        legalComments: 'none',
+        // The icon fonts come in five formats, of which browsers need one.
+        loader: { '.woff2': 'dataurl', '.woff': 'empty', '.ttf': 'empty', '.eot': 'empty', '.svg': 'empty' },
+        metafile: true,
+        write: false,
+      });
+      outputs.push(...Object.values(metafile.outputs));
+      const contents = `
+        const sheet = new CSSStyleSheet();
+        sheet.replaceSync(${JSON.stringify(outputFiles[0].text)});
+        ${attributes.type === 'css' ? 'export default sheet;' : 'document.adoptedStyleSheets.push(sheet);'}`;
+      return { contents, loader: 'js' };
+    });
+  },
+});
+
+/** CodeMirror uses a constructed sheet only in a shadow root, and otherwise a `<style>`, which the policy blocks. */
+export const codeMirrorSheets = {
+  name: 'code-mirror-sheets',
+  setup({ onLoad }) {
+    const condition = '!root.head && root.adoptedStyleSheets';
+    onLoad({ filter: /style-mod\.js$/ }, async ({ path }) => {
+      const source = await readFile(path, 'utf8');
+      if (!source.includes(condition)) throw new Error(`Expected '${condition}' in ${path}, but this version differs`);
+      return { contents: source.replace(condition, 'root.adoptedStyleSheets') };
+    });
+  },
+};
+
+/** Provides the module `skep:element-templates`, an array of the JSON files in a folder. */
+export const elementTemplates = (folder) => ({
+  name: 'element-templates',
+  setup({ onLoad, onResolve }) {
+    onResolve({ filter: /^skep:element-templates$/ }, () => ({ path: 'element-templates', namespace: 'skep' }));
+    onLoad({ filter: /.*/, namespace: 'skep' }, async () => {
+      const names = (await readdir(folder)).filter((name) => name.endsWith('.json')).sort();
+      const texts = await Promise.all(names.map((name) => readFile(join(folder, name), 'utf8')));
+      return { contents: `[${texts.join(',')}]`, loader: 'json' };
+    });
+  },
+});

@@ -1,0 +1,86 @@
+// The editor for processes: bpmn-js with its properties panel.
+import '../../diagram/diagram.css';
+import type Modeler from 'bpmn-js/lib/Modeler';
+import type Canvas from 'diagram-js/lib/core/Canvas';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { explain } from '../../api/client';
+import { theme } from '../../app/preferences';
+import { useStore } from '../../app/store';
+import type { EditorProps } from '../editing';
+import { useSheet } from '../useSheet';
+import sheet from './bpmn.css' with { type: 'css' };
+import { type OpenFile, openFile } from './file';
+import { createModeler, fit } from './modeler';
+import { Tools } from './Tools';
+
+const MOST_NAMED = 3;
+
+export default function BpmnEditor(props: EditorProps) {
+  const container = useRef<HTMLDivElement>(null);
+  const properties = useRef<HTMLElement>(null);
+  const latest = useRef(props);
+  latest.current = props;
+  const [open, setOpen] = useState<{ modeler: Modeler; file: OpenFile } | null>();
+  const [hasProperties, setProperties] = useState(true);
+  const scheme = useStore(theme);
+
+  useSheet(sheet);
+  useLayoutEffect(() => {
+    const modeler = createModeler(container.current!, properties.current!);
+    const canvas = modeler.get<Canvas>('canvas');
+    const sizes = new ResizeObserver(() => canvas.resized());
+    let isMounted = true;
+    async function start() {
+      const file = await openFile(modeler, props.text);
+      if (!isMounted) return;
+      modeler.on('commandStack.changed', () => {
+        file.write().then(
+          (text) => isMounted && latest.current.onChange(text),
+          (error) => isMounted && latest.current.onFault(`The last change is not in the draft. ${explain(error)}`),
+        );
+      });
+      canvas.getContainer().querySelector('svg')!.setAttribute('aria-label', 'Diagram');
+      sizes.observe(container.current!);
+      fit(modeler);
+      setOpen({ modeler, file });
+      latest.current.onModeler(modeler);
+    }
+    start().catch((error) => {
+      if (!isMounted) return;
+      setOpen(null);
+      latest.current.onFault(explain(error));
+    });
+    return () => {
+      isMounted = false;
+      sizes.disconnect();
+      latest.current.onModeler(null);
+      modeler.destroy();
+    };
+  }, []);
+
+  const hidden = open?.file.hidden ?? [];
+  return (
+    <div class="bpmn-editor" aria-busy={open === undefined} hidden={open === null}>
+      <div class="bpmn-notes">
+        {open?.file.isCamunda7 && (
+          <p role="note">
+            This is a Camunda 7 model, and the editor shows only the settings of Camunda 8. Convert it first with{' '}
+            <code class="mono">skep convert {props.editing.draft.name}</code>.
+          </p>
+        )}
+        {hidden.length > 0 && (
+          <p role="note">
+            The editor cannot show {hidden.slice(0, MOST_NAMED).join(', ')}
+            {hidden.length > MOST_NAMED && ` and ${hidden.length - MOST_NAMED} more`}. They stay in the file when you
+            save it.
+          </p>
+        )}
+      </div>
+      <div class="diagram" data-scheme={scheme}>
+        <div class="bpmn-canvas" ref={container} />
+        {open && <Tools modeler={open.modeler} hasProperties={hasProperties} onProperties={setProperties} />}
+      </div>
+      <section class="bpmn-properties" aria-label="Properties" ref={properties} hidden={!hasProperties} />
+    </div>
+  );
+}

@@ -1,0 +1,71 @@
+// Reads a file into the modeler, and writes it back without loss.
+import type Modeler from 'bpmn-js/lib/Modeler';
+import type ElementRegistry from 'diagram-js/lib/core/ElementRegistry';
+import { type LabeledDefinitions, widenLabels } from '../../diagram/labels';
+import { withLayout } from '../../diagram/layout/layout';
+import { Omissions, parseXml } from '../omissions';
+import { onReplace } from './modeler';
+
+export interface OpenFile {
+  /** The text as it is drawn now. It is the original text if nothing has changed. */
+  write: () => Promise<string>;
+  isCamunda7: boolean;
+  /** The names of the parts that the editor does not show. They stay in the file. */
+  hidden: string[];
+}
+
+interface Parsed {
+  definitions?: LabeledDefinitions;
+  elementsById?: Record<string, { id: string }>;
+}
+
+const BPMN = 'http://www.omg.org/spec/BPMN/20100524/MODEL';
+const CAMUNDA_7 = /^http:\/\/(camunda|operaton|cibseven)\.org\/schema\/1\.0\/bpmn$/;
+const ZEEBE = 'http://camunda.org/schema/zeebe/1.0';
+const HAS_SHAPE = /(Event|Task|Gateway|ubProcess|^callActivity|^task|^transaction|^sequenceFlow)$/;
+
+/** Rejects if the text is not a BPMN file that bpmn-js can draw. */
+export async function openFile(modeler: Modeler, text: string): Promise<OpenFile> {
+  const file = parseXml(text);
+  // The objects that each ID of the file has stood for, because the user can change both the ID and the type.
+  const owners = new Map<string, { id: string }[]>();
+  modeler.on('import.parse.complete', ({ definitions = {}, elementsById = {} }: Parsed) => {
+    for (const [id, owner] of Object.entries(elementsById)) owners.set(id, [owner]);
+    widenLabels(definitions, modeler.get('textRenderer'));
+  });
+  onReplace(modeler, (before, after) => {
+    for (const known of owners.values()) if (known.includes(before.businessObject)) known.unshift(after.businessObject);
+  });
+  await modeler.importXML(withLayout(text));
+
+  const serialize = async () => (await modeler.saveXML({ format: true })).xml!;
+  const baseline = await serialize();
+  const omissions = new Omissions(file, baseline);
+  async function write() {
+    const xml = await serialize();
+    return xml === baseline ? text : omissions.restoreIn(xml, (id) => owners.get(id)?.map((one) => one.id) ?? [id]);
+  }
+
+  const elements = modeler.get<ElementRegistry>('elementRegistry');
+  const undrawn = [...file.getElementsByTagNameNS(BPMN, '*')].filter(
+    ({ id, localName }) => HAS_SHAPE.test(localName) && !elements.get(id),
+  );
+  const unknown = omissions.hidden.filter(({ localName }) => !/^(BPMN\w+|incoming|outgoing)$/.test(localName));
+  return { write, isCamunda7: isCamunda7(file), hidden: [...new Set([...undrawn, ...unknown].map(describe))] };
+}
+
+function describe(element: Element) {
+  const nameOf = (one: Element | null) => one?.getAttribute('name') || one?.id;
+  if (element.namespaceURI === BPMN && element.id) return `“${nameOf(element)}”`;
+  const owner = nameOf(element.parentElement!.closest('[id]'));
+  return owner ? `${element.tagName} in “${owner}”` : element.tagName;
+}
+
+function isCamunda7(file: XMLDocument) {
+  const platform = file.documentElement.getAttributeNS('http://camunda.org/schema/modeler/1.0', 'executionPlatform');
+  if (platform) return platform === 'Camunda Platform';
+  const used = [...file.querySelectorAll('*')]
+    .flatMap((one) => [one, ...one.attributes])
+    .map((one) => one.namespaceURI ?? '');
+  return used.some((one) => CAMUNDA_7.test(one)) && !used.includes(ZEEBE);
+}

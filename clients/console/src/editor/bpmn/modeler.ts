@@ -1,0 +1,99 @@
+// bpmn-js, set up for Camunda 8 models.
+import TemplateChooser from '@bpmn-io/element-template-chooser';
+import TemplateIcons from '@bpmn-io/element-template-icon-renderer';
+import { ZeebeVariableResolverModule } from '@bpmn-io/variable-resolver';
+import {
+  CreateAppendAnythingModule,
+  CreateAppendElementTemplatesModule,
+  RemoveTemplatesModule,
+} from 'bpmn-js-create-append-anything';
+import { CloudElementTemplatesPropertiesProviderModule } from 'bpmn-js-element-templates';
+import {
+  BpmnPropertiesPanelModule,
+  BpmnPropertiesProviderModule,
+  ZeebePropertiesProviderModule,
+  ZeebeTooltipProvider,
+} from 'bpmn-js-properties-panel';
+import Modeler from 'bpmn-js/lib/Modeler';
+import type { Shape } from 'bpmn-js/lib/model/Types';
+import ZeebeBehaviors from 'camunda-bpmn-js-behaviors/lib/camunda-cloud';
+import type Canvas from 'diagram-js/lib/core/Canvas';
+import templates from 'skep:element-templates';
+import zeebe from 'zeebe-bpmn-moddle/resources/zeebe.json';
+import { textStyles } from '../../diagram/labels';
+
+/** These delete settings that they consider invalid when an event is merely moved. The Problems tab reports them instead. */
+const WITHOUT_CLEAN_UP = {
+  cleanUpTimerExpressionBehavior: ['value', null],
+  cleanUpConditionalEventBehavior: ['value', null],
+};
+
+/** Above the library's own listeners. */
+const PRIORITY = 2000;
+
+/** The free space around a diagram. The palette is on the left, and the buttons are at the top. */
+const MARGIN_PX = { left: 130, right: 40, vertical: 56 };
+
+export function createModeler(container: HTMLElement, properties: HTMLElement) {
+  const modeler = new Modeler({
+    container,
+    additionalModules: [
+      BpmnPropertiesPanelModule,
+      BpmnPropertiesProviderModule,
+      ZeebePropertiesProviderModule,
+      ZeebeBehaviors,
+      WITHOUT_CLEAN_UP,
+      ZeebeVariableResolverModule,
+      CloudElementTemplatesPropertiesProviderModule,
+      TemplateChooser,
+      TemplateIcons,
+      CreateAppendAnythingModule,
+      CreateAppendElementTemplatesModule,
+      RemoveTemplatesModule,
+    ],
+    moddleExtensions: { zeebe },
+    propertiesPanel: {
+      parent: properties,
+      tooltip: ZeebeTooltipProvider,
+      layout: { groups: { general: { open: true } } },
+    },
+    elementTemplates: templates,
+    textRenderer: textStyles(),
+  });
+  keepForeignExtensions(modeler);
+  return modeler;
+}
+
+/** bpmn-js would drop the elements and attributes of other tools when the type of an element changes. */
+function keepForeignExtensions(modeler: Modeler) {
+  modeler.on(
+    'moddleCopy.canCopyProperty',
+    PRIORITY,
+    ({ property }: { property?: { $descriptor?: { isGeneric?: boolean } } }) =>
+      // The editor never changes such an element, so the copy can share it.
+      property?.$descriptor?.isGeneric ? property : undefined,
+  );
+  onReplace(modeler, (before, after) => Object.assign(after.businessObject.$attrs, before.businessObject.$attrs));
+}
+
+/** Calls the listener when a new shape takes the place of another, which is how an element changes its type. */
+export function onReplace(modeler: Modeler, listener: (before: Shape, after: Shape) => void) {
+  modeler.on(
+    'commandStack.shape.replace.postExecuted',
+    ({ context }: { context: { oldShape: Shape; newShape: Shape } }) => {
+      listener(context.oldShape, context.newShape);
+    },
+  );
+}
+
+/** Shows the whole diagram, at most at its real size, with the free space on the right, where a process grows. */
+export function fit(modeler: Modeler) {
+  const canvas = modeler.get<Canvas>('canvas');
+  canvas.resized();
+  const { inner, outer } = canvas.viewbox();
+  const { left, right, vertical } = MARGIN_PX;
+  const scale = Math.min(1, (outer.width - left - right) / inner.width, (outer.height - 2 * vertical) / inner.height);
+  if (!(scale > 0)) return;
+  const [width, height] = [outer.width / scale, outer.height / scale];
+  canvas.viewbox({ x: inner.x - left / scale, y: inner.y - (height - inner.height) * 0.4, width, height });
+}
