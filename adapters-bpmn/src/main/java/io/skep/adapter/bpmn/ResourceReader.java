@@ -11,6 +11,7 @@ import io.skep.adapter.bpmn.model.ReferenceScan;
 import io.skep.adapter.bpmn.model.SketchScan;
 import io.skep.adapter.bpmn.model.VersionTagScan;
 import io.skep.adapter.bpmn.model.xml.UnreadableModelException;
+import io.skep.domain.engine.HeapLimits;
 import io.skep.domain.engine.admin.document.Document;
 import io.skep.domain.engine.process.decision.Decisions;
 import io.skep.domain.engine.process.deployment.Resource;
@@ -26,19 +27,34 @@ import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /// Picks the language by the ending of the file's name.
 final class ResourceReader implements ProcessReader {
 
+  private final Function<byte[], Reading> bpmn;
+
   @Inject
-  ResourceReader() {}
+  ResourceReader() {
+    bpmn = BpmnFile::read;
+  }
+
+  private ResourceReader(Supplier<HeapLimits> limits) {
+    bpmn = content -> BpmnFile.read(content, limits);
+  }
+
+  @Override
+  public ProcessReader limitedBy(Supplier<HeapLimits> limits) {
+    return new ResourceReader(limits);
+  }
 
   @Override
   public Reading read(String resourceName, byte[] content) {
     if (resourceName.isBlank())
       return new Unreadable("Expected a resource to have a name, but it has none");
     return switch (ResourceNames.ending(resourceName)) {
-      case "bpmn", "xml" -> BpmnFile.read(content);
+      case "bpmn", "xml" -> bpmn.apply(content);
       case "dmn" -> decisions(content);
       case "form" -> JsonDocument.read(ResourceKind.FORM, content);
       case "rpa" -> JsonDocument.read(ResourceKind.FILE, content);

@@ -330,6 +330,20 @@ paths:
         '400': {$ref: '#/components/responses/Refused'}
         '503': {$ref: '#/components/responses/NotNow'}
         default: {$ref: '#/components/responses/Problem'}
+  /v2/drafts/check:
+    post:
+      tags: [definitions]
+      operationId: checkDraft
+      summary: Find faults in models, without deploying them
+      description: >-
+        Skep extension. Gives the result of `skep check --json`, and stores nothing. Checks share the thread and the memory of
+        replays. A search that needs more memory, or ends after more than 15 seconds, is not `complete`.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/DraftCheckRequest'}}}}
+      responses:
+        '200': {description: 'The findings, also if a deployment would be rejected.', content: {application/json: {schema: {$ref: '#/components/schemas/DraftCheck'}}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/NotNow'}
+        default: {$ref: '#/components/responses/Problem'}
   /v2/resources/{resourceKey}/deletion:
     parameters:
       - {name: resourceKey, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
@@ -4193,6 +4207,53 @@ components:
         documentId: {type: string}
         contentHash: {type: string}
         metadata: {$ref: '#/components/schemas/DocumentMetadata'}
+    DraftCheck:
+      type: object
+      required: [files, errors, warnings, findings, searches]
+      properties:
+        files: {type: array, items: {type: string}}
+        errors: {type: integer}
+        warnings: {type: integer}
+        findings: {type: array, items: {$ref: '#/components/schemas/DraftFinding'}}
+        searches: {type: array, items: {$ref: '#/components/schemas/DraftExploration'}, description: A process in a file that cannot be read is not searched.}
+    DraftCheckRequest:
+      type: object
+      required: [files]
+      properties:
+        files: {type: array, items: {$ref: '#/components/schemas/ReplayFile'}, description: 'They count as one deployment, whose limits apply.'}
+        tenantId: {type: string}
+        fileName: {type: string, description: 'Reports warnings only for this file, and searches only its processes and those that they call. Other files without an executable process are skipped.'}
+        includeDeployed: {type: boolean, default: true, description: 'Whether the files can refer to the deployed processes, decisions and forms that the caller may read.'}
+    DraftExploration:
+      type: object
+      required: [file, processId, states, complete, reason]
+      properties:
+        file: {type: string}
+        processId: {type: string}
+        states: {type: integer}
+        complete: {type: boolean, description: 'If false, faults may be missing.'}
+        reason: {type: [string, 'null'], description: Why the search is not complete.}
+    DraftFinding:
+      type: object
+      required: [severity, rule, file, line, processId, elementId, message, path]
+      properties:
+        severity: {type: string, enum: [error, warning]}
+        rule: {type: string, description: 'A rule of `skep check`, such as `deadlock`.'}
+        file: {type: [string, 'null']}
+        line: {type: [integer, 'null']}
+        processId: {type: [string, 'null']}
+        elementId: {type: [string, 'null']}
+        message: {type: string}
+        path: {type: array, items: {$ref: '#/components/schemas/DraftPathStep'}, description: The steps of a run that leads to the fault.}
+    DraftPathStep:
+      type: object
+      required: [action, elementId, code, line, text]
+      properties:
+        action: {type: string, enum: [START, COMPLETE, THROW_ERROR, ESCALATE, TRIGGER, ACTIVATE, TAKE_FLOW, SKIP_EMPTY]}
+        elementId: {type: string}
+        code: {type: [string, 'null'], description: The code of an error or escalation.}
+        line: {type: [integer, 'null']}
+        text: {type: string}
     DryRun:
       type: object
       required: [processInstanceKey, resultingState, newIncidents, hasMoreSteps, omittedEffects, effects]
@@ -5507,7 +5568,7 @@ components:
       type: object
       required: [name, content]
       properties:
-        name: {type: string, description: 'The file name, which ends with `.bpmn` or `.dmn`.'}
+        name: {type: string, description: 'The file name, which ends with `.bpmn`, `.dmn` or `.form`. A replay takes a form only if a process in the files links it.'}
         content: {type: string, contentEncoding: base64, description: The bytes of the file in Base64.}
     ReplayGroup:
       type: object

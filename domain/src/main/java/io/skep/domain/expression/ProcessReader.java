@@ -1,5 +1,6 @@
 package io.skep.domain.expression;
 
+import io.skep.domain.engine.HeapLimits;
 import io.skep.domain.engine.process.deployment.ProcessSummary;
 import io.skep.domain.engine.process.deployment.Resource;
 import io.skep.domain.engine.process.deployment.ResourceKind;
@@ -8,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /// Turns a deployed file into models that the engine can run, or says what else it is. A pure
 /// function: the same bytes give the same.
@@ -16,6 +18,13 @@ public interface ProcessReader {
 
   /// @param resourceName the file's name, whose ending tells the language
   Reading read(String resourceName, byte[] content);
+
+  /// Returns a reader for files that are only tried. It asks for the limits of each expression that
+  /// [#read] evaluates, such as the timer of a start event. The supplier can end a read by
+  /// throwing.
+  default ProcessReader limitedBy(Supplier<HeapLimits> limits) {
+    return this;
+  }
 
   /// Returns a file that equals the given one. A reader that several partitions use returns the
   /// same copy to all of them.

@@ -6,6 +6,7 @@ import io.skep.adapter.bpmn.model.xml.BpmnXml;
 import io.skep.adapter.bpmn.model.xml.DocumentedOrder;
 import io.skep.adapter.bpmn.model.xml.UnreadableModelException;
 import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.HeapLimits;
 import io.skep.domain.engine.process.element.model.ProcessModel;
 import io.skep.domain.expression.ProcessReader.Objection;
 import io.skep.domain.expression.ProcessReader.Readable;
@@ -13,12 +14,18 @@ import io.skep.domain.expression.ProcessReader.Reading;
 import io.skep.domain.expression.ProcessReader.Unreadable;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.camunda.bpm.model.xml.ModelException;
 
 /// Reads the executable processes of a BPMN file. What lies beside them (pools, lanes, drawings,
 /// processes that are not executable) has no meaning here and may be anything.
 public final class BpmnFile {
   private BpmnFile() {}
+
+  /// As [#read(byte[])], and asks for the limits of each expression that it evaluates.
+  public static Reading read(byte[] content, Supplier<HeapLimits> limits) {
+    return ScopedValue.where(NoVariables.LIMITS, limits).call(() -> read(content));
+  }
 
   public static Reading read(byte[] content) {
     try {

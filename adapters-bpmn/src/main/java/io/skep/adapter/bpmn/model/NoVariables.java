@@ -1,10 +1,19 @@
 package io.skep.adapter.bpmn.model;
 
 import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.HeapLimits;
 import io.skep.domain.expression.EvaluationContext;
+import java.util.function.Supplier;
 
 /// The empty variable scope in which expressions are evaluated when a model is deployed.
-record NoVariables() implements EvaluationContext {
+record NoVariables(HeapLimits limits) implements EvaluationContext {
+  /// Bound while a file is read with limits.
+  static final ScopedValue<Supplier<HeapLimits>> LIMITS = ScopedValue.newInstance();
+
+  NoVariables() {
+    this(LIMITS.isBound() ? LIMITS.get().get() : HeapLimits.UNKNOWN);
+  }
+
   @Override
   public byte[] variable(String name) {
     return null;

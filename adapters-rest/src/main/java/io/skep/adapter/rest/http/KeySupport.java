@@ -26,6 +26,7 @@ public enum KeySupport {
           "/expression/evaluation",
           "/process-instances/replay",
           "/conversions",
+          "/drafts/check",
           "/authorizations/explanation");
 
   /// The jobs of a lost response become available again, and an MCP client sends the same headers

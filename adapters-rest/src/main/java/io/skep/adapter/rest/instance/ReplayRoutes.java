@@ -40,10 +40,16 @@ public final class ReplayRoutes implements RouteTable.Source {
     return replays.replay(request.tenants(), read(request.body())).thenApply(ReplayRoutes::write);
   }
 
-  private static InstanceReplays.Request read(JsonBody body) {
+  /// Reads `files`: one or more, within the limits of a deployment.
+  public static List<Resource> files(JsonBody body) {
     List<Resource> files = body.children("files").stream().map(ReplayRoutes::file).toList();
     if (files.isEmpty()) throw body.missing("files");
     DeploymentLimits.check(files, Runtime.getRuntime().maxMemory());
+    return files;
+  }
+
+  private static InstanceReplays.Request read(JsonBody body) {
+    List<Resource> files = files(body);
     int version = body.smallNumber("processDefinitionVersion", 0);
     if (body.has("processDefinitionVersion") && version < 1)
       throw body.unreadable("processDefinitionVersion", "a number of 1 or more");

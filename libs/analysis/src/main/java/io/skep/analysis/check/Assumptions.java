@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 
 /// The results that the search has given to conditions since variables last could change. They keep
@@ -16,8 +17,13 @@ final class Assumptions {
 
   private final Map<String, Condition> parsed = new HashMap<>();
   private final List<Assumed> assumed = new ArrayList<>();
+  private final LongConsumer budget;
 
   private record Assumed(int scope, Condition condition, boolean result) {}
+
+  Assumptions(LongConsumer budget) {
+    this.budget = budget;
+  }
 
   /// Variables may have changed.
   void clear() {
@@ -61,6 +67,6 @@ final class Assumptions {
   }
 
   private Condition parse(Expression expression) {
-    return parsed.computeIfAbsent(expression.text(), _ -> Condition.of(expression));
+    return parsed.computeIfAbsent(expression.text(), _ -> Condition.of(expression, budget));
   }
 }

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.LongConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 /// @param orders whether it has `<` or `>`
 /// @param isCompound whether it could contradict itself
 /// @param results by the variable's value as JSON: `true`, `false` or another value
+/// @param budget see [FlowSearch]
 record Condition(
     Expression expression,
     @Nullable String path,
@@ -33,7 +35,10 @@ record Condition(
     Set<String> texts,
     boolean orders,
     boolean isCompound,
-    Map<String, String> results) {
+    Map<String, String> results,
+    LongConsumer budget) {
+  private static final int RESULT_BYTES = 100;
+
   private static final Pattern TOKEN =
       Pattern.compile(
           "\\G\\s*+(?:(?<text>\"[^\"\\\\\\p{Cntrl}]*+\")"
@@ -42,7 +47,7 @@ record Condition(
               + "|(?<path>[A-Za-z_][\\w.]*+(?!\\s*\\())"
               + "|(?<order>[<>]=?)|!?=|[()])");
 
-  static Condition of(Expression expression) {
+  static Condition of(Expression expression, LongConsumer budget) {
     String text = expression.text().strip();
     var numbers = new TreeSet<BigDecimal>();
     var texts = new TreeSet<String>();
@@ -59,7 +64,14 @@ record Condition(
     boolean isSimple = end == text.length() && paths.size() <= 1 && !(orders && !texts.isEmpty());
     String path = paths.isEmpty() ? "" : paths.first();
     return new Condition(
-        expression, isSimple ? path : null, numbers, texts, orders, isCompound, new HashMap<>());
+        expression,
+        isSimple ? path : null,
+        numbers,
+        texts,
+        orders,
+        isCompound,
+        new HashMap<>(),
+        budget);
   }
 
   /// The constants of some conditions as JSON, each number with its two neighbors, in ascending
@@ -83,6 +95,7 @@ record Condition(
 
   /// Whether a simple condition has a result for a value of its variable.
   boolean gives(boolean result, String value) {
+    budget.accept(results.containsKey(value) ? 0 : RESULT_BYTES);
     return results.computeIfAbsent(value, this::evaluate).equals(Boolean.toString(result));
   }
 

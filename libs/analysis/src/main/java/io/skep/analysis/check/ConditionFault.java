@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.LongConsumer;
 
 /// Values for which none of a gateway's simple [Condition]s holds, or more than one.
 ///
@@ -22,10 +23,11 @@ import java.util.TreeSet;
 record ConditionFault(Rule rule, Element gateway, Map<String, String> values, String message) {
 
   /// The faults of an exclusive or inclusive gateway.
-  static List<ConditionFault> of(Element gateway, ProcessModel model, SourceFile source) {
+  static List<ConditionFault> of(
+      Element gateway, ProcessModel model, SourceFile source, LongConsumer budget) {
     List<Flow> flows = SteeredModel.conditionalFlows(gateway);
     List<Condition> conditions =
-        flows.stream().map(flow -> Condition.of(flow.condition())).toList();
+        flows.stream().map(flow -> Condition.of(flow.condition(), budget)).toList();
     String label = source.label(gateway.id());
     var faults = new ArrayList<ConditionFault>();
     if (flows.size() == gateway.node().outgoing().size()) {
@@ -40,6 +42,7 @@ record ConditionFault(Rule rule, Element gateway, Map<String, String> values, St
     if (!(gateway instanceof ExclusiveGateway) || model.camunda7() != null) return faults;
     for (int winner = 0; winner < flows.size(); winner++) {
       for (int loser = winner + 1; loser < flows.size(); loser++) {
+        budget.accept(0);
         Map<String, String> values = overlap(conditions.get(winner), conditions.get(loser));
         if (values.isEmpty() || flows.get(winner).target() == flows.get(loser).target()) continue;
         String message =

@@ -32,6 +32,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// Collects the faults that a search meets, and recognizes deadlocks, duplicate tokens and
@@ -44,9 +45,13 @@ final class FlowFaults {
   /// The same behind non-interrupting events, which a loop can trigger any number of times.
   private static final int MAX_SIDE_TOKENS = 2;
 
+  /// A step of a path with its text, also in a response.
+  private static final int PATH_STEP_BYTES = 600;
+
   private final ProcessModel model;
   private final FlowGraph graph;
   private final SourceFile source;
+  private final LongConsumer budget;
 
   /// The first trail to each element, by index.
   private final Map<Integer, Trail> reached = new HashMap<>();
@@ -59,7 +64,8 @@ final class FlowFaults {
   /// Elements behind which it is no fault of its own if an element is not reached.
   private final Set<Integer> unexplored = new HashSet<>();
 
-  FlowFaults(ProcessModel model, FlowGraph graph, SourceFile source) {
+  FlowFaults(ProcessModel model, FlowGraph graph, SourceFile source, LongConsumer budget) {
+    this.budget = budget;
     this.model = model;
     this.graph = graph;
     this.source = source;
@@ -218,6 +224,11 @@ final class FlowFaults {
         .toList();
   }
 
+  /// The faults that need no further work.
+  List<Finding> found() {
+    return List.copyOf(found.values());
+  }
+
   /// @param isComplete whether the search has visited all states
   List<Finding> findings(boolean isComplete) {
     var findings = new ArrayList<>(found.values());
@@ -285,7 +296,7 @@ final class FlowFaults {
     if (event instanceof BoundaryEvent boundary
         && model.element(boundary.attachedTo()) instanceof NativeUserTask)
       return ", because a Camunda user task cannot throw errors or escalations.";
-    if (event instanceof AttachedEvent && PossibleInputs.waitsInVain(event))
+    if (event instanceof AttachedEvent && PossibleInputs.waitsInVain(event, budget))
       return ", because its condition can never hold.";
     if (event instanceof AttachedEvent attached)
       return attached.event() instanceof ThrownDefinition
@@ -305,6 +316,7 @@ final class FlowFaults {
 
   private Finding finding(Rule rule, Element element, String message, @Nullable Trail trail) {
     List<PathStep> path = trail == null ? List.of() : trail.describe(model, source);
+    budget.accept((long) PATH_STEP_BYTES * path.size());
     return source.finding(rule, model.bpmnProcessId(), element.id(), message, path);
   }
 }

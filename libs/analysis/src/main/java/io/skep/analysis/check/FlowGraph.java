@@ -24,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntPredicate;
+import java.util.function.LongConsumer;
 
 /// Which elements of a process can follow which, regardless of conditions and joins.
 final class FlowGraph {
@@ -31,8 +32,10 @@ final class FlowGraph {
   private final List<List<Integer>> successors = new ArrayList<>();
   private final Map<Integer, BitSet> after = new HashMap<>();
   private final BitSet onMainPath;
+  private final LongConsumer budget;
 
-  FlowGraph(ProcessModel model) {
+  FlowGraph(ProcessModel model, LongConsumer budget) {
+    this.budget = budget;
     this.model = model;
     var starts = new ArrayList<Integer>();
     for (Element element : model.elements()) successors.add(successorsOf(element));
@@ -74,6 +77,7 @@ final class FlowGraph {
   /// The elements behind an element or inside it. It is among them only if it is in a loop. The
   /// result is shared, and must not be changed.
   BitSet after(int element) {
+    budget.accept(after.containsKey(element) ? 0 : successors.size() / Byte.SIZE);
     return after.computeIfAbsent(element, _ -> closure(successors.get(element), _ -> true));
   }
 
@@ -164,6 +168,7 @@ final class FlowGraph {
   }
 
   private BitSet closure(List<Integer> first, IntPredicate isPassable) {
+    budget.accept(0);
     var found = new BitSet();
     var open = new ArrayDeque<>(first);
     while (!open.isEmpty()) {

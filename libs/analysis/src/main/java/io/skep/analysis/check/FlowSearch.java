@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// Visits the states of a process on the real engine.
@@ -31,11 +32,20 @@ final class FlowSearch {
   /// A command with many events counts as one more step for each so many.
   private static final int EVENTS_PER_STEP = 100;
 
+  /// A trail without its choices, and its entries in the graph of states.
+  private static final int TRAIL_BYTES = 250;
+
+  /// An element in a [SteeredModel], or in the fingerprint of a state.
+  private static final int ELEMENT_BYTES = 300;
+
+  private static final int PLACE_BYTES = 20;
+
   private static final String ENDLESS = "the process can loop without ever waiting";
 
   private final ProcessModel model;
   private final SourceFile source;
   private final int maxSteps;
+  private final LongConsumer budget;
   private final FlowGraph graph;
   private final PossibleInputs inputs;
   private final FlowFaults faults;
@@ -49,26 +59,30 @@ final class FlowSearch {
   /// Why a path was left out that should only repeat what a shorter one does.
   private String repetition = "";
 
-  FlowSearch(ProcessModel model, SourceFile source, int maxSteps) {
+  /// @param budget takes the bytes that the search keeps, and 0 during other long work. It ends the
+  ///   search by throwing, and must then throw on every further call
+  FlowSearch(ProcessModel model, SourceFile source, int maxSteps, LongConsumer budget) {
+    this.budget = budget;
     this.model = model;
     this.source = source;
     this.maxSteps = maxSteps;
-    graph = new FlowGraph(model);
-    inputs = new PossibleInputs(model);
-    faults = new FlowFaults(model, graph, source);
+    graph = new FlowGraph(model, budget);
+    inputs = new PossibleInputs(model, budget);
+    faults = new FlowFaults(model, graph, source, budget);
     var byGateway = new HashMap<Integer, List<ConditionFault>>();
     steering =
         new Steering(
             gateway ->
                 byGateway.computeIfAbsent(
-                    gateway.index(), _ -> ConditionFault.of(gateway, model, source)));
+                    gateway.index(), _ -> ConditionFault.of(gateway, model, source, budget)),
+            budget);
   }
 
   /// Runs the search. Call it once.
   Exploration run() {
     for (Element element : model.elements())
       if (element.type() == ElementType.START_EVENT && element.node().scope() == 0)
-        untried.add(next(null, new Input(Action.START, 0, element.index())));
+        postpone(next(null, new Input(Action.START, 0, element.index())));
     while (!untried.isEmpty() && steps < maxSteps) explore(untried.remove());
     if (!untried.isEmpty()) stoppedEarly = "it reached the limit of %d steps".formatted(maxSteps);
     untried.forEach(states::leaveOut);
@@ -83,6 +97,11 @@ final class FlowSearch {
     return faults.findings(stoppedEarly.isEmpty());
   }
 
+  /// The faults that were found before the budget ended the search.
+  List<Finding> findingsSoFar() {
+    return faults.found();
+  }
+
   StateGraph states() {
     return states;
   }
@@ -90,6 +109,8 @@ final class FlowSearch {
   private void explore(Trail first) {
     List<Trail> all = first.fromStart();
     int start = all.getFirst().input().elements().getFirst();
+    if (!runsByStart.containsKey(start))
+      budget.accept((long) ELEMENT_BYTES * model.elements().size());
     SteeredRun run =
         runsByStart.computeIfAbsent(
             start, _ -> new SteeredRun(SteeredModel.of(model, graph, steering, start), graph));
@@ -122,7 +143,12 @@ final class FlowSearch {
 
   private List<Event> apply(Trail trail, SteeredRun run) {
     steering.begin(trail.choices());
-    run.apply(trail.input());
+    try {
+      run.apply(trail.input());
+    } finally {
+      // The engine catches what the budget throws in a condition.
+      budget.accept(0);
+    }
     List<Event> events = run.events();
     steps += 1 + events.size() / EVENTS_PER_STEP;
     return events;
@@ -131,7 +157,7 @@ final class FlowSearch {
   /// The trail of the command that has just run, whose other choices are still to be tried.
   private Trail trailOf(Trail planned, List<Event> events) {
     for (List<Integer> choices : steering.alternatives())
-      untried.add(new Trail(planned.before(), planned.input(), choices, List.of()));
+      postpone(new Trail(planned.before(), planned.input(), choices, List.of()));
     return new Trail(planned.before(), planned.input(), steering.choices(), decisions(events));
   }
 
@@ -163,9 +189,10 @@ final class FlowSearch {
       return null;
     }
     if (!states.visit(trail, run, hasFault)) return null;
+    budget.accept(TRAIL_BYTES + (long) PLACE_BYTES * run.instances().size());
     List<Input> possible = inputs.of(run);
     if (possible.isEmpty()) return null;
-    for (Input other : possible.subList(1, possible.size())) untried.add(next(trail, other));
+    for (Input other : possible.subList(1, possible.size())) postpone(next(trail, other));
     return next(trail, possible.getFirst());
   }
 
@@ -190,6 +217,11 @@ final class FlowSearch {
     String reason = "too many tokens can reach " + source.label(model.element(element).id());
     if (isRepetition) repetition = graph.isInInstantLoop(element) ? ENDLESS : reason;
     else stoppedEarly = reason;
+  }
+
+  private void postpone(Trail trail) {
+    budget.accept(TRAIL_BYTES + (long) Integer.BYTES * trail.choices().size());
+    untried.add(trail);
   }
 
   private static Trail next(@Nullable Trail before, Input input) {

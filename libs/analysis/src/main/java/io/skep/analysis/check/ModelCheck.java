@@ -1,6 +1,5 @@
 package io.skep.analysis.check;
 
-import io.skep.analysis.check.CheckReport.Exploration;
 import io.skep.analysis.sandbox.ParsedModels;
 import io.skep.analysis.sandbox.Sandbox;
 import io.skep.domain.engine.Rejection;
@@ -20,14 +19,31 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/// Checks files as one deployment, without a cluster.
+/// Checks files as one deployment, in memory.
 public final class ModelCheck {
   /// How many commands the search of one process runs by default.
   public static final int DEFAULT_MAX_STEPS = 10_000;
 
   /// The heap of a broker with the default `SKEP_MEMORY`, on which the deployment limits depend.
   private static final long BROKER_HEAP_BYTES = 740L << 20;
+
+  /// Where a check runs.
+  ///
+  /// @param room `null` for no limits. If it throws [Sandbox.OutOfRoom] in a search, that search is
+  ///   incomplete. Once it has thrown, it must throw on every call
+  /// @param deployed what exists besides the files; `null` for nothing
+  /// @param fileName the only file to report warnings for; `null` for all
+  public record Setting(
+      Sandbox.@Nullable Room room,
+      ModelLint.@Nullable Catalog deployed,
+      @Nullable String fileName) {
+    private boolean reports(String file) {
+      return fileName == null || fileName.equals(file);
+    }
+  }
 
   private ModelCheck() {}
 
@@ -42,13 +58,22 @@ public final class ModelCheck {
   /// @param files their names may be paths, with `/` or `\`
   /// @param maxSteps how many commands the search of one process may run, 1 or more
   public static CheckReport run(List<Resource> files, ProcessReader reader, int maxSteps) {
-    List<String> names = files.stream().map(Resource::name).toList();
     try {
       DeploymentLimits.check(files, BROKER_HEAP_BYTES);
     } catch (LimitExceededException e) {
       Finding tooLarge = DeploymentErrors.ofAllFiles(String.valueOf(e.getMessage()));
+      List<String> names = files.stream().map(Resource::name).toList();
       return new CheckReport(names, List.of(tooLarge), List.of());
     }
+    return run(files, reader, maxSteps, new Setting(null, null, null));
+  }
+
+  /// As [#run(List, ProcessReader, int)], for files that are within the limits of a deployment.
+  ///
+  /// @throws Sandbox.OutOfRoom if the deployment alone uses up the room
+  public static CheckReport run(
+      List<Resource> files, ProcessReader reader, int maxSteps, Setting setting) {
+    List<String> names = files.stream().map(Resource::name).toList();
     var parsed = new ParsedModels(reader);
     // A client sends the name without its directory, and that is the ID of a plain resource.
     ProcessReader byFileName =
@@ -56,38 +81,36 @@ public final class ModelCheck {
     List<SourceFile> sources = files.stream().map(file -> new SourceFile(file, reader)).toList();
 
     var findings = new ArrayList<Finding>();
-    if (new Sandbox(byFileName, 0, 0).deploy(files) instanceof Rejection rejection)
+    var sandbox = new Sandbox(byFileName, 0, 0);
+    Sandbox.Room room = setting.room();
+    if (room != null) sandbox.limitMemory(room);
+    if (sandbox.deploy(files) instanceof Rejection rejection)
       findings.addAll(DeploymentErrors.of(rejection.message(), sources));
 
-    var catalog = new CheckedFiles();
+    var catalog = new CheckedFiles(setting.deployed());
     var deployable = new ArrayList<Resource>();
     var models = new ArrayList<ProcessModel>();
-    var searches = new ArrayList<Exploration>();
-    var recursions = new Recursions();
+    var searches = new Searches(maxSteps, room == null ? _ -> {} : room::take);
     for (int i = 0; i < files.size(); i++) {
       Resource file = files.get(i);
       Reading reading = byFileName.read(file.name(), file.content());
       catalog.add(reading, file, reader);
       if (!(reading instanceof ProcessReader.Readable readable) || !readable.objections().isEmpty())
         continue;
-      deployable.add(file);
+      if (setting.reports(file.name())) deployable.add(file);
       models.addAll(readable.processes());
-      for (ProcessModel model : readable.processes()) {
-        var search = new FlowSearch(model, sources.get(i), maxSteps);
-        searches.add(search.run());
-        if (searches.getLast().isComplete()) recursions.add(model, sources.get(i), search.states());
-        findings.addAll(search.findings());
-        findings.addAll(LostValues.of(model, sources.get(i)));
-      }
+      for (ProcessModel model : readable.processes())
+        searches.add(model, sources.get(i), setting.reports(file.name()));
     }
-    findings.addAll(recursions.findings());
+    findings.addAll(searches.run());
     for (Finding warning :
         ModelLint.of(deployable, reader, () -> models, catalog, Integer.MAX_VALUE))
       if (!repeatsError(warning, findings)) findings.add(warning);
+    findings.removeIf(each -> each.rule() != Rule.DEPLOYMENT && !setting.reports(each.file()));
     findings.sort(
         Comparator.<Finding>comparingInt(each -> names.indexOf(each.file()))
             .thenComparingInt(Finding::line));
-    return new CheckReport(names, List.copyOf(findings), List.copyOf(searches));
+    return new CheckReport(names, List.copyOf(findings), searches.explorations());
   }
 
   /// A missing resource is an error if the element has the binding type `deployment`.
@@ -105,6 +128,12 @@ public final class ModelCheck {
 
     /// All IDs in the files that have errors. References to them are not reported as well.
     private final Set<String> inRejectedFiles = new HashSet<>();
+
+    private final ModelLint.@Nullable Catalog deployed;
+
+    CheckedFiles(ModelLint.@Nullable Catalog deployed) {
+      this.deployed = deployed;
+    }
 
     void add(Reading reading, Resource file, ProcessReader reader) {
       switch (reading) {
@@ -125,17 +154,20 @@ public final class ModelCheck {
 
     @Override
     public boolean lacks(Kind kind, String id) {
-      return !of(kind).contains(id) && !inRejectedFiles.contains(id);
+      return !of(kind).contains(id)
+          && !inRejectedFiles.contains(id)
+          && (deployed == null || deployed.lacks(kind, id));
     }
 
     @Override
     public Collection<String> suggestions(Kind kind) {
-      return of(kind);
+      if (deployed == null) return of(kind);
+      return Stream.concat(of(kind).stream(), deployed.suggestions(kind).stream()).toList();
     }
 
     @Override
     public String absence() {
-      return "is not in the checked files";
+      return deployed == null ? "is not in the checked files" : deployed.absence();
     }
   }
 }

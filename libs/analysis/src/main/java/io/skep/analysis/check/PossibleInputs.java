@@ -21,6 +21,7 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongConsumer;
 
 /// Lists the inputs that the search has to try in a state.
 final class PossibleInputs {
@@ -30,13 +31,14 @@ final class PossibleInputs {
   /// The events and ad-hoc sub-processes that wait for a condition which no variables fulfill.
   private final BitSet inVain = new BitSet();
 
-  PossibleInputs(ProcessModel model) {
+  PossibleInputs(ProcessModel model, LongConsumer budget) {
     this.model = model;
-    for (Element element : model.elements()) inVain.set(element.index(), waitsInVain(element));
+    for (Element element : model.elements())
+      inVain.set(element.index(), waitsInVain(element, budget));
   }
 
   /// Whether an element waits for a condition that can never hold.
-  static boolean waitsInVain(Element element) {
+  static boolean waitsInVain(Element element, LongConsumer budget) {
     Expression condition =
         switch (element) {
           case IntermediateCatchEvent(_, ConditionDefinition event) -> event.condition();
@@ -45,7 +47,7 @@ final class PossibleInputs {
           case AdHocSubProcess adHoc when adHoc.work() == null -> adHoc.completion();
           default -> null;
         };
-    return condition != null && !new Assumptions().allows(0, condition, true);
+    return condition != null && !new Assumptions(budget).allows(0, condition, true);
   }
 
   List<Input> of(SteeredRun run) {

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
 /// Supplies the expressions of a [SteeredModel], and lets the search choose their results.
@@ -29,7 +30,7 @@ final class Steering {
 
   private static final Evaluation CUT = new Evaluation.Failure("The search ends here", List.of());
 
-  private final Assumptions assumptions = new Assumptions();
+  private final Assumptions assumptions;
   private final List<Integer> chosen = new ArrayList<>();
   private final List<Integer> optionCounts = new ArrayList<>();
   private final IdentityHashMap<Object, Integer> evaluations = new IdentityHashMap<>();
@@ -60,7 +61,8 @@ final class Steering {
     }
   }
 
-  Steering(Function<Element, List<ConditionFault>> faultsOfGateway) {
+  Steering(Function<Element, List<ConditionFault>> faultsOfGateway, LongConsumer budget) {
+    assumptions = new Assumptions(budget);
     this.faultsOfGateway = faultsOfGateway;
   }
 

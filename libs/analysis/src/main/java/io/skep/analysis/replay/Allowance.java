@@ -13,7 +13,7 @@ import java.time.Duration;
 /// @param deadlineNanos by [System#nanoTime]
 record Allowance(MaskedVariables masked, long deadlineNanos, Share memory)
     implements Sandbox.Room, AutoCloseable {
-  private static final Duration PER_INSTANCE = Duration.ofSeconds(15);
+  static final Duration PER_INSTANCE = Duration.ofSeconds(15);
 
   /// @param memory of which it takes a part
   static Allowance fromNow(MaskedVariables masked, Share memory) {
@@ -25,8 +25,10 @@ record Allowance(MaskedVariables masked, long deadlineNanos, Share memory)
     return new Allowance(masked, deadlineNanos, memory.part());
   }
 
+  /// @throws NotReplayable if the time is used up
   @Override
   public HeapLimits limits() {
+    take(0);
     return memory.workLimits();
   }
 

@@ -3,8 +3,10 @@ package io.skep.analysis.replay;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.skep.analysis.memory.AnalysisMemory.Share;
+import io.skep.analysis.past.NotReplayable;
 import io.skep.analysis.sandbox.ParsedModels;
 import io.skep.analysis.sandbox.Sandbox;
+import io.skep.domain.access.MaskedVariables;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.process.deployment.Resource;
 import io.skep.domain.engine.process.element.model.Element;
@@ -12,6 +14,8 @@ import io.skep.domain.engine.process.element.model.ProcessModel;
 import io.skep.domain.engine.process.element.task.CallActivity;
 import io.skep.domain.engine.process.element.task.DecisionTask;
 import io.skep.domain.expression.DecisionModel;
+import io.skep.domain.expression.ModelReference;
+import io.skep.domain.expression.ModelReference.ToDeployed;
 import io.skep.domain.expression.ProcessReader;
 import io.skep.domain.expression.ProcessReader.Reading;
 import io.skep.domain.limit.Footprint;
@@ -32,22 +36,52 @@ record ChangedFiles(List<Resource> files, List<Reading> readings, boolean namesC
   /// @throws QueryRejectedException if a deployment would refuse the files, one is no model, or
   ///   they do not fit into the memory
   static ChangedFiles read(List<Resource> files, ProcessReader reader, Share memory) {
+    reserve(files, memory);
+    ChangedFiles parsed;
+    try (var allowance = Allowance.fromNow(MaskedVariables.NONE, memory)) {
+      parsed = parse(files, reader.limitedBy(allowance::limits), allowance);
+    } catch (NotReplayable e) {
+      throw invalid(
+          "Expected files whose deployment stays within the limits of a replay, but it does not (%s)"
+              .formatted(e.obstacle()));
+    }
+    var linked = new HashSet<String>();
+    for (Resource file : files)
+      for (ModelReference reference : reader.references(file))
+        if (reference instanceof ToDeployed target && target.kind() == ModelReference.Kind.FORM)
+          linked.add(target.id());
+    // A process needs the forms that it binds to its deployment.
+    for (int i = 0; i < files.size(); i++)
+      if (parsed.readings.get(i) instanceof ProcessReader.Document document
+          && !linked.contains(document.id()))
+        throw invalid(
+            "Expected BPMN and DMN files, but '%s' is neither".formatted(files.get(i).name()));
+    return parsed;
+  }
+
+  /// Takes the memory for the parsed files.
+  ///
+  /// @throws QueryRejectedException if they do not fit
+  static void reserve(List<Resource> files, Share memory) {
     long parsingBytes = Footprint.ofFiles(files);
     if (parsingBytes > memory.limitBytes()
         || !memory.tryTake(files.stream().mapToLong(Footprint::ofModels).sum()))
       throw invalid(
           "Expected files that take at most %d MB of memory, but they take about %d MB (%s). Send fewer files, or increase SKEP_MEMORY"
               .formatted(memory.limitBytes() >> 20, (parsingBytes >> 20) + 1, Obstacle.TOO_LARGE));
+  }
+
+  /// @param room for the expressions that a deployment evaluates
+  /// @throws QueryRejectedException if a deployment would refuse the files
+  static ChangedFiles parse(List<Resource> files, ProcessReader reader, Sandbox.Room room) {
     var parsed = new ParsedModels(reader);
-    if (new Sandbox(parsed, 0, 0).deploy(files) instanceof Rejection rejection)
-      throw invalid(rejection.message());
+    var sandbox = new Sandbox(parsed, 0, 0);
+    sandbox.limitMemory(room);
+    if (sandbox.deploy(files) instanceof Rejection rejection) throw invalid(rejection.message());
     var readings = new ArrayList<Reading>();
     boolean namesClusterVariables = false;
     for (Resource file : files) {
-      Reading reading = parsed.read(file.name(), file.content());
-      if (reading instanceof ProcessReader.Document)
-        throw invalid("Expected BPMN and DMN files, but '%s' is neither".formatted(file.name()));
-      readings.add(reading);
+      readings.add(parsed.read(file.name(), file.content()));
       namesClusterVariables |=
           ModelLibrary.namesClusterVariables(new String(file.content(), ISO_8859_1));
     }
@@ -97,7 +131,7 @@ record ChangedFiles(List<Resource> files, List<Reading> readings, boolean namesC
     for (int i = 0; i < files.size(); i++)
       for (Reading part : partsOf(readings.get(i)))
         parts.add(new ChangedFiles(List.of(files.get(i)), List.of(part), false));
-    parts.removeIf(part -> !Collections.disjoint(part.ids(), called));
+    parts.removeIf(part -> part.ids().isEmpty() || !Collections.disjoint(part.ids(), called));
     return parts;
   }
 

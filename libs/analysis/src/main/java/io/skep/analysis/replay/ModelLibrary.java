@@ -117,6 +117,11 @@ public final class ModelLibrary {
     return select(past, true);
   }
 
+  /// The changed files, and the latest versions of what they call.
+  ModelSet latestIn(String tenantId) {
+    return new Assembly(new Selection(tenantId, Set.of(), Set.of(), true)).set;
+  }
+
   /// The key of the version of a process in which an instance ran; 0 if it did not call it.
   long definitionKeyOf(Past past, String processId) {
     for (Past each : past.withCalled())
@@ -206,6 +211,7 @@ public final class ModelLibrary {
       for (long key : selection.decisionKeys()) decisions(key).ifPresent(set::put);
       given.decisions().forEach(set::put);
       given.processes().forEach(set::put);
+      if (selection.processKeys().isEmpty()) open.addAll(given.processIds());
       for (var seen = new HashSet<String>(); !open.isEmpty(); ) {
         ProcessModel process = set.process(open.remove());
         if (process != null && seen.add(process.bpmnProcessId()))

@@ -65,6 +65,16 @@ public final class Sandbox {
     RuntimeException tooLarge();
   }
 
+  /// A [Room] has no time or memory left. The message is a clause, such as "it reached the limit of
+  /// 15 seconds".
+  public static final class OutOfRoom extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    public OutOfRoom(String reason) {
+      super(reason, null, /* enableSuppression= */ false, /* writableStackTrace= */ false);
+    }
+  }
+
   /// A call has exceeded [#limitEvents]. Do not use the sandbox afterward.
   public static final class LimitExceeded extends RuntimeException {
     private static final long serialVersionUID = 1L;

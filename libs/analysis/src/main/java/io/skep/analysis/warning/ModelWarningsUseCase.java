@@ -134,7 +134,8 @@ final class ModelWarningsUseCase implements ModelWarnings {
     }
   }
 
-  private static Tally tally(Kind kind, String tenantId) {
+  /// The IDs that a tenant has deployed.
+  static Tally tally(Kind kind, String tenantId) {
     if (kind == Kind.DECISION)
       return new Tally(
           Entity.DECISION_DEFINITION,

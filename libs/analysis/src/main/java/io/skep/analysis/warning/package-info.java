@@ -1,4 +1,4 @@
-/// Warnings about deployed models.
+/// Warnings about deployed models and drafts.
 @NullMarked
 package io.skep.analysis.warning;
 

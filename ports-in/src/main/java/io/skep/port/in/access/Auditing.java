@@ -107,6 +107,7 @@ public sealed interface Auditing {
           READ_DECISION_INSTANCE,
           EVALUATE_EXPRESSION,
           REPLAY_INSTANCES,
+          TRY_DRAFT,
           SEARCH_MESSAGES,
           READ_MESSAGE,
           SEARCH_BATCHES,

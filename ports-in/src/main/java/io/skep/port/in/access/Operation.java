@@ -155,6 +155,8 @@ public enum Operation {
   EVALUATE_EXPRESSION(WORK, on(EXPRESSION, EVALUATE)),
   /// Runs the caller's expressions on the instances that the caller may read.
   REPLAY_INSTANCES(OPERATE, on(EXPRESSION, EVALUATE)),
+  /// Checks or runs the caller's models in memory.
+  TRY_DRAFT(OPERATE, on(EXPRESSION, EVALUATE)),
 
   // ---- messages
 

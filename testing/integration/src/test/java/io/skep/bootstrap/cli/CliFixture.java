@@ -207,6 +207,12 @@ final class CliFixture implements BeforeEachCallback, AfterEachCallback {
     }
   }
 
+  /// Posts JSON as a user of [#runAs], and returns the body of the response, also of a refusal.
+  String postAs(String user, String path, String body) throws IOException {
+    String token = provider().tokenOf(user, List.of());
+    return broker.send(new Request("POST", path, token, "application/json", body)).body();
+  }
+
   /// Polls once for a job as the worker `ada`; `fields` are further fields of the request.
   JsonNode activate(String type, String fields) {
     return activate("<default>", type, fields);

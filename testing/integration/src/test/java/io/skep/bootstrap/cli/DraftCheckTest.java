@@ -1,0 +1,165 @@
+package io.skep.bootstrap.cli;
+
+import static io.skep.bootstrap.cli.Models.definitions;
+import static io.skep.bootstrap.cli.Models.element;
+import static io.skep.bootstrap.cli.Models.flow;
+import static io.skep.bootstrap.cli.Models.process;
+import static io.skep.bootstrap.cli.Models.task;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
+import java.util.StringJoiner;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/// `POST /v2/drafts/check`.
+@Tag("slow")
+@Tag("analysis")
+class DraftCheckTest {
+  private static final String DEADLOCK =
+      definitions(
+          "stuck",
+          "<startEvent id='start'/><exclusiveGateway id='split' default='split-b'/><parallelGateway id='join'/>"
+              + task("a")
+              + task("b")
+              + flow("start", "split")
+              + "<sequenceFlow id='split-a' sourceRef='split' targetRef='a'><conditionExpression>=x</conditionExpression></sequenceFlow>"
+              + flow("split", "b")
+              + flow("a", "join")
+              + flow("b", "join"));
+  private static final String CALLER =
+      process(
+          "caller",
+          call("order"),
+          element(
+              "businessRuleTask",
+              "decide",
+              "<zeebe:calledDecision decisionId='rate' resultVariable='r'/>"),
+          element("userTask", "ask", "<zeebe:userTask/><zeebe:formDefinition formId='review'/>"));
+  private static final String FORM = "{\"id\":\"review\",\"type\":\"default\",\"components\":[]}";
+  private static final List<String> ALL_MISSING =
+      List.of("missing-decision", "missing-form", "missing-process");
+
+  @RegisterExtension final CliFixture skep = new CliFixture();
+
+  @TempDir Path folder;
+
+  private static String call(String processId) {
+    return element("callActivity", "call", "<zeebe:calledElement processId='" + processId + "'/>");
+  }
+
+  /// @param files names and contents in turn
+  private static String body(String options, String... files) {
+    var list = new StringJoiner(",");
+    for (int i = 0; i < files.length; i += 2)
+      list.add(
+          "{\"name\":\"%s\",\"content\":\"%s\"}"
+              .formatted(
+                  files[i], Base64.getEncoder().encodeToString(files[i + 1].getBytes(UTF_8))));
+    return "{\"files\":[" + list + "]" + options.replace('\'', '"') + "}";
+  }
+
+  private JsonNode check(String options, String... files) {
+    return skep.post("/v2/drafts/check", body(",'tenantId':'<default>'" + options, files));
+  }
+
+  private JsonNode checkAs(String user, String tenantId) throws IOException {
+    String body = body(",'tenantId':'" + tenantId + "'", "caller.bpmn", CALLER);
+    return CliFixture.parse(skep.postAs(user, "/v2/drafts/check", body));
+  }
+
+  private static List<String> rules(JsonNode report) {
+    return report.get("findings").findValuesAsText("rule").stream().sorted().toList();
+  }
+
+  @Test
+  void shouldReportWhatTheCommandReportsAndStoreNothing() throws IOException {
+    String broken = process("broken", "<serviceTask id='untyped'/>");
+    Path first = Files.writeString(folder.resolve("a.bpmn"), DEADLOCK);
+    Path second = Files.writeString(folder.resolve("b.bpmn"), broken);
+    Path third = Files.writeString(folder.resolve("c.bpmn"), CALLER);
+
+    JsonNode report =
+        check(
+            ",'includeDeployed':false",
+            first.toString(),
+            DEADLOCK,
+            second.toString(),
+            broken,
+            third.toString(),
+            CALLER);
+
+    String printed = skep.run("check --json '%s' '%s' '%s'".formatted(first, second, third)).out();
+    assertEquals(CliFixture.parse(printed), report);
+    assertTrue(rules(report).containsAll(List.of("deadlock", "deployment")), report::toString);
+    assertEquals(List.of(), skep.list("processes", "version"));
+  }
+
+  @Test
+  void shouldFindOnlyDeployedDefinitionsThatTheCallerMayRead() throws IOException {
+    assertEquals(ALL_MISSING, rules(check("", "caller.bpmn", CALLER)));
+    skep.ok("member tenant:<default> user:bob");
+    skep.ok("grant user:bob expression * evaluate");
+    JsonNode before = checkAs("bob", "<default>");
+    assertEquals(ALL_MISSING, rules(before));
+
+    skep.deploy(Models.ORDER);
+    skep.deploy(Models.RATE);
+    skep.ok("deploy '" + Files.writeString(folder.resolve("review.form"), FORM) + "'");
+
+    assertEquals(List.of(), rules(check("", "caller.bpmn", CALLER)));
+    assertEquals(ALL_MISSING, rules(check(",'includeDeployed':false", "caller.bpmn", CALLER)));
+    assertEquals(before, checkAs("bob", "<default>"));
+    assertEquals(403, checkAs("bob", "blue").get("status").asInt());
+    skep.ok("grant user:bob process-definition order read_process_definition");
+    assertEquals(List.of("missing-decision", "missing-form"), rules(checkAs("bob", "<default>")));
+    String inOtherTenant = body(",'tenantId':'blue'", "caller.bpmn", CALLER);
+    assertEquals(ALL_MISSING, rules(skep.post("/v2/drafts/check", inOtherTenant)));
+  }
+
+  @Test
+  void shouldSearchOnlyTheNamedFileAndWhatItCalls() {
+    String sketch = Models.ORDER.replace("isExecutable='true'", "");
+
+    JsonNode report =
+        check(
+            ",'fileName':'a.bpmn'",
+            "a.bpmn",
+            process("a", call("b")),
+            "b.bpmn",
+            process("b", call("a")),
+            "stuck.bpmn",
+            DEADLOCK,
+            "sketch.bpmn",
+            sketch);
+
+    assertEquals(List.of("no-end"), rules(report));
+    assertEquals(List.of("a", "b"), report.get("searches").findValuesAsText("processId"));
+  }
+
+  @Test
+  void shouldReplayAProcessWithTheFormThatItBinds() {
+    String bound =
+        process(
+            "order",
+            element(
+                "userTask",
+                "ask",
+                "<zeebe:userTask/><zeebe:formDefinition formId='review' bindingType='deployment'/>"));
+
+    JsonNode page =
+        skep.post(
+            "/v2/process-instances/replay", body("", "order.bpmn", bound, "review.form", FORM));
+
+    assertEquals("order", page.get("processDefinitionId").asText());
+  }
+}
