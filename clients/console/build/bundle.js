@@ -4,7 +4,7 @@ import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
 import { markButtons, marksIn } from './buttons.js';
-import { codeMirrorSheets, editorSheets, elementTemplates } from './editors.js';
+import { codeMirrorSheets, editorSheets, elementTemplates, menuPreact } from './editors.js';
 import { bundledPackages } from './packages.js';
 
 const HOME = fileURLToPath(new URL('..', import.meta.url));
@@ -32,6 +32,7 @@ const { metafile, outputFiles } = await build({
     markButtons(join(HOME, 'src')),
     editorSheets(sheets),
     codeMirrorSheets,
+    menuPreact,
     elementTemplates(join(HOME, '../../packaging/element-templates')),
   ],
   metafile: true,
@@ -61,6 +62,7 @@ const wanted = new Map([
     join(HOME, 'target/packages.tsv'),
     bundledPackages([...Object.values(metafile.outputs), ...sheets], HOME).join('\n'),
   ],
+  [join(HOME, 'target/outputs.json'), JSON.stringify(metafile.outputs)],
   [join(HOME, 'target/buttons.txt'), [...new Set(buttons)].sort().join('\n')],
 ]);
 
