@@ -4,7 +4,7 @@ import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
 import { markButtons, marksIn } from './buttons.js';
-import { codeMirrorSheets, editorSheets, elementTemplates, menuPreact } from './editors.js';
+import { editorSheets, elementTemplates, menuPreact, withoutInlineStyles } from './editors.js';
 import { bundledPackages } from './packages.js';
 
 const HOME = fileURLToPath(new URL('..', import.meta.url));
@@ -31,7 +31,7 @@ const { metafile, outputFiles } = await build({
   plugins: [
     markButtons(join(HOME, 'src')),
     editorSheets(sheets),
-    codeMirrorSheets,
+    withoutInlineStyles,
     menuPreact,
     elementTemplates(join(HOME, '../../packaging/element-templates')),
   ],

@@ -35,16 +35,23 @@ export const editorSheets = (outputs) => ({
   },
 });
 
-/** CodeMirror uses a constructed sheet only in a shadow root, and otherwise a `<style>`, which the policy blocks. */
-export const codeMirrorSheets = {
-  name: 'code-mirror-sheets',
+/** Rewrites the places where a library adds styles in a way that the content security policy blocks. */
+export const withoutInlineStyles = {
+  name: 'without-inline-styles',
   setup({ onLoad }) {
-    const condition = '!root.head && root.adoptedStyleSheets';
-    onLoad({ filter: /style-mod\.js$/ }, async ({ path }) => {
-      const source = await readFile(path, 'utf8');
-      if (!source.includes(condition)) throw new Error(`Expected '${condition}' in ${path}, but this version differs`);
-      return { contents: source.replace(condition, 'root.adoptedStyleSheets') };
-    });
+    const rewrite = (filter, pattern, replacement) =>
+      onLoad({ filter }, async ({ path }) => {
+        const source = await readFile(path, 'utf8');
+        const contents = source.replace(pattern, replacement);
+        if (contents === source) throw new Error(`Expected ${pattern} in ${path}, but this version differs`);
+        return { contents };
+      });
+    // CodeMirror uses a constructed sheet only in a shadow root, and otherwise a <style>.
+    rewrite(/style-mod\.js$/, '!root.head && root.adoptedStyleSheets', 'root.adoptedStyleSheets');
+    // SVG has an attribute for each of these properties.
+    rewrite(/(Align|Distribute)ElementsIcons\.js$/, /style="([^"]*)"/g, (_, style) =>
+      style.replace(/([\w-]+):([^;]+);?/g, '$1="$2" '),
+    );
   },
 };
 

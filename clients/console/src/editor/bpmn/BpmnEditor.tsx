@@ -71,8 +71,7 @@ export default function BpmnEditor(props: EditorProps) {
         {hidden.length > 0 && (
           <p role="note">
             The editor cannot show {hidden.slice(0, MOST_NAMED).join(', ')}
-            {hidden.length > MOST_NAMED && ` and ${hidden.length - MOST_NAMED} more`}. They stay in the file when you
-            save it.
+            {hidden.length > MOST_NAMED && ` and ${hidden.length - MOST_NAMED} more`}. Saving keeps what is not shown.
           </p>
         )}
       </div>
