@@ -24,6 +24,10 @@
     </dependency>
     <dependency>
       <groupId>io.skep</groupId>
+      <artifactId>ports-in</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.skep</groupId>
       <artifactId>skep-api</artifactId>
     </dependency>
     <dependency>

@@ -6,6 +6,7 @@ import io.skep.adapter.config.BrokerConfig;
 import io.skep.adapter.config.Configuration;
 import io.skep.adapter.config.Inputs;
 import io.skep.adapter.config.Role;
+import io.skep.adapter.rest.dev.FolderRoutes;
 import io.skep.bootstrap.embedded.EmbeddedWorker;
 import io.skep.bootstrap.training.ClassPreloader;
 import io.skep.bootstrap.training.WarmUp;
@@ -18,6 +19,7 @@ import io.skep.domain.engine.process.instance.InstanceCommand.CreateProcessInsta
 import io.skep.domain.engine.process.message.MessageCommand.PublishMessage;
 import io.skep.domain.engine.process.signal.SignalCommand.BroadcastSignal;
 import io.skep.domain.json.JsonObject;
+import io.skep.port.in.dev.DevFolder;
 import io.skep.port.out.Reply;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -75,6 +77,11 @@ public final class EmbeddedBroker implements AutoCloseable {
   /// Where clients find it by REST.
   public int restPort() {
     return process.restPort();
+  }
+
+  /// Lets the console edit the folder of `skep dev`. Call it before [#restPort].
+  public void serve(DevFolder folder) {
+    new FolderRoutes(folder).addTo(broker.rest().get().routes());
   }
 
   /// Where probes find the broker, and tests its clock.

@@ -3,6 +3,7 @@ package io.skep.bootstrap.command;
 import io.skep.bootstrap.EmbeddedBroker;
 import io.skep.bootstrap.system.Logging;
 import io.skep.devtools.dev.DevBroker;
+import io.skep.port.in.dev.DevFolder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -24,7 +25,7 @@ final class TemporaryBroker implements DevBroker {
   }
 
   /// Implements [DevBroker.Launcher].
-  static DevBroker start(Map<String, String> settings) {
+  static DevBroker start(Map<String, String> settings, DevFolder folder) {
     var variables = new HashMap<>(System.getenv());
     variables.putIfAbsent("SKEP_LOG_LEVEL", "warn");
     Logging.start(variables);
@@ -33,6 +34,7 @@ final class TemporaryBroker implements DevBroker {
     try {
       started = new TemporaryBroker(directory, EmbeddedBroker.start(directory, settings));
       Runtime.getRuntime().addShutdownHook(new Thread(started::close, "stop"));
+      started.broker.serve(folder);
       // An embedded broker opens a port when it is first asked for it.
       started.restPort();
       started.grpcPort();

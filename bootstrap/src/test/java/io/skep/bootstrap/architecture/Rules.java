@@ -272,7 +272,8 @@ record Rules(String root) {
                             in("cli.."), in("api.."), in("mover.."), in("converter..")))));
   }
 
-  /// They run the engine in memory, and get the model languages from `bootstrap`.
+  /// They run the engine in memory, and get the model languages from `bootstrap`. `skep dev`
+  /// implements the port of its folder.
   ArchRule devtoolsKnowOnlyDomainAndCommandLine() {
     return noClasses()
         .that()
@@ -281,7 +282,9 @@ record Rules(String root) {
         .dependOnClassesThat(
             resideInAnyPackage(root + "..")
                 .and(resideOutsideOfPackages(deterministic()))
-                .and(resideOutsideOfPackages(in("devtools.."), in("cli.."), in("api.."))));
+                .and(
+                    resideOutsideOfPackages(
+                        in("devtools.."), in("cli.."), in("api.."), in("port.in.dev.."))));
   }
 
   /// Commands read responses through the records that are generated from `openapi.yaml`, so a

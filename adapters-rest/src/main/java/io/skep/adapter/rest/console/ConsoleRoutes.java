@@ -4,6 +4,7 @@ import static io.skep.adapter.rest.http.Handler.now;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.skep.adapter.rest.RestSettings;
+import io.skep.adapter.rest.dev.FolderRoutes;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
 import io.skep.http.Gzip;
@@ -86,6 +87,7 @@ public final class ConsoleRoutes implements RouteTable.Source {
         .requiring(Operation.OPEN)
         .get("/", now(this::page))
         .get("/console/{file...}", now(request -> file(request.parameter("file"), request)))
+        .get("/console/settings.json", now(_ -> settings(table)))
         .get("/operate", now(request -> redirect(request, "/#/")))
         .get("/operate/{page...}", now(request -> redirect(request, "/#/")))
         .get("/operate/processes", now(ConsoleRoutes::process))
@@ -157,14 +159,17 @@ public final class ConsoleRoutes implements RouteTable.Source {
     return redirect(request, "/#/access");
   }
 
-  /// The operator's settings for the page. Its content security policy already makes them public.
-  private Response settings() {
-    var json = new JsonWriter().open().texts("formHosts", formHosts).close();
-    return Response.json(json).with("cache-control", "no-cache");
+  /// The operator's settings for the page, which its content security policy already makes public,
+  /// and whether this is `skep dev`.
+  private Response settings(RouteTable table) {
+    var json = new JsonWriter().open().texts("formHosts", formHosts);
+    if (table.routes().stream().anyMatch(route -> route.path().equals(FolderRoutes.FILES)))
+      json.bool("hasFolder", true);
+    return Response.json(json.close()).with("cache-control", "no-cache");
   }
 
   private Response file(String name, Request request) {
-    if (name.equals("settings.json")) return settings();
+
     ConsoleFile file =
         NAME.matcher(name).matches() ? files.computeIfAbsent(name, this::read) : null;
     if (file == null)

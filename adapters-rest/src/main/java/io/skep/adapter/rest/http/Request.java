@@ -102,6 +102,10 @@ public final class Request {
     return tenants;
   }
 
+  public RequestHead head() {
+    return head;
+  }
+
   public String method() {
     return head.method();
   }

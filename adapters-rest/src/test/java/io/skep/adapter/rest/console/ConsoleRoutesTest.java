@@ -112,7 +112,7 @@ class ConsoleRoutesTest {
         Stream.of(policy.split("; ")).filter(part -> part.contains("example")).toList());
     assertEquals(
         "{\"formHosts\":[\"https://*.example.com\"]}",
-        new String(file("settings.json", Map.of()).body(), UTF_8));
+        new String(get("/console/settings.json", Map.of(), Map.of()).body(), UTF_8));
     assertFalse(PagePolicy.of(List.of()).contains("http"));
   }
 

@@ -55,9 +55,7 @@ public final class ModelFolder {
         new SimpleFileVisitor<>() {
           @Override
           public FileVisitResult preVisitDirectory(Path inner, BasicFileAttributes attributes) {
-            boolean isSkipped =
-                !inner.equals(real)
-                    && (isHidden(inner) || isGradleOutput(inner) || inner.equals(excluded));
+            boolean isSkipped = !inner.equals(real) && (isSkipped(inner) || inner.equals(excluded));
             return isSkipped ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
           }
 
@@ -69,6 +67,11 @@ public final class ModelFolder {
           }
         });
     return found.stream().sorted().toList();
+  }
+
+  /// Whether [#find] skips this file or directory. The directories above it are not considered.
+  public static boolean isSkipped(Path path) {
+    return isHidden(path) || isGradleOutput(path);
   }
 
   /// Outside a Gradle project, a directory of this name may contain the user's own files.

@@ -87,18 +87,21 @@ public final class Dev implements Runnable, ModelCommand {
     if (!Files.isDirectory(folder))
       throw new Problem.Misuse("'%s' is not a directory".formatted(folder));
     PrintWriter out = command.commandLine().getOut();
-    try (DevBroker broker = start()) {
+    var files = new FolderFiles(folder);
+    try (DevBroker broker = start(files)) {
+      String editor = "http://%s:%d/#/editor".formatted(HOST, broker.restPort());
       out.printf("Console and REST API  http://%s:%d%n", HOST, broker.restPort());
+      out.printf("Editor                %s%n", editor);
       out.printf("gRPC API              %s:%d%n", HOST, broker.grpcPort());
       out.printf("Watching              %s%n", folder.toAbsolutePath().normalize());
       out.printf("Press Ctrl+C to stop the broker and delete its data.%n%n");
-      new DevLoop(folder, requireNonNull(reader), broker, out).run();
+      new DevLoop(folder, requireNonNull(reader), broker, files, editor, out).run();
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }
 
-  private DevBroker start() {
+  private DevBroker start(FolderFiles files) {
     var all = new LinkedHashMap<String, String>();
     all.put("zeebe.broker.network.host", HOST);
     all.put("server.port", String.valueOf(restPort));
@@ -110,7 +113,7 @@ public final class Dev implements Runnable, ModelCommand {
     all.put("zeebe.clock.controlled", "true");
     all.putAll(settings);
     try {
-      return requireNonNull(launcher).start(all);
+      return requireNonNull(launcher).start(all, files);
     } catch (IllegalStateException e) {
       throw new Problem(
           e.getMessage()

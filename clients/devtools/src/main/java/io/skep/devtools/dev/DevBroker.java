@@ -1,5 +1,6 @@
 package io.skep.devtools.dev;
 
+import io.skep.port.in.dev.DevFolder;
 import java.util.Map;
 
 /// A broker in this JVM whose data is deleted when it is closed.
@@ -11,8 +12,9 @@ public interface DevBroker extends AutoCloseable {
     /// Returns when the broker accepts requests.
     ///
     /// @param settings configuration values by key
+    /// @param folder for the console's editor
     /// @throws IllegalStateException if a setting is invalid or a port is in use
-    DevBroker start(Map<String, String> settings);
+    DevBroker start(Map<String, String> settings, DevFolder folder);
   }
 
   int restPort();

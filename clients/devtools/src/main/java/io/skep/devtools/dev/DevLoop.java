@@ -3,12 +3,15 @@ package io.skep.devtools.dev;
 import static java.util.stream.Collectors.joining;
 
 import io.skep.analysis.check.CheckReport;
+import io.skep.analysis.check.Finding;
 import io.skep.analysis.check.ModelCheck;
+import io.skep.analysis.check.Rule;
 import io.skep.cli.argument.ModelFolder;
 import io.skep.cli.output.Controls;
 import io.skep.cli.output.Problem;
 import io.skep.devtools.check.CheckFiles;
 import io.skep.devtools.check.CheckText;
+import io.skep.devtools.dev.FolderFiles.Round;
 import io.skep.devtools.scenario.ScenarioFiles;
 import io.skep.devtools.scenario.TestResults;
 import io.skep.devtools.scenario.TestRunner;
@@ -19,8 +22,13 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /// Checks, deploys and tests the files of a folder, at the start and after each change.
 final class DevLoop {
@@ -29,16 +37,26 @@ final class DevLoop {
   private final Path folder;
   private final ProcessReader reader;
   private final DevBroker broker;
+  private final FolderFiles files;
+  private final String editorUrl;
   private final PrintWriter out;
   private final TestRunner tests;
 
   /// Whether the broker has the models as they are in the folder.
   private boolean isDeployed;
 
-  DevLoop(Path folder, ProcessReader reader, DevBroker broker, PrintWriter out) {
+  DevLoop(
+      Path folder,
+      ProcessReader reader,
+      DevBroker broker,
+      FolderFiles files,
+      String editorUrl,
+      PrintWriter out) {
     this.folder = folder;
     this.reader = reader;
     this.broker = broker;
+    this.files = files;
+    this.editorUrl = editorUrl;
     this.out = out;
     tests = new TestRunner(reader);
   }
@@ -66,7 +84,9 @@ final class DevLoop {
 
   private void update(List<Path> models) {
     if (models.isEmpty()) {
-      out.println("No .bpmn, .dmn or .form files yet. Save one in this folder to deploy it.");
+      out.printf(
+          "No .bpmn, .dmn or .form files yet. Draw one at %s, or save one in this folder.%n",
+          editorUrl);
       return;
     }
     try {
@@ -76,38 +96,63 @@ final class DevLoop {
       if (results.isEmpty()) out.println("No scenarios. Add a file such as order.test.yaml.");
       else TextReport.print(results, out);
     } catch (Problem e) {
+      if (!isDeployed) files.report(new Round(Map.of(), Set.of(), e.getMessage()));
       out.println(Controls.shown(String.valueOf(e.getMessage())));
     }
   }
 
   private boolean deploy(List<Resource> found) {
+    var hashes = new HashMap<String, String>();
+    var skipped = new HashSet<String>();
     var models = new ArrayList<Resource>();
     for (Resource file : found) {
-      if (!reader.isSketch(file)) models.add(file);
-      else
+      hashes.put(nameOf(file.name()), FolderFiles.hash(file.content()));
+      if (reader.isSketch(file)) {
+        skipped.add(nameOf(file.name()));
         out.println(
             Controls.shown("Skipped %s: no process in it is executable.".formatted(file.name())));
+      } else {
+        models.add(file);
+      }
     }
-    if (models.isEmpty()) return false;
+    String rejection = models.isEmpty() ? null : checkAndDeploy(models);
+    files.report(new Round(hashes, skipped, rejection));
+    return !models.isEmpty() && rejection == null;
+  }
+
+  /// Returns why the models were not deployed, or `null` if they were.
+  private @Nullable String checkAndDeploy(List<Resource> models) {
     CheckReport report = ModelCheck.run(models, reader);
     out.print(CheckText.of(report));
     if (report.hasErrors()) {
       out.println(
           "Not deployed, and no scenarios were run. The broker keeps the previous versions.");
-      return false;
+      return report.findings().stream()
+          .filter(finding -> finding.rule() == Rule.DEPLOYMENT)
+          .map(this::describe)
+          .collect(joining("\n"));
     }
-    var files = new LinkedHashMap<String, byte[]>();
-    for (Resource model : models)
-      files.put(folder.normalize().relativize(Path.of(model.name())).toString(), model.content());
+    var contents = new LinkedHashMap<String, byte[]>();
+    for (Resource model : models) contents.put(nameOf(model.name()), model.content());
     try {
-      broker.deploy(files);
+      broker.deploy(contents);
     } catch (IllegalStateException e) {
       out.println(Controls.shown("Not deployed: " + e.getMessage()));
-      return false;
+      return String.valueOf(e.getMessage());
     }
-    out.printf("Deployed %d %s.%n", files.size(), files.size() == 1 ? "file" : "files");
+    out.printf("Deployed %d %s.%n", models.size(), models.size() == 1 ? "file" : "files");
     out.flush();
-    return true;
+    return null;
+  }
+
+  private String describe(Finding error) {
+    return (error.file().isEmpty() ? "" : nameOf(error.file()) + ": ")
+        + (error.elementId().isEmpty() ? "" : error.elementId() + ": ")
+        + error.message().strip();
+  }
+
+  private String nameOf(String path) {
+    return FolderPaths.nameOf(folder, Path.of(path));
   }
 
   private static String names(List<Path> files) {

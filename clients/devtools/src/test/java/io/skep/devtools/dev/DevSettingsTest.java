@@ -17,7 +17,7 @@ class DevSettingsTest {
         command ->
             ((Dev) command)
                 .startWith(
-                    given -> {
+                    (given, _) -> {
                       settings.putAll(given);
                       throw new IllegalStateException("No broker is needed");
                     });

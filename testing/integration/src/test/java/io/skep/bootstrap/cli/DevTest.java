@@ -47,7 +47,9 @@ class DevTest {
     Thread thread = Thread.ofPlatform().start(dev);
     try {
       String start = nextRound();
-      assertTrue(start.contains("No .bpmn, .dmn or .form files yet"), start);
+      assertTrue(
+          start.matches("(?s).*No .bpmn, .dmn or .form files yet. Draw one at \\S+/#/editor.*"),
+          start);
       var shell = new Shell();
       shell.variables.put("SKEP_ADDRESS", start.replaceFirst("(?s).*?(http://\\S+).*", "$1"));
 

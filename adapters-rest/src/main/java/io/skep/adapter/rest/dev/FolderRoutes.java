@@ -1,0 +1,105 @@
+package io.skep.adapter.rest.dev;
+
+import io.skep.adapter.rest.http.Handler;
+import io.skep.adapter.rest.http.JsonBody;
+import io.skep.adapter.rest.http.Request;
+import io.skep.adapter.rest.http.RouteTable;
+import io.skep.adapter.rest.search.ReadCall;
+import io.skep.http.JsonWriter;
+import io.skep.http.Problem;
+import io.skep.http.Response;
+import io.skep.port.in.access.Operation;
+import io.skep.port.in.dev.DevFolder;
+import io.skep.port.in.dev.FolderException;
+import java.util.Base64;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/// The routes through which the console edits the folder of `skep dev`. No other broker has them.
+/// They serve only the console of the same release, so `openapi.yaml` does not describe them.
+public final class FolderRoutes implements RouteTable.Source {
+  /// Lists the models. Every server that has a folder has this route.
+  public static final String FILES = "/v2/dev/files";
+
+  private final DevFolder folder;
+
+  public FolderRoutes(DevFolder folder) {
+    this.folder = folder;
+  }
+
+  /// Saving a file deploys it, so all routes need the permission to deploy.
+  @Override
+  public void addTo(RouteTable table) {
+    table
+        .requiring(Operation.DEPLOY)
+        .get(FILES, guarded(_ -> list()))
+        .get("/v2/dev/file", guarded(this::read))
+        .put("/v2/dev/file", guarded(this::write));
+  }
+
+  /// Serves only the local console, and leaves the event loop.
+  private static Handler guarded(Function<Request, JsonWriter> answer) {
+    return (request, client) -> {
+      LocalConsole.check(request.head());
+      client.answerLater(
+          CompletableFuture.supplyAsync(
+              () -> Response.json(answer.apply(request)).with("cache-control", "no-store"),
+              Thread::startVirtualThread),
+          FolderRoutes::problem);
+    };
+  }
+
+  private JsonWriter list() {
+    DevFolder.Listing listing = folder.list();
+    var out = new JsonWriter().open().text("path", listing.path());
+    out.textOrNull("rejection", listing.rejection()).openArray("models");
+    for (DevFolder.Entry model : listing.models())
+      out.open()
+          .text("name", model.name())
+          .textOrNull("hash", model.hash())
+          .textOrNull("problem", model.problem())
+          .text("status", model.status().name())
+          .close();
+    return out.closeArray().close();
+  }
+
+  private JsonWriter read(Request request) {
+    String name = request.query("name");
+    if (name == null) throw Problem.invalid("Expected the parameter 'name', but there is none");
+    DevFolder.Content content = folder.read(name);
+    return new JsonWriter()
+        .open()
+        .text("content", Base64.getEncoder().encodeToString(content.bytes()))
+        .text("hash", content.hash())
+        .close();
+  }
+
+  private JsonWriter write(Request request) {
+    JsonBody body = request.body();
+    String name = body.neededText("name");
+    byte[] content = content(body);
+    String replacedHash = body.text("replacedHash");
+    body.refuseRest();
+    return new JsonWriter().open().text("hash", folder.write(name, content, replacedHash)).close();
+  }
+
+  private static byte[] content(JsonBody body) {
+    try {
+      return Base64.getDecoder().decode(body.neededText("content"));
+    } catch (IllegalArgumentException _) {
+      throw body.unreadable("content", "the file's bytes in Base64");
+    }
+  }
+
+  private static RuntimeException problem(Throwable failure) {
+    RuntimeException cause = ReadCall.problem(failure);
+    if (!(cause instanceof FolderException refused)) return cause;
+    return switch (refused.reason()) {
+      case INVALID_NAME -> Problem.invalid(refused.getMessage());
+      case NOT_FOUND -> Problem.notFound(refused.getMessage());
+      case CHANGED -> new Problem(409, "INVALID_STATE", refused.getMessage());
+      case TOO_LARGE -> new Problem(413, "TOO_LARGE", refused.getMessage());
+      case FAILED -> new Problem(500, "INTERNAL", refused.getMessage());
+    };
+  }
+}

@@ -1,0 +1,73 @@
+package io.skep.adapter.rest.dev;
+
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.skep.http.Problem;
+import io.skep.http.RequestHead;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.HashMap;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class LocalConsoleTest {
+  @ParameterizedTest
+  @CsvSource({
+    "host, 127.0.0.1:8080",
+    "host, [::1]:8080",
+    "host, LOCALHOST",
+    "origin, http://localhost:8080",
+    "sec-fetch-site, same-origin"
+  })
+  void shouldAdmitTheConsoleOnThisMachine(String header, String value) {
+    assertDoesNotThrow(() -> LocalConsole.check(head("127.0.0.1", header, value)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "host, rebound.example:8080",
+    "host, localhost.example:8080",
+    "host, 127.0.0.1.example",
+    "host, laptop:8080",
+    "host,",
+    "origin, http://localhost:3000",
+    "origin, https://localhost:8080",
+    "origin, null",
+    "sec-fetch-site, same-site",
+    "sec-fetch-site, cross-site",
+    "sec-fetch-site, none",
+    "x-requested-with,",
+    "x-forwarded-for, 192.0.2.1",
+    "via, 1.1 proxy"
+  })
+  void shouldRefuseOtherOriginsAndProxies(String header, String value) {
+    assertRefused(head("127.0.0.1", header, value));
+  }
+
+  @Test
+  void shouldRefuseAnotherMachineWhateverItsHeadersSay() {
+    assertRefused(head("192.0.2.1", "sec-fetch-site", "same-origin"));
+  }
+
+  private static void assertRefused(RequestHead head) {
+    assertEquals(403, assertThrows(Problem.class, () -> LocalConsole.check(head)).status());
+  }
+
+  /// A request of the console with one other header, which `null` removes.
+  private static RequestHead head(String client, String header, String value) {
+    var headers =
+        new HashMap<>(Map.of("host", "localhost:8080", "x-requested-with", "skep-console"));
+    headers.compute(header, (_, _) -> value);
+    var peers = new RequestHead.Peers(address(client), address("127.0.0.1"), false);
+    RequestHead plain = RequestHead.of("GET", FolderRoutes.FILES, headers::get);
+    return new RequestHead("GET", plain.target(), plain.headers(), false, peers);
+  }
+
+  private static InetSocketAddress address(String literal) {
+    return new InetSocketAddress(InetAddress.ofLiteral(literal), 8080);
+  }
+}

@@ -1,0 +1,49 @@
+package io.skep.port.in.dev;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// The folder that `skep dev` watches. A file's name is its path in the folder, with `/` between
+/// the parts. Only models and scenarios can be read and written.
+///
+/// The methods block, may be called by any thread, and throw [FolderException].
+public interface DevFolder {
+  /// The largest file. In Base64 it still fits into a request of the default size.
+  int MAX_FILE_BYTES = 3_000_000;
+
+  /// What `skep dev` has done with the current content of a model.
+  enum Status {
+    PENDING,
+    DEPLOYED,
+    /// No process in it is executable.
+    SKIPPED,
+    /// It or another model has an error, so none was deployed.
+    REJECTED
+  }
+
+  /// A model in the folder.
+  ///
+  /// @param hash of its content; `null` if it cannot be read
+  /// @param problem why it cannot be read; `null` if it can
+  record Entry(String name, @Nullable String hash, @Nullable String problem, Status status) {}
+
+  /// @param path the folder's absolute path
+  /// @param models sorted by name
+  /// @param rejection why the last deployment failed; `null` if it did not
+  record Listing(String path, List<Entry> models, @Nullable String rejection) {}
+
+  @SuppressWarnings("ArrayRecordComponent") // never compared
+  record Content(byte[] bytes, String hash) {}
+
+  Listing list();
+
+  Content read(String name);
+
+  /// Creates or replaces a file in one step, and keeps its permissions. A file that already has
+  /// this content is left untouched.
+  ///
+  /// @param replacedHash the hash of the content to replace; `null` to create the file
+  /// @return the hash of the new content
+  /// @throws FolderException with the reason `CHANGED` if the file is not as expected
+  String write(String name, byte[] content, @Nullable String replacedHash);
+}
