@@ -9,6 +9,6 @@ declare module 'camunda-bpmn-js-behaviors/lib/camunda-cloud';
 
 /** The files in packaging/element-templates, see build/editors.js. */
 declare module 'skep:element-templates' {
-  const templates: object[];
+  const templates: { groups?: object[] }[];
   export default templates;
 }

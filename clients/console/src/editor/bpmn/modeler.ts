@@ -28,6 +28,27 @@ const WITHOUT_CLEAN_UP = {
   cleanUpConditionalEventBehavior: ['value', null],
 };
 
+/** The groups of properties without which an element cannot run. */
+const OPEN_GROUPS = [
+  'general',
+  'taskDefinition',
+  'form',
+  'calledDecision',
+  'calledElement',
+  'script',
+  'condition',
+  'timer',
+  'message',
+  'signal',
+  'error',
+];
+
+/** The first group of a template has its required fields. */
+const TEMPLATES = templates.map((template) => ({
+  ...template,
+  ...(template.groups && { groups: template.groups.map((group, at) => ({ openByDefault: at === 0, ...group })) }),
+}));
+
 /** Above the library's own listeners. */
 const PRIORITY = 2000;
 
@@ -55,9 +76,9 @@ export function createModeler(container: HTMLElement, properties: HTMLElement) {
     propertiesPanel: {
       parent: properties,
       tooltip: ZeebeTooltipProvider,
-      layout: { groups: { general: { open: true } } },
+      layout: { groups: Object.fromEntries(OPEN_GROUPS.map((id) => [id, { open: true }])) },
     },
-    elementTemplates: templates,
+    elementTemplates: TEMPLATES,
     textRenderer: textStyles(),
   });
   keepForeignExtensions(modeler);
