@@ -117,6 +117,26 @@ class TestCommandTest {
   }
 
   @Test
+  void shouldListCoverageOfAModelWithoutADiagram() throws IOException {
+    // given
+    write("a.test.yaml", SMALL);
+    String model = Files.readString(folder.resolve("expense.bpmn"));
+    write("expense.bpmn", model.replaceAll("(?s)<bpmndi:BPMNDiagram.*</bpmndi:BPMNDiagram>", ""));
+    Path page = folder.resolve("coverage.html");
+
+    // when
+    test("--coverage", page.toString());
+
+    // then
+    String html = Files.readString(page);
+    String reached = html.substring(html.indexOf("<h3>Reached"), html.indexOf("<h3>Not reached"));
+    assertEquals(5, reached.lines().filter(line -> line.endsWith(">1</b></li>")).count(), html);
+    assertContains("<code>small</code>", reached);
+    assertFalse(reached.contains("<code>approve</code>"));
+    assertContains("<code>approve</code>", html);
+  }
+
+  @Test
   void shouldLeaveOutAnInvalidModelWithAWarning() throws IOException {
     write("a.test.yaml", SMALL);
     write("broken.bpmn", "<definitions");
