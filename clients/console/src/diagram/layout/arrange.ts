@@ -7,8 +7,8 @@ const ROW_GAP = 76;
 const MIN_ROW_HEIGHT = 80;
 /** Boundary events are as far apart as their labels are wide. */
 const BOUNDARY_STEP = 100;
-/** How far parallel edges run from the middle of a gap. */
-const TRACKS = [0, 10, -10, 20];
+/** How far edges run from the middle of a gap, which may be the border of a lane. */
+const TRACKS = [-8, 8, 18, -16];
 
 export interface Area {
   width: number;

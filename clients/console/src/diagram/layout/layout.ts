@@ -149,18 +149,19 @@ function drawPools(collaboration: Element, pools: { pool: Element; process?: Ele
     if (content) paste(content, { x: HEADER, y }, sheet);
     y += height + POOL_GAP;
   }
-  for (const flow of children(collaboration, 'messageFlow')) {
+  for (const [at, flow] of children(collaboration, 'messageFlow').entries()) {
     const [source, target] = endsOf(flow).map((id) => byId.get(id));
     const [from, to] = [source, target].map((end) => end && sheet.shapes.get(end));
     if (!from || !to) continue;
-    // A pool is left or entered straight above or below the other end.
-    const startX = center(source!.localName === 'participant' ? to : from).x;
-    const endX = target!.localName === 'participant' ? startX : center(to).x;
     const isDown = to.y > from.y;
+    // A request and its answer run side by side. A pool is left or entered straight above or below the other end.
+    const xOf = (box: Box) => center(box).x + (box.width < 100 ? 0 : isDown ? -15 : 15);
+    const startX = xOf(source!.localName === 'participant' ? to : from);
+    const endX = target!.localName === 'participant' ? startX : xOf(to);
     const start = { x: startX, y: from.y + (isDown ? from.height : 0) };
     const end = { x: endX, y: to.y + (isDown ? 0 : to.height) };
     const own = pools.map(({ pool }) => sheet.shapes.get(pool)!).findLast((pool) => pool.y <= from.y)!;
-    const gapY = isDown ? own.y + own.height + POOL_GAP / 2 : own.y - POOL_GAP / 2;
+    const gapY = (isDown ? own.y + own.height : own.y - POOL_GAP) + 10 * (1 + (at % 5));
     sheet.edges.set(flow, startX === endX ? [start, end] : [start, { ...start, y: gapY }, { ...end, y: gapY }, end]);
   }
   return sheet;
