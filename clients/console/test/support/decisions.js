@@ -76,3 +76,20 @@ export const ORDER = `<?xml version="1.0" encoding="UTF-8"?>
     </businessRuleTask>
   </process>
 </definitions>`;
+
+/** Has what dmn-js does not write back: comments, default values, extensions, and an element that it does not know. */
+export const UNUSUAL = `<?xml version="1.0" encoding="UTF-8"?>
+<!-- Owned by sales -->
+<d:definitions xmlns:d="https://www.omg.org/spec/DMN/20230324/MODEL/" xmlns:x="urn:example" x:owner="sales"
+    xmlns:zeebe="http://camunda.org/schema/zeebe/1.0" id="unusual" name="Unusual" namespace="test">
+  <d:itemDefinition name="tSize"><d:typeRef>number</d:typeRef><d:typeConstraint><d:text>&gt; 0</d:text></d:typeConstraint></d:itemDefinition>
+  <d:decision id="gebühr" name="Fee">
+    <d:extensionElements><zeebe:versionTag value="v1"/><x:review by="ada">Due <x:on>Monday</x:on></x:review></d:extensionElements>
+    <d:decisionTable hitPolicy="UNIQUE">
+      <d:input><d:inputExpression typeRef="number"><d:text>size</d:text></d:inputExpression></d:input>
+      <d:output name="fee"/>
+      <!-- Agreed in March -->
+      <d:rule><d:inputEntry><d:text><![CDATA[< 5]]></d:text></d:inputEntry><d:outputEntry><d:text>9007199254740993</d:text></d:outputEntry></d:rule>
+    </d:decisionTable>
+  </d:decision>
+</d:definitions>`;

@@ -175,3 +175,13 @@ export const KEPT = [
   list('lines', [{ type: 'textfield', key: 'what', label: 'What' }]),
   list('notes', [{ type: 'textfield', key: 'note', label: 'Note' }]),
 ];
+
+/** Has what form-js does not write back: a newer version, long numbers, an unknown component, and fields without defaults. */
+export const UNUSUAL_FORM = `{
+\t"id": "unusual", "schemaVersion": 99, "owner": {"_path": "sales", "account": 9007199254740993},
+\t"components": [
+\t\t{"id": "account", "type": "number", "key": "account", "label": "Account", "validate": {"max": 9223372036854775807}},
+\t\t{"id": "stars", "type": "rating", "key": "stars", "scale": {"steps": 5}},
+\t\t{"type": "select", "key": "bank", "values": [{"label": "A", "value": 9007199254740995}]}
+\t]
+}`;

@@ -1,10 +1,10 @@
 // A DMN file of any version, as dmn-js takes it: DMN 1.3, with ids that it accepts and with a diagram.
 import { type Box, layOut } from './layout';
 
-const MODEL = 'https://www.omg.org/spec/DMN/20191111/MODEL/';
-const DMNDI = 'https://www.omg.org/spec/DMN/20191111/DMNDI/';
-const DC = 'http://www.omg.org/spec/DMN/20180521/DC/';
-const DI = 'http://www.omg.org/spec/DMN/20180521/DI/';
+export const MODEL = 'https://www.omg.org/spec/DMN/20191111/MODEL/';
+export const DMNDI = 'https://www.omg.org/spec/DMN/20191111/DMNDI/';
+export const DC = 'http://www.omg.org/spec/DMN/20180521/DC/';
+export const DI = 'http://www.omg.org/spec/DMN/20180521/DI/';
 
 const NODES = ['decision', 'businessKnowledgeModel', 'inputData', 'knowledgeSource'];
 const LOGIC =
@@ -44,26 +44,29 @@ export function readModel(xml: string): Model {
   if (root.localName !== 'definitions' || file.querySelector('parsererror')) {
     throw new Error('The browser cannot read this file as DMN.');
   }
-  const nodes: GraphNode[] = childrenOf(root, ...NODES).map((element) => ({
-    id: element.id,
-    drawnId: '',
-    name: element.getAttribute('name') || element.id,
-    kind: element.localName,
-    element,
-    requires: [],
-  }));
+  const ids = childrenOf(root, ...NODES).map(({ id }) => id);
   renumber(root);
-  for (const node of nodes) node.drawnId = node.element.id;
-  const byReference = new Map(nodes.map((node) => [`#${node.drawnId}`, node]));
-  for (const { element, requires } of nodes) {
-    for (const reference of element.querySelectorAll(':scope > * > [href]')) {
-      const node = byReference.get(reference.getAttribute('href')!);
-      if (node) requires.push({ node, drawnId: reference.parentElement!.id });
-    }
-  }
+  const nodes = graphOf(root, ids);
   const isLaidOut = !chooseDiagram(root, nodes);
   if (isLaidOut) addDiagram(root, nodes);
   return { xml: written(root), nodes, isLaidOut };
+}
+
+/** @param ids those that the nodes had in the file, if they were replaced */
+export function graphOf(root: Element, ids: string[] = []) {
+  const nodes: GraphNode[] = childrenOf(root, ...NODES).map((element, at) => {
+    const id = ids[at] ?? element.id;
+    const name = element.getAttribute('name') || id;
+    return { id, drawnId: element.id, name, kind: element.localName, element, requires: [] };
+  });
+  const byReference = new Map(nodes.map((node) => [`#${node.drawnId}`, node]));
+  for (const { element, requires } of nodes) {
+    for (const reference of element.querySelectorAll(':scope > * > [href]')) {
+      const node = byReference.get(reference.getAttribute('href')!.replace(/^.*#/, '#'));
+      if (node) requires.push({ node, drawnId: reference.parentElement!.id });
+    }
+  }
+  return nodes;
 }
 
 /** What a viewer shows is the same in all versions. */
@@ -105,23 +108,24 @@ function chooseDiagram(root: Element, nodes: GraphNode[]) {
   return Boolean(chosen);
 }
 
-function addDiagram(root: Element, nodes: GraphNode[]) {
+/** Appends a diagram of DMN 1.3. */
+export function addDiagram(root: Element, nodes: GraphNode[]) {
   function add(parent: Element, space: string, name: string, attributes: object = {}) {
     const element = parent.appendChild(root.ownerDocument.createElementNS(space, name));
     for (const [key, value] of Object.entries(attributes)) element.setAttribute(key, String(value));
     return element;
   }
-  const diagram = add(add(root, DMNDI, 'DMNDI'), DMNDI, 'DMNDiagram');
+  const diagram = add(add(root, DMNDI, 'dmndi:DMNDI'), DMNDI, 'dmndi:DMNDiagram');
   const boxes = layOut(nodes, (node) => node.requires.map((one) => one.node));
   const middle = ({ x, width }: Box) => x + width / 2;
   for (const [node, box] of boxes) {
-    add(add(diagram, DMNDI, 'DMNShape', { dmnElementRef: node.drawnId }), DC, 'Bounds', box);
+    add(add(diagram, DMNDI, 'dmndi:DMNShape', { dmnElementRef: node.drawnId }), DC, 'dc:Bounds', box);
     const sources = node.requires.map((one) => ({ ...one, from: boxes.get(one.node)! }));
     sources.sort((a, b) => a.from.x - b.from.x);
     sources.forEach(({ drawnId, from }, at) => {
-      const edge = add(diagram, DMNDI, 'DMNEdge', { dmnElementRef: drawnId });
-      add(edge, DI, 'waypoint', { x: middle(from), y: from.y });
-      add(edge, DI, 'waypoint', { x: box.x + (box.width * (at + 1)) / (sources.length + 1), y: box.y + box.height });
+      const edge = add(diagram, DMNDI, 'dmndi:DMNEdge', { dmnElementRef: drawnId });
+      add(edge, DI, 'di:waypoint', { x: middle(from), y: from.y });
+      add(edge, DI, 'di:waypoint', { x: box.x + (box.width * (at + 1)) / (sources.length + 1), y: box.y + box.height });
     });
   }
 }

@@ -21,9 +21,8 @@ export interface PanelPart {
 
 export const EDITORS: Partial<Record<Kind, EditorPart>> = {
   bpmn: { load: () => import('../../editor/bpmn/BpmnEditor'), empty: () => import('../../editor/bpmn/empty') },
-
-  // dmn: { load: () => import('../../editor/dmn/DmnEditor'), empty: () => import('../../editor/dmn/empty') },
-  // form: { load: () => import('../../editor/form/FormEditor'), empty: () => import('../../editor/form/empty') },
+  dmn: { load: () => import('../../editor/dmn/DmnEditor'), empty: () => import('../../editor/dmn/empty') },
+  form: { load: () => import('../../editor/form/FormEditor'), empty: () => import('../../editor/form/empty') },
 };
 
 /** In the order of their tabs. */

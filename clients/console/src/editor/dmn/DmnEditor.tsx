@@ -1,0 +1,83 @@
+// The editor for decisions: dmn-js, with a properties panel beside its requirements diagram.
+import type Modeler from 'dmn-js/lib/Modeler';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { explain } from '../../api/client';
+import { notify } from '../../app/notice';
+import type { EditorProps } from '../editing';
+import { useSheet } from '../useSheet';
+import { type Commands, type View, ViewBar } from '../ViewBar';
+import sheet from './dmn.css' with { type: 'css' };
+import { type OpenFile, openFile } from './file';
+import { createModeler } from './modeler';
+
+export default function DmnEditor(props: EditorProps) {
+  const container = useRef<HTMLDivElement>(null);
+  const properties = useRef<HTMLElement>(null);
+  const latest = useRef(props);
+  latest.current = props;
+  const [open, setOpen] = useState<{ modeler: Modeler; file: OpenFile } | null>();
+  const [, redraw] = useState({});
+
+  useSheet(sheet);
+  useLayoutEffect(() => {
+    let file: OpenFile | undefined;
+    let isMounted = true;
+    const { modeler, destroy } = createModeler(container.current!, properties.current!, () => {
+      redraw({});
+      file?.write().then(
+        (text) => isMounted && latest.current.onChange(text),
+        (error) => isMounted && latest.current.onFault(`The last change is not in the draft. ${explain(error)}`),
+      );
+    });
+    modeler.on('views.changed', () => redraw({}));
+    async function start() {
+      file = await openFile(modeler, props.text);
+      if (!isMounted) return;
+      // A file with a single decision opens at its table.
+      const [diagram, first] = modeler.getViews();
+      await modeler.open((modeler.getDefinitions().drgElement?.length === 1 && first) || diagram!);
+      if (!isMounted) return;
+      setOpen({ modeler, file });
+      if (file.isUpgraded) latest.current.onFault('This file is DMN 1.1. If you change it, it is saved as DMN 1.3.');
+    }
+    start().catch((error) => {
+      if (!isMounted) return;
+      setOpen(null);
+      latest.current.onFault(explain(error));
+    });
+    return () => {
+      isMounted = false;
+      destroy();
+    };
+  }, []);
+
+  const hidden = open?.file.hidden ?? [];
+  return (
+    <div class="dmn-editor" aria-busy={open === undefined} hidden={open === null}>
+      <ViewBar
+        views={open ? viewsOf(open.modeler) : []}
+        commands={open?.modeler.getActiveViewer()?.get<Commands>('commandStack')}
+      />
+      <p role="note" hidden={!hidden.length}>
+        The editor cannot show {hidden.join(', ')}. Saving keeps that part of the file.
+      </p>
+      <div class="dmn-canvas" ref={container} />
+      <section class="dmn-properties" aria-label="Properties" ref={properties} />
+    </div>
+  );
+}
+
+function viewsOf(modeler: Modeler): View[] {
+  const definitions = modeler.getDefinitions();
+  const withLogic = (definitions.drgElement ?? []).filter((one) => one.decisionLogic || modeler.getView(one));
+  return [definitions, ...withLogic].map((element) => {
+    const view = modeler.getView(element);
+    return {
+      name: element === definitions ? 'Requirements' : element.name || element.id,
+      isShown: element === modeler.getActiveView()?.element,
+      show: view
+        ? () => void modeler.open(view).catch((error) => notify(explain(error), true))
+        : 'This decision is neither a table nor a literal expression, so the editor cannot change it. Saving keeps it.',
+    };
+  });
+}
