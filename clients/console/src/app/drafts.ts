@@ -76,7 +76,13 @@ export function saveDraft(user: string, subject: string, content: unknown) {
 
 export const removeDraft = (user: string, subject: string) => drop(prefix(user) + subject);
 
-export const removeDrafts = (user: string) => names(prefix(user)).forEach(drop);
+/** The IndexedDB database in which the editor keeps a user's drafts. */
+export const fileDatabase = (user: string) => `${prefix(user)}files`;
+
+export function removeDrafts(user: string) {
+  names(prefix(user)).forEach(drop);
+  stored(() => void indexedDB.deleteDatabase(fileDatabase(user)), undefined);
+}
 
 /** Transfers drafts to a user who gave their name only after typing. */
 export function moveDrafts(from: string, to: string) {

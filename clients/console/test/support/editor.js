@@ -45,10 +45,25 @@ export async function openFile(page, name, content) {
   return page;
 }
 
+/** Creates a file with the New dialog, on the start page or with a file open. `id` is what the dialog makes of the name. */
+export async function newFile(page, kind, name, id = name.toLowerCase().replaceAll(' ', '-')) {
+  await page.getByRole('link', { name: 'New process' }).or(barButton(page, 'New')).click();
+  const dialog = page.getByRole('dialog');
+  await dialog.getByLabel('Name').fill(name);
+  await dialog.getByLabel('Type').selectOption(kind);
+  await dialog.getByRole('button', { name: 'Create' }).click();
+  await opened(page, `${id}.${kind}`);
+}
+
+export const barButton = (page, name) => page.locator('.editor-bar').getByRole('button', { name, exact: true });
+
+/** Waits until the bar shows this state, such as `Saved and deployed`, and the browser has stored the draft. */
+export const hasStatus = (page, text) =>
+  page.locator('.editor-status[aria-busy="false"]').getByText(text, { exact: true }).waitFor();
+
 /** The bytes of the open file as it is drawn now. */
 export async function draftBytes(page) {
-  const button = page.locator('.editor-bar').getByRole('button', { name: 'Download' });
-  const [download] = await Promise.all([page.waitForEvent('download'), button.click()]);
+  const [download] = await Promise.all([page.waitForEvent('download'), barButton(page, 'Download').click()]);
   return readFile(await download.path());
 }
 

@@ -5,11 +5,12 @@ import { get, search, searchAll, unlessMissing } from '../../api/client';
 import type { DecisionDefinition } from '../../api/types';
 import { go, to, useAddress } from '../../app/address';
 import { act } from '../../app/command';
+import { mayOpen } from '../../app/entrance';
 import { useLive } from '../../app/live';
-import { EVALUATE_DECISION } from '../../app/needs';
+import { EVALUATE_DECISION, READ_RESOURCE } from '../../app/needs';
 import type { PageProps } from '../../app/routes';
 import { useTitle } from '../../app/title';
-import { lacks } from '../../app/user';
+import { lacks, may } from '../../app/user';
 import { Button } from '../../ui/Button';
 import { download } from '../../ui/csv';
 import { Empty, Loading } from '../../ui/Empty';
@@ -109,6 +110,11 @@ export default function DefinitionPage({ id }: PageProps) {
             <a class="button" href={to('decisions', { decision: decisionDefinitionId })}>
               Evaluations
             </a>
+            {mayOpen('editor') && may(READ_RESOURCE, definition.decisionRequirementsId) && (
+              <a class="button" href={to('editor', { decision: definition.decisionRequirementsKey })}>
+                Edit
+              </a>
+            )}
             <Button onClick={() => act('', save)}>Download</Button>
             <Button
               kind="primary"

@@ -1,75 +1,103 @@
-// Opens a file or a deployed version in its editor.
+// Finds the file that the address names: in the folder of `skep dev`, among the browser's drafts, or on the cluster.
 import './editor.css';
-import { useEffect, useMemo, useState } from 'preact/hooks';
-import { call, get } from '../../api/client';
-import type { DeployedFile } from '../../api/types';
-import { useAddress } from '../../app/address';
-import { act } from '../../app/command';
-import type { Editing, Kind, TextFile } from '../../editor/editing';
-import { Button } from '../../ui/Button';
-import { download } from '../../ui/csv';
+import type { ComponentChildren } from 'preact';
+import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
+import { explain } from '../../api/client';
+import { go, to, useAddress } from '../../app/address';
+import { useLive } from '../../app/live';
+import { useStore } from '../../app/store';
+import type { Kind } from '../../editor/editing';
+import { Empty, Loading } from '../../ui/Empty';
 import { PageHead } from '../../ui/Page';
-import { chosenTenant } from '../../ui/TenantChoice';
-import { Drawer } from './Drawer';
-import { Part } from './Part';
-import { EDITORS } from './parts';
+import { readVersion } from './deployed';
+import { drafts, loadDrafts } from './drafts';
+import { ALL_KINDS, KINDS, type ModelFile } from './file';
+import { listing, readFolder, renamed } from './folder';
+import { Start } from './Start';
+import { Workspace } from './Workspace';
 
 export default function EditorPage() {
-  const { query } = useAddress();
-  const [file, setFile] = useState<TextFile>();
-  const key = query.get('process') ?? query.get('decision') ?? query.get('form');
-  const kind = query.get('new') as Kind | null;
-  useEffect(() => {
-    void act('', async () => {
-      if (kind) setFile({ name: `new.${kind}`, text: (await EDITORS[kind]!.empty()).default('new', 'New') });
-      if (!key) return;
-      const { resourceName: name } = await get<DeployedFile>(`deployed-files/${key}`);
-      const options = { text: true, accept: 'application/octet-stream' };
-      setFile({ name, text: await call<string>('GET', `deployed-files/${key}/content`, options) });
-    });
-  }, [key, kind]);
-  if (file) return <Workspace key={file} file={file} />;
+  const folder = useStore(listing);
+  const all = useStore(drafts);
+  useLayoutEffect(() => void loadDrafts(), []);
   return (
     <>
-      <PageHead title="Editor" />
-      <input
-        type="file"
-        aria-label="Open a file"
-        onChange={async ({ currentTarget: { files } }) =>
-          files?.[0] && setFile({ name: files[0].name, text: await files[0].text() })
-        }
-      />
+      <FolderPoll everyMs={folder === null ? 60_000 : 500} />
+      {folder === undefined || !all ? <Loading /> : <Located />}
     </>
   );
 }
 
-function Workspace({ file }: { file: TextFile }) {
-  const [draft, setDraft] = useState(file);
-  const [modeler, onModeler] = useState<Editing['modeler']>(null);
-  const [fault, onFault] = useState('');
-  const kind = file.name.replace(/^.*\./, '') as Kind;
-  const editing = useMemo(
-    () => ({ kind, draft, tenantId: chosenTenant(), others: [], folder: null, modeler }),
-    [draft, modeler],
-  );
-  const onChange = (text: string) => setDraft({ name: file.name, text });
-  const editor = EDITORS[kind];
+/** A component of its own, so that a poll does not render the editor again. */
+function FolderPoll({ everyMs }: { everyMs: number }) {
+  useLive(readFolder, [everyMs], { poll: true, everyMs, concerns: () => false });
+  return null;
+}
+
+/** The folder's files with their drafts, the drafts whose file is gone, and the drafts that belong to no folder. */
+function useFiles() {
+  const folder = useStore(listing);
+  const all = useStore(drafts);
+  return useMemo(() => {
+    const files = new Map<string, ModelFile>();
+    for (const { file } of folder?.models ?? []) if (file) files.set(file.id, file);
+    for (const draft of all ?? []) if (!draft.folder || draft.folder.path === folder?.path) files.set(draft.id, draft);
+    return [...files.values()];
+  }, [folder, all]);
+}
+
+function Located() {
+  const { query } = useAddress();
+  const files = useFiles();
+  const [name, id] = [query.get('file'), query.get('draft')];
+  const kind = ALL_KINDS.find((one) => query.has(KINDS[one].parameter));
+  const file = files.find((one) => (one.folder ? one.name === name : one.id === id));
+  if (file) return <Workspace key={file.id} file={file} files={files} />;
+  if (name) return <NotInFolder name={name} />;
+  if (id) return <Missing title="Draft not found">It was deployed or discarded, or is in another browser.</Missing>;
+  if (!kind) return <Start files={files} />;
+  const key = query.get(KINDS[kind].parameter)!;
+  return <Deployed key={key} kind={kind} versionKey={key} files={files} />;
+}
+
+function Redirect({ link }: { link: string }) {
+  useLayoutEffect(() => go(link, true), [link]);
+  return null;
+}
+
+function NotInFolder({ name }: { name: string }) {
+  const folder = listing.get();
+  const problem = folder?.models.find((one) => one.name === name)?.problem;
+  if (renamed.has(name)) return <Redirect link={to('editor', { file: renamed.get(name) })} />;
+  if (problem) return <Missing title={`${name} cannot be opened`}>{problem}</Missing>;
   return (
-    <div class="editor-workspace">
-      <PageHead
-        class="editor-bar"
-        title={file.name}
-        actions={<Button onClick={() => download(draft.name, new Blob([draft.text]))}>Download</Button>}
-      />
-      {fault && (
-        <p class="problem user-text" role="alert">
-          {fault}
-        </p>
-      )}
-      <div class="editor-main">
-        {editor && <Part load={editor.load} props={{ text: file.text, editing, onChange, onFault, onModeler }} />}
-      </div>
-      <Drawer editing={editing} />
-    </div>
+    <Missing title={`${name} is not in the folder`}>
+      {folder ? 'It may have been deleted or moved.' : 'Only the console of skep dev on your machine has a folder.'}
+    </Missing>
   );
 }
+
+function Deployed({ kind, versionKey, files }: { kind: Kind; versionKey: string; files: ModelFile[] }) {
+  const [{ version, failure }, setRead] = useState<{ version?: ModelFile; failure?: unknown }>({});
+  useLayoutEffect(() => {
+    readVersion(kind, versionKey).then(
+      (version) => setRead({ version }),
+      (failure: unknown) => setRead({ failure }),
+    );
+  }, []);
+  if (failure) return <Missing title="This version cannot be opened">{explain(failure)}</Missing>;
+  if (!version) return <Loading />;
+  const draft = files.find((one) => one.id === version.id);
+  if (!draft && listing.get()?.models.some((one) => one.name === version.name))
+    return <Redirect link={to('editor', { file: version.name })} />;
+  return <Workspace file={draft ?? version} files={files} />;
+}
+
+const Missing = ({ title, children }: { title: string; children: ComponentChildren }) => (
+  <>
+    <PageHead title="Editor" />
+    <Empty title={title} action={<a href={to('editor')}>Show all files</a>}>
+      {children}
+    </Empty>
+  </>
+);

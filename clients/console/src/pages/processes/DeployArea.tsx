@@ -9,7 +9,7 @@ import { chosenTenant, TenantChoice } from '../../ui/TenantChoice';
 import { DeploymentWarnings } from './DeploymentWarnings';
 
 /** Such as "a.bpmn deployed; b.form unchanged". */
-function outcome(files: File[], { deployments, unchangedKeys = [] }: Deployment) {
+export function outcome(files: { name: string }[], { deployments, unchangedKeys = [] }: Deployment) {
   const unchanged = new Set<string>();
   const changed = new Set<string>();
   for (const { processDefinition: process, decisionRequirements: decisions, form, resource } of deployments) {

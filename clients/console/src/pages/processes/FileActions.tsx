@@ -2,6 +2,7 @@
 import { explain, get, post, request, search } from '../../api/client';
 import type { DecisionDefinition, DeployedFile, ProcessDefinition } from '../../api/types';
 import { go, to } from '../../app/address';
+import { mayOpen } from '../../app/entrance';
 import { CREATE_INSTANCE, deleteResource, READ_DECISION, READ_PROCESS, READ_RESOURCE } from '../../app/needs';
 import { notify } from '../../app/notice';
 import { lacks, may } from '../../app/user';
@@ -40,7 +41,7 @@ async function look(file: DeployedFile) {
   );
 }
 
-async function start(file: DeployedFile) {
+export async function startInstance(file: Pick<DeployedFile, 'resourceKey' | 'resourceId'>) {
   const [{ StartInstance }, definition, model] = await Promise.all([
     import('../../form/StartInstance'),
     get<ProcessDefinition>(`process-definitions/${file.resourceKey}`),
@@ -70,6 +71,8 @@ const DELETIONS: Record<Kind, string> = {
   FORM: 'DELETE_FORM',
   OTHER: 'DELETE_RESOURCE',
 };
+/** The editor's parameter for the key. */
+const EDITED: Partial<Record<Kind, string>> = { PROCESS: 'process', DECISIONS: 'decision', FORM: 'form' };
 const HISTORIES: Partial<Record<Kind, string>> = {
   PROCESS: 'Also delete its finished instances from the history',
   DECISIONS: 'Also delete its evaluations from the history',
@@ -102,6 +105,7 @@ function Deletion({ file }: { file: DeployedFile }) {
 export function FileActions({ file }: { file: DeployedFile }) {
   const doing = (action: (file: DeployedFile) => Promise<void>) => () =>
     action(file).catch((error) => notify(explain(error), true));
+  const edited = EDITED[file.kind];
   const unseen =
     file.kind === 'PROCESS'
       ? lacks(READ_PROCESS, file.resourceId)
@@ -114,6 +118,11 @@ export function FileActions({ file }: { file: DeployedFile }) {
         <Button kind="plain" disabled={unseen} onClick={doing(look)}>
           {file.kind === 'PROCESS' ? 'Diagram' : 'Show'}
         </Button>
+      )}
+      {edited && mayOpen('editor') && (
+        <a class="button plain" href={to('editor', { [edited]: file.resourceKey })}>
+          Edit
+        </a>
       )}
       <Button kind="plain" onClick={doing(save)}>
         Download
@@ -128,7 +137,7 @@ export function FileActions({ file }: { file: DeployedFile }) {
         </Button>
       )}
       {!isDeleted(file) && file.kind === 'PROCESS' && (
-        <Button disabled={lacks(CREATE_INSTANCE, file.resourceId) ?? unseen} onClick={doing(start)}>
+        <Button disabled={lacks(CREATE_INSTANCE, file.resourceId) ?? unseen} onClick={doing(startInstance)}>
           Start
         </Button>
       )}

@@ -29,7 +29,7 @@ export async function readFiles(signal: AbortSignal) {
   return [...files, ...definitions.filter((one) => !listed.has(one.processDefinitionKey)).map(fileOf)];
 }
 
-const fileOf = (one: ProcessDefinition): DeployedFile => ({
+export const fileOf = (one: ProcessDefinition): DeployedFile => ({
   resourceKey: one.processDefinitionKey,
   kind: 'PROCESS',
   resourceId: one.processDefinitionId,

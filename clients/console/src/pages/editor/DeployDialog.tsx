@@ -1,0 +1,124 @@
+// Deploys a draft, and other drafts with it, after it has said which versions they follow.
+import { useLayoutEffect, useState } from 'preact/hooks';
+import { call, explain } from '../../api/client';
+import type { Deployment } from '../../api/types';
+import { go, to } from '../../app/address';
+import { notify } from '../../app/notice';
+import { user } from '../../app/user';
+import { Dialog, show } from '../../ui/Dialog';
+import { Loading } from '../../ui/Empty';
+import { Field } from '../../ui/Field';
+import { when } from '../../ui/format';
+import { outcome } from '../processes/DeployArea';
+import { DeploymentWarnings } from '../processes/DeploymentWarnings';
+import { mayRead, type Succession, successionsOf } from './deployed';
+import { discardDraft, findDraft } from './drafts';
+import { bytesOf, idsOf, isChanged, linkOfVersion, type ModelFile } from './file';
+
+function describe(file: ModelFile, { id, state, latest }: Succession) {
+  if (state === 'unknown') return `You are not permitted to see whether ${id} has a newer version.`;
+  if (!latest) return `${id} is new.`;
+  if (state === 'current') return `The latest version of ${id} is ${latest.version}.`;
+  const by = latest.deployedBy ? ` by ${latest.deployedBy}` : '';
+  const deployed = latest.deploymentTime ? `, deployed${by} at ${when(latest.deploymentTime)}` : '';
+  const start = file.version ? `is based on version ${file.version.number}` : 'was not opened from it';
+  return `The latest version of ${id} is ${latest.version}${deployed}. Your draft ${start}, and may undo its changes.`;
+}
+
+const latestKeys = (all: Succession[] = []) => all.map((one) => one.latest?.resourceKey).join();
+
+/** Where the deployed file can be edited further. */
+function linkAfter(file: ModelFile, { deployments }: Deployment) {
+  const [id = ''] = idsOf(file);
+  const key = deployments
+    .map(({ processDefinition: process, decisionRequirements: decisions, form }) =>
+      (process ?? decisions ?? form)?.resourceName === file.name
+        ? (process?.processDefinitionKey ?? decisions?.decisionRequirementsKey ?? form?.formKey)
+        : undefined,
+    )
+    .find(Boolean);
+  return key && mayRead(file.kind, id) ? linkOfVersion(file.kind, key) : to('editor');
+}
+
+async function deploy(files: ModelFile[]) {
+  const [first] = files as [ModelFile];
+  const body = new FormData();
+  for (const file of files) body.append('resources', new Blob([bytesOf(file)]), file.name);
+  body.append('tenantId', first.tenantId);
+  const deployment = await call<Deployment>('POST', 'deployments', { body });
+  // Another tab may have changed a draft meanwhile.
+  const finished = files.filter(({ id, text }) => (findDraft(id)?.text ?? text) === text);
+  if (finished.includes(first)) go(linkAfter(first, deployment), true);
+  for (const { id } of finished) discardDraft(id);
+  if (!deployment.warnings?.length) return notify(outcome(files, deployment));
+  show(
+    <Dialog title="Deployed with warnings" wide>
+      <p class="user-text">{outcome(files, deployment)}</p>
+      <DeploymentWarnings deployment={deployment} />
+    </Dialog>,
+  );
+}
+
+/** The first file is the open one. The others are deployed if the user selects them. */
+export function DeployDialog({ files }: { files: ModelFile[] }) {
+  const [first, ...others] = files as [ModelFile, ...ModelFile[]];
+  const [chosen, setChosen] = useState([first]);
+  const [known, setKnown] = useState<Map<ModelFile, Succession[]>>();
+  const [failure, setFailure] = useState<unknown>();
+  async function look() {
+    const now = new Map(await Promise.all(files.map(async (file) => [file, await successionsOf(file)] as const)));
+    setKnown(now);
+    return now;
+  }
+  useLayoutEffect(() => void look().catch(setFailure), []);
+
+  async function confirm() {
+    const now = await look();
+    if (chosen.some((file) => latestKeys(now.get(file)) !== latestKeys(known?.get(file))))
+      throw new Error('The deployed versions have just changed. Review them, and deploy again.');
+    await deploy(chosen);
+  }
+
+  const lossOf = (file: ModelFile) => isChanged(file) && file.loss;
+  const isRisky = chosen.some((file) => lossOf(file) || known?.get(file)?.some((one) => one.state === 'outdated'));
+  const facts = (file: ModelFile) => (
+    <>
+      {known?.get(file)?.map((one) => (
+        <p key={one.id} class={`user-text ${one.state === 'outdated' ? 'problem' : 'quiet'}`}>
+          {describe(file, one)}
+        </p>
+      ))}
+      {lossOf(file) && <p class="problem user-text">{file.loss}</p>}
+    </>
+  );
+  return (
+    <Dialog
+      title={`Deploy ${first.name}${user().tenants.length > 1 ? ` to tenant ${first.tenantId}` : ''}`}
+      confirm={isRisky ? 'Deploy anyway' : 'Deploy'}
+      danger={isRisky}
+      disabled={!known}
+      onConfirm={confirm}
+    >
+      {failure ? <p class="problem user-text">{explain(failure)}</p> : known ? <div>{facts(first)}</div> : <Loading />}
+      {others.length > 0 && (
+        <fieldset class="editor-others">
+          <legend>Deploy other drafts with it</legend>
+          {others.map((file) => (
+            <div key={file.id}>
+              <Field label={file.name} inline>
+                <input
+                  type="checkbox"
+                  checked={chosen.includes(file)}
+                  onChange={() =>
+                    setChosen(chosen.includes(file) ? chosen.filter((one) => one !== file) : [...chosen, file])
+                  }
+                />
+              </Field>
+              {chosen.includes(file) && facts(file)}
+            </div>
+          ))}
+        </fieldset>
+      )}
+    </Dialog>
+  );
+}

@@ -1,0 +1,82 @@
+// Creates a file: in the folder of `skep dev`, or else as a draft.
+import { useRef, useState } from 'preact/hooks';
+import { go, to } from '../../app/address';
+import type { Kind } from '../../editor/editing';
+import { close, Dialog } from '../../ui/Dialog';
+import { Field } from '../../ui/Field';
+import { chosenTenant, TenantChoice } from '../../ui/TenantChoice';
+import { keepDraft, randomId } from './drafts';
+import { type Content, fromText } from './encoding';
+import { ALL_KINDS, KINDS, linkOf } from './file';
+import { listing, writeFile } from './folder';
+import { EDITORS } from './parts';
+
+/** Gives the link that opens it. A file of the folder is never replaced. */
+export async function addFile(kind: Kind, name: string, content: Content) {
+  if (listing.get()) {
+    await writeFile(name, content, null);
+    return to('editor', { file: name });
+  }
+  const file = { id: randomId(), kind, name, tenantId: chosenTenant(), text: content.text, base: content };
+  keepDraft(file);
+  return linkOf(file);
+}
+
+/** `Prüfe Order 2` as `prufe-order-2`. */
+const idFor = (name: string) =>
+  name
+    .normalize('NFD')
+    .replace(/\p{M}/gu, '')
+    .toLowerCase()
+    .replace(/[^a-z0-9]+/g, '-')
+    .replace(/^[^a-z]+|-$/g, '');
+
+/** With `onCancel`, the address has opened the dialog, and the new file takes its place in the history. */
+export function NewFile({ kind: first, onCancel }: { kind: Kind; onCancel?: () => void }) {
+  const [kind, setKind] = useState(first);
+  const [name, setName] = useState('');
+  const [ownId, setOwnId] = useState<string>();
+  const isCreated = useRef(false);
+  const id = ownId ?? idFor(name);
+
+  async function create() {
+    const { default: empty } = await EDITORS[kind]!.empty();
+    go(await addFile(kind, `${id}.${kind}`, fromText(empty(id, name.trim()))), !!onCancel);
+    isCreated.current = true;
+  }
+
+  return (
+    <Dialog
+      title={`New ${KINDS[kind].label.toLowerCase()}`}
+      confirm="Create"
+      onConfirm={create}
+      onClose={() => (onCancel ? isCreated.current || onCancel() : close())}
+    >
+      <Field label="Name">
+        <input required autocomplete="off" value={name} onInput={(event) => setName(event.currentTarget.value)} />
+      </Field>
+      <Field label="Type">
+        <select value={kind} onChange={(event) => setKind(event.currentTarget.value as Kind)}>
+          {ALL_KINDS.map((one) => (
+            <option key={one} value={one}>
+              {KINDS[one].label}
+            </option>
+          ))}
+        </select>
+      </Field>
+      <Field label="ID" hint={`Programs and other models refer to it. The file is named ${id || 'ID'}.${kind}.`}>
+        <input
+          required
+          class="mono"
+          autocomplete="off"
+          maxLength={200}
+          pattern="[A-Za-z_][\w.\-]*"
+          title="Start with a letter, and use letters, digits, dots, hyphens and underscores."
+          value={id}
+          onInput={(event) => setOwnId(event.currentTarget.value)}
+        />
+      </Field>
+      {!listing.get() && <TenantChoice />}
+    </Dialog>
+  );
+}

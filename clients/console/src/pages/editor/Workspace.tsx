@@ -1,0 +1,124 @@
+// An open file: the bar, its editor, and the panels.
+import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { useTitle } from '../../app/title';
+import type { Editing, EditorProps, Folder } from '../../editor/editing';
+import { discardDraft, findDraft, keepDraft } from './drafts';
+import { Drawer } from './Drawer';
+import { EditorBar } from './EditorBar';
+import { fromText } from './encoding';
+import { bytesOf, isChanged, type ModelFile } from './file';
+import { writeFile } from './folder';
+import { Notices } from './Notices';
+import { Part } from './Part';
+import { EDITORS } from './parts';
+import { entryOf } from './Status';
+
+const FOLDER: Folder = { create: async ({ name, text }) => void (await writeFile(name, fromText(text), null)) };
+
+/** Text fields report their value this long after the last key, at the latest. */
+const TYPING_MS = 400;
+
+export interface OpenFile {
+  file: ModelFile;
+  /** What is wrong with the file in its editor. */
+  fault?: string;
+  /** Waits for what the user has just typed, and gives the file with it. */
+  current: () => Promise<ModelFile>;
+  /** Writes the file to the folder, in place of the content with this hash. */
+  save: (replacedHash: string | null) => Promise<void>;
+}
+
+/** Of two drafts with the same name, the newer one. */
+function othersOf(file: ModelFile, files: ModelFile[]) {
+  const related = files.filter((one) =>
+    file.folder ? one.folder : !one.folder && one.tenantId === file.tenantId && isChanged(one),
+  );
+  return related.filter((one) => one.name !== file.name && related.find(({ name }) => name === one.name) === one);
+}
+
+export function Workspace({ file, files }: { file: ModelFile; files: ModelFile[] }) {
+  const { id, kind, name, text, tenantId } = file;
+  const [modeler, onModeler] = useState<Editing['modeler']>(null);
+  const latest = useRef(file);
+  latest.current = file;
+  useTitle(name);
+
+  // Text that has not come from the editor is from outside, or from another tab, and needs a new editor.
+  const editor = useRef({ key: 0, opened: text, text, fault: '' });
+  if (editor.current.text !== text) editor.current = { key: editor.current.key + 1, opened: text, text, fault: '' };
+  const mounted = editor.current;
+  const [, redraw] = useState({});
+  const callbacks = useMemo<Pick<EditorProps, 'onChange' | 'onFault'>>(
+    () => ({
+      onChange(text) {
+        if (editor.current !== mounted || text === mounted.text) return;
+        mounted.text = text;
+        const before = findDraft(id) ?? latest.current;
+        keepDraft({ ...before, text, loss: mounted.fault || before.loss });
+      },
+      onFault(message) {
+        mounted.fault = message;
+        redraw({});
+      },
+    }),
+    [mounted],
+  );
+
+  // A draft ends when the folder has the same text, whether after an undo or a save elsewhere.
+  const inFolder = entryOf(file)?.file;
+  useLayoutEffect(() => void (inFolder?.text === text && discardDraft(id)), [inFolder, file]);
+
+  const typedAt = useRef(0);
+  async function current() {
+    const field = document.activeElement;
+    const label = modeler?.get<{ isActive(): boolean; complete(): void }>('directEditing');
+    if (label?.isActive()) label.complete();
+    // Some fields report their value only when they lose the focus.
+    if (field instanceof HTMLElement && field.closest('.editor-main')) {
+      field.blur();
+      if (field.isConnected) field.focus({ preventScroll: true });
+    }
+    await new Promise((resolve) => setTimeout(resolve, Math.max(0, typedAt.current + TYPING_MS - performance.now())));
+    return findDraft(id) ?? latest.current;
+  }
+
+  async function save(replacedHash: string | null) {
+    const saving = await current();
+    if (saving.text === saving.base.text && replacedHash === saving.folder?.hash) return;
+    const saved = await writeFile(name, { bytes: bytesOf(saving), text: saving.text }, replacedHash);
+    mounted.fault = '';
+    // The user may have continued meanwhile.
+    const typed = findDraft(id)?.text ?? saving.text;
+    if (saved && typed !== saved.text) keepDraft({ ...saved, text: typed });
+    else discardDraft(id);
+  }
+
+  const others = useStable(othersOf(file, files));
+  const draft = useMemo(() => ({ name, text }), [name, text]);
+  const otherTexts = useMemo(() => others.map(({ name, text }) => ({ name, text })), [others]);
+  const editing = useMemo<Editing>(
+    () => ({ kind, draft, tenantId, others: otherTexts, folder: file.folder ? FOLDER : null, modeler }),
+    [draft, otherTexts, modeler],
+  );
+  const open: OpenFile = { file, fault: mounted.fault || file.loss, current, save };
+  const part = EDITORS[kind];
+  return (
+    <div class="editor-workspace">
+      <EditorBar open={open} files={files} others={others} />
+      <Notices open={open} />
+      <div class="editor-main" onInputCapture={() => (typedAt.current = performance.now())}>
+        {part && (
+          <Part key={mounted.key} load={part.load} props={{ text: mounted.opened, editing, onModeler, ...callbacks }} />
+        )}
+      </div>
+      <Drawer editing={editing} />
+    </div>
+  );
+}
+
+/** The same array for as long as it has the same items. */
+function useStable<T>(items: T[]) {
+  const last = useRef(items);
+  if (items.length !== last.current.length || items.some((one, at) => one !== last.current[at])) last.current = items;
+  return last.current;
+}

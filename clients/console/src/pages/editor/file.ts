@@ -1,0 +1,64 @@
+// A file in the editor, and where it came from.
+import { to } from '../../app/address';
+import type { Kind } from '../../editor/editing';
+import { type Content, encode } from './encoding';
+
+/** The deployed version that a file was opened from. */
+export interface Version {
+  key: string;
+  number: number;
+}
+
+export interface ModelFile {
+  /** Identifies its draft. */
+  id: string;
+  kind: Kind;
+  name: string;
+  tenantId: string;
+  /** With its unsaved changes. */
+  text: string;
+  /** What the changes started from. */
+  base: Content;
+  /** For a file of `skep dev`: the folder's path, and the hash of `base`. */
+  folder?: { path: string; hash: string };
+  version?: Version;
+  /** What the editor could not keep of `base`. */
+  loss?: string;
+}
+
+export const KINDS: Record<Kind, { label: string; parameter: string }> = {
+  bpmn: { label: 'Process', parameter: 'process' },
+  dmn: { label: 'Decision', parameter: 'decision' },
+  form: { label: 'Form', parameter: 'form' },
+};
+export const ALL_KINDS = Object.keys(KINDS) as Kind[];
+
+export function kindOf(name: string) {
+  const ending = name.toLowerCase().replace(/^.*\./s, '');
+  return ending === 'xml' ? 'bpmn' : ALL_KINDS.find((kind) => kind === ending);
+}
+
+/** Whether it has content that is neither in the folder nor deployed. */
+export const isChanged = (file: ModelFile) => file.text !== file.base.text || !(file.folder ?? file.version);
+
+export const bytesOf = (file: ModelFile) => encode(file.text, file.base);
+
+export const linkOfVersion = (kind: Kind, key: string) => to('editor', { [KINDS[kind].parameter]: key });
+export const linkOf = (file: ModelFile) => to('editor', file.folder ? { file: file.name } : { draft: file.id });
+
+/** The IDs under which it is deployed: of its executable processes, its decision requirements, or its form. */
+export function idsOf({ kind, text }: ModelFile): string[] {
+  if (kind === 'form') {
+    try {
+      return [JSON.parse(text).id].filter((id) => typeof id === 'string');
+    } catch {
+      return [];
+    }
+  }
+  const all = new DOMParser()
+    .parseFromString(text, 'application/xml')
+    .getElementsByTagNameNS('*', kind === 'dmn' ? 'definitions' : 'process');
+  return [...all]
+    .filter((one) => kind === 'dmn' || /^(true|1)$/.test(one.getAttribute('isExecutable') ?? ''))
+    .map((one) => one.id);
+}
