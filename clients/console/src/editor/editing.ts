@@ -13,6 +13,8 @@ export interface TextFile {
 export interface Folder {
   /** Creates a file. Rejects with a `Problem` if it exists. */
   create: (file: TextFile) => Promise<void>;
+  /** The names of the files that have unsaved changes, the open one included. */
+  unsaved: string[];
 }
 
 /** An open file. A new object is made whenever one of its values changes. */

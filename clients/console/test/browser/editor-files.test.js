@@ -145,6 +145,29 @@ describe('in skep dev', () => {
     await shows(page, 'Theirs');
   });
 
+  test('should ask before it saves a draft that has lost a part of its file', async () => {
+    const page = await skep.edit('loss.bpmn', model('loss'));
+    await setName(page, 'Mine');
+    await hasStatus(page, 'Unsaved changes');
+    // An editor has reported the loss before the reload. The draft itself no longer shows it.
+    await page.addInitScript(() => {
+      const { getAll } = IDBObjectStore.prototype;
+      IDBObjectStore.prototype.getAll = function () {
+        const request = getAll.call(this);
+        request.onsuccess = () => request.result.forEach((draft) => (draft.loss = 'A comment is lost.'));
+        return request;
+      };
+    });
+    await page.reload();
+
+    await barButton(page, 'Save').click();
+
+    await page.getByRole('dialog').getByText('A comment is lost.').waitFor();
+    assert.equal(await skep.read('loss.bpmn'), model('loss'));
+    await confirm(page, 'Save anyway');
+    await until(async () => (await skep.read('loss.bpmn')).includes('name="Mine"'));
+  });
+
   test('should serve the folder only to the console at localhost', async () => {
     const statusOf = (headers, path = 'files') =>
       new Promise((resolve, reject) => {

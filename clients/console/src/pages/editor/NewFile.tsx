@@ -64,7 +64,7 @@ export function NewFile({ kind: first, onCancel }: { kind: Kind; onCancel?: () =
           ))}
         </select>
       </Field>
-      <Field label="ID" hint={`Programs and other models refer to it. The file is named ${id || 'ID'}.${kind}.`}>
+      <Field label="ID" hint={`The file is named ${id || 'ID'}.${kind}.`}>
         <input
           required
           class="mono"

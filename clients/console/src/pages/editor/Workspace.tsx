@@ -13,7 +13,7 @@ import { Part } from './Part';
 import { EDITORS } from './parts';
 import { entryOf } from './Status';
 
-const FOLDER: Folder = { create: async ({ name, text }) => void (await writeFile(name, fromText(text), null)) };
+const create: Folder['create'] = async ({ name, text }) => void (await writeFile(name, fromText(text), null));
 
 /** Text fields report their value this long after the last key, at the latest. */
 const TYPING_MS = 400;
@@ -96,9 +96,11 @@ export function Workspace({ file, files }: { file: ModelFile; files: ModelFile[]
   const others = useStable(othersOf(file, files));
   const draft = useMemo(() => ({ name, text }), [name, text]);
   const otherTexts = useMemo(() => others.map(({ name, text }) => ({ name, text })), [others]);
+  const unsaved = useStable([file, ...others].filter(isChanged).map((one) => one.name));
+  const folder = useMemo(() => (file.folder ? { create, unsaved } : null), [unsaved]);
   const editing = useMemo<Editing>(
-    () => ({ kind, draft, tenantId, others: otherTexts, folder: file.folder ? FOLDER : null, modeler }),
-    [draft, otherTexts, modeler],
+    () => ({ kind, draft, tenantId, others: otherTexts, folder, modeler }),
+    [draft, otherTexts, folder, modeler],
   );
   const open: OpenFile = { file, fault: mounted.fault || file.loss, current, save };
   const part = EDITORS[kind];
