@@ -4,13 +4,16 @@ import { join } from 'node:path';
 import { build } from 'esbuild';
 
 /**
- * Turns each CSS file below `src/editor` and `src/pages/editor`, with its `@import`s and fonts, into a module that exports
- * a constructed style sheet. A plain import also applies the sheet. `outputs` receives what went into the sheets.
+ * Turns each CSS file below `src/editor`, `src/pages/editor` and `src/difference`, with its `@import`s and fonts, into a
+ * module that exports a constructed style sheet. A plain import also applies the sheet. `outputs` receives what went into
+ * the sheets.
  */
 export const editorSheets = (outputs) => ({
   name: 'editor-sheets',
   setup({ initialOptions: { absWorkingDir, minify, preserveSymlinks }, onLoad }) {
-    const folders = ['src/editor/', 'src/pages/editor/'].map((folder) => join(absWorkingDir, folder));
+    const folders = ['src/editor/', 'src/pages/editor/', 'src/difference/'].map((folder) =>
+      join(absWorkingDir, folder),
+    );
     onLoad({ filter: /\.css$/ }, async ({ path, with: attributes }) => {
       if (!folders.some((folder) => path.startsWith(folder))) return undefined;
       const { metafile, outputFiles } = await build({

@@ -7,8 +7,8 @@ export type Counts = { active?: number; incidents?: number; completed?: number; 
 /** `value` is from 0 (cold) to 1 (the hottest). */
 export type Heat = { value: number; label: string };
 
-/** The part of an element in a change that is being planned. */
-export type Role = 'chosen' | 'leaving' | 'arriving';
+/** The part of an element in a change that is being planned, or in the difference between two versions. */
+export type Role = 'chosen' | 'leaving' | 'arriving' | 'added' | 'removed' | 'changed' | 'moved';
 
 /** What a diagram shows on top of the model, each by the id of an element. */
 export type Marks = {

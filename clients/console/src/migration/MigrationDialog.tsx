@@ -6,6 +6,7 @@ import type { ElementStatisticsList, MigrationPlan, ProcessDefinition } from '..
 import { useLive } from '../app/live';
 import { nameIn } from '../diagram/model';
 import { useModel } from '../diagram/models';
+import { LazyDifference } from '../difference/LazyDifference';
 import { Button } from '../ui/Button';
 import { Dialog } from '../ui/Dialog';
 import { Empty, Loading } from '../ui/Empty';
@@ -60,6 +61,7 @@ export function MigrationDialog(props: MigrationDialogProps) {
   const [targetKey, setTargetKey] = useState('');
   const [chosen, setChosen] = useState<ReadonlyMap<string, string>>(new Map());
   const [triedPlan, setTriedPlan] = useState('');
+  const [isCompared, setCompared] = useState(false);
 
   const { source, others = [] } = versions.data ?? {};
   const target = others.find((one) => one.processDefinitionKey === targetKey) ?? others[0];
@@ -113,6 +115,20 @@ export function MigrationDialog(props: MigrationDialogProps) {
             setChosen(new Map(chosen).set(sourceId, targetId));
           }}
         />
+      )}
+      {source && target && from && into && (
+        <details open={isCompared} onToggle={({ currentTarget }) => setCompared(currentTarget.open)}>
+          <summary>Changes between the versions</summary>
+          {isCompared && (
+            <LazyDifference
+              kind="bpmn"
+              before={from.xml}
+              after={into.xml}
+              titles={[titleOf(source), titleOf(target)]}
+              processIds={[from.processId, into.processId]}
+            />
+          )}
+        </details>
       )}
       {plan && instanceKey && (
         <DryRun path={`process-instances/${instanceKey}/migration`} body={plan} nameOf={nameOf} />

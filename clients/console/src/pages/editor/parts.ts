@@ -27,11 +27,11 @@ export const EDITORS: Partial<Record<Kind, EditorPart>> = {
 
 /** In the order of their tabs. */
 export const PANELS: PanelPart[] = [
-  // { name: 'Problems', kinds: ['bpmn', 'dmn', 'form'], load: () => import('../../editor/problems/ProblemsPanel') },
+  { name: 'Problems', kinds: ['bpmn', 'dmn', 'form'], load: () => import('../../editor/problems/ProblemsPanel') },
 
   // { name: 'Run', kinds: ['bpmn'], load: () => import('../../editor/run/RunPanel') },
   // { name: 'Tests', kinds: ['bpmn'], needsFolder: true, load: () => import('../../editor/coverage/CoveragePanel') },
 
-  // { name: 'Values', kinds: ['bpmn'], load: () => import('../../editor/values/ValuesPanel') },
-  // { name: 'Changes', kinds: ['bpmn'], load: () => import('../../editor/changes/ChangesPanel') },
+  { name: 'Values', kinds: ['bpmn'], load: () => import('../../editor/values/ValuesPanel') },
+  { name: 'Changes', kinds: ['bpmn', 'dmn', 'form'], load: () => import('../../editor/changes/ChangesPanel') },
 ];
