@@ -55,7 +55,7 @@ describe('in skep dev', () => {
     await barButton(page, 'New').click();
     await page.getByRole('dialog').getByLabel('Name').fill('First steps');
     await confirm(page, 'Create');
-    await page.getByText('the folder already has this file').waitFor();
+    await page.getByText("The folder already has a file 'first-steps.bpmn'").waitFor();
     await expectAccessible(page);
     await screenshots(page, 'editor-new');
     await confirm(page, 'Cancel');
@@ -127,7 +127,7 @@ describe('in skep dev', () => {
 
     await barButton(page, 'Save').click();
 
-    await page.getByText("'both.bpmn' as it was opened, but it has been changed").waitFor();
+    await page.getByText("'both.bpmn' was not saved, because it has been changed").waitFor();
     assert.equal(await skep.read('both.bpmn'), model('both', 'Theirs'));
     await page.unroute('**/v2/dev/files');
     await page.reload();

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { deploy, expectAccessible, screenshots, until } from '../support/console.js';
 import { BOXED, pricing, UNUSUAL } from '../support/decisions.js';
-import { draftText, useEditor } from '../support/editor.js';
+import { draftText, newFile, useEditor } from '../support/editor.js';
 import { form, INPUTS, UNUSUAL_FORM } from '../support/forms.js';
 import { lostInJson, lostInXml } from '../support/losses.js';
 
@@ -27,7 +27,8 @@ async function expectWatermark(page) {
 }
 
 test('should open a new decision at its table, and deploy a rule that was typed last', async () => {
-  const page = await skep.open('#/editor?new=dmn');
+  const page = await skep.open('#/editor');
+  await newFile(page, 'dmn', 'New');
   await ready(page);
   const empty = await draftText(page);
   const { deployments } = await deploy(skep.broker, { 'new.dmn': empty });
@@ -115,7 +116,8 @@ test('should name what it cannot show or keep', async () => {
 });
 
 test('should drag a field into a new form, and preview it', async () => {
-  const page = await skep.open('#/editor?new=form');
+  const page = await skep.open('#/editor');
+  await newFile(page, 'form', 'New');
   await ready(page);
   await deploy(skep.broker, { 'new.form': await draftText(page) });
 

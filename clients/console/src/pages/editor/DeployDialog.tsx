@@ -17,7 +17,7 @@ import { bytesOf, idsOf, isChanged, linkOfVersion, type ModelFile } from './file
 
 function describe(file: ModelFile, { id, state, latest }: Succession) {
   if (state === 'unknown') return `You are not permitted to see whether ${id} has a newer version.`;
-  if (!latest) return `${id} is new.`;
+  if (!latest) return `This will be the first version of ${id}.`;
   if (state === 'current') return `The latest version of ${id} is ${latest.version}.`;
   const by = latest.deployedBy ? ` by ${latest.deployedBy}` : '';
   const deployed = latest.deploymentTime ? `, deployed${by} at ${when(latest.deploymentTime)}` : '';

@@ -40,7 +40,7 @@ export function NewFile({ kind: first, onCancel }: { kind: Kind; onCancel?: () =
   const id = ownId ?? idFor(name);
 
   async function create() {
-    const { default: empty } = await EDITORS[kind]!.empty();
+    const { default: empty } = await EDITORS[kind].empty();
     go(await addFile(kind, `${id}.${kind}`, fromText(empty(id, name.trim()))), !!onCancel);
     isCreated.current = true;
   }

@@ -103,15 +103,17 @@ export function Workspace({ file, files }: { file: ModelFile; files: ModelFile[]
     [draft, otherTexts, folder, modeler],
   );
   const open: OpenFile = { file, fault: mounted.fault || file.loss, current, save };
-  const part = EDITORS[kind];
+
   return (
     <div class="editor-workspace">
       <EditorBar open={open} files={files} others={others} />
       <Notices open={open} />
       <div class="editor-main" onInputCapture={() => (typedAt.current = performance.now())}>
-        {part && (
-          <Part key={mounted.key} load={part.load} props={{ text: mounted.opened, editing, onModeler, ...callbacks }} />
-        )}
+        <Part
+          key={mounted.key}
+          load={EDITORS[kind].load}
+          props={{ text: mounted.opened, editing, onModeler, ...callbacks }}
+        />
       </div>
       <Drawer editing={editing} />
     </div>

@@ -19,7 +19,7 @@ export interface PanelPart {
   load: Load<PanelProps>;
 }
 
-export const EDITORS: Partial<Record<Kind, EditorPart>> = {
+export const EDITORS: Record<Kind, EditorPart> = {
   bpmn: { load: () => import('../../editor/bpmn/BpmnEditor'), empty: () => import('../../editor/bpmn/empty') },
   dmn: { load: () => import('../../editor/dmn/DmnEditor'), empty: () => import('../../editor/dmn/empty') },
   form: { load: () => import('../../editor/form/FormEditor'), empty: () => import('../../editor/form/empty') },

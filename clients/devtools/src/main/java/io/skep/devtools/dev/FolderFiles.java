@@ -90,9 +90,7 @@ final class FolderFiles implements DevFolder {
     } catch (IOException e) {
       throw failed("read", name, e);
     }
-    throw new FolderException(
-        Reason.NOT_FOUND,
-        "Expected the file '%s' in the folder, but there is none".formatted(name));
+    throw new FolderException(Reason.NOT_FOUND, "The folder has no file '%s'.".formatted(name));
   }
 
   /// Synchronized, so that of two saves that replace the same content, only one succeeds.
@@ -162,14 +160,13 @@ final class FolderFiles implements DevFolder {
     if (expected == null) throw exists(name);
     throw new FolderException(
         Reason.CHANGED,
-        "Expected to replace '%s' as it was opened, but it has been %s"
+        "'%s' was not saved, because it has been %s outside the editor."
             .formatted(name, actual == null ? "deleted" : "changed"));
   }
 
   private static FolderException exists(String name) {
     return new FolderException(
-        Reason.CHANGED,
-        "Expected to create '%s', but the folder already has this file".formatted(name));
+        Reason.CHANGED, "The folder already has a file '%s'. Choose another name.".formatted(name));
   }
 
   private static @Nullable String hashOf(Path file, String name) throws IOException {
@@ -192,8 +189,8 @@ final class FolderFiles implements DevFolder {
     if (content.length > MAX_FILE_BYTES)
       throw new FolderException(
           Reason.TOO_LARGE,
-          "Expected a file of at most %d MB, but '%s' is larger"
-              .formatted(MAX_FILE_BYTES / 1_000_000, name));
+          "'%s' is too large. The editor takes files of at most %d MB."
+              .formatted(name, MAX_FILE_BYTES / 1_000_000));
   }
 
   static String hash(byte[] content) {
@@ -206,7 +203,6 @@ final class FolderFiles implements DevFolder {
 
   private static FolderException failed(String verb, String name, IOException cause) {
     return new FolderException(
-        Reason.FAILED,
-        "Expected to %s '%s', but %s".formatted(verb, name, ClientException.reason(cause)));
+        Reason.FAILED, "Cannot %s '%s': %s".formatted(verb, name, ClientException.reason(cause)));
   }
 }

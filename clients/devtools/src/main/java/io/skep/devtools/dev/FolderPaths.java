@@ -66,9 +66,10 @@ final class FolderPaths {
   }
 
   private static void checkWatched(Path root, Path file, String name) {
-    if (!file.startsWith(root) || file.equals(root)) throw invalid(name, "leads outside of it");
+    if (!file.startsWith(root) || file.equals(root))
+      throw invalid(name, "leads outside the folder");
     if (!ModelFolder.isModel(file) && !ScenarioFiles.isScenario(file))
-      throw invalid(name, "is another kind of file");
+      throw invalid(name, "is neither a model nor a scenario");
     Path inner = root;
     for (Path part : root.relativize(file)) {
       inner = inner.resolve(part);
@@ -78,7 +79,6 @@ final class FolderPaths {
 
   private static FolderException invalid(String name, String why) {
     return new FolderException(
-        Reason.INVALID_NAME,
-        "Expected a model or scenario in the folder, but '%s' %s".formatted(name, why));
+        Reason.INVALID_NAME, "The editor cannot use '%s', because it %s.".formatted(name, why));
   }
 }
