@@ -68,4 +68,17 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <!-- The process, form and scenarios that `skep init` creates. -->
+      <resource>
+        <directory>../../examples/expense</directory>
+        <targetPath>io/skep/devtools/init</targetPath>
+      </resource>
+    </resources>
+  </build>
 </project>

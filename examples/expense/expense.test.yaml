@@ -1,4 +1,4 @@
-# Run these scenarios with: skep test examples/expense
+# To run these scenarios, run `skep test` in this directory.
 process: expense
 variables: {employee: Ada}
 workers:

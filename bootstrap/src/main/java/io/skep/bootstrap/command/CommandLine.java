@@ -51,11 +51,10 @@ public record CommandLine(Task task, Role role, List<Path> configFiles, List<Str
         user, bench          Prints an entry for the users file, or runs a load test
         login, logout        Signs in at the identity provider, or signs out
         version, completion  Shows the version, or prints a completion script for bash and zsh
-        help [NOUN] [VERB]   Shows the verbs of a noun, or the options of a command
+        help [NOUN] [VERB]   Shows the verbs of a noun, or the options of a command, like --help or -h
 
       Options:
         --config FILE        Configuration of a server. Clients take --address URL and --json instead
-        --help, -h           Show the help of any command
       """;
 
   private static final String RESTORE_HELP =

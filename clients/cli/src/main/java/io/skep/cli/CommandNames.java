@@ -13,6 +13,10 @@ public final class CommandNames {
   private static final List<CommandEntry> ALL =
       List.of(
           command(
+              "init",
+              "io.skep.devtools.init.Init",
+              "Creates a project with a process, a form, scenarios and a worker"),
+          command(
               "check",
               "io.skep.devtools.check.Check",
               "Checks models for errors and deadlocks, without a broker"),

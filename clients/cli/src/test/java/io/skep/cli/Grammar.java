@@ -12,6 +12,7 @@ import picocli.CommandLine.Model.OptionSpec;
 final class Grammar {
   static final Set<String> TOP_LEVEL =
       Set.of(
+          "init",
           "check",
           "test",
           "dev",
