@@ -7,6 +7,7 @@ import io.skep.adapter.grpc.GatewayApiServer;
 import io.skep.adapter.http.MonitoringSettings;
 import io.skep.adapter.raft.StartGate;
 import io.skep.adapter.rest.RestServer;
+import io.skep.adapter.rest.console.ConsoleRoutes;
 import io.skep.bootstrap.command.RestoreAtStart;
 import io.skep.bootstrap.security.CertificateWatch;
 import io.skep.bootstrap.system.LoggedOperatorLog;
@@ -16,6 +17,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// A broker or a gateway that can be started and stopped once.
 ///
@@ -84,7 +86,11 @@ record Process(Steps steps, NodeStatus status, Supplier<Banner> banner, Runnable
     return new Process(
         steps,
         broker.status(),
-        () -> Banner.of(config, config.gatewayEnabled() && broker.rest().get().isRunning()),
+        () ->
+            Banner.of(
+                config,
+                config.gatewayEnabled() ? portOf(broker.rest().get()) : null,
+                ConsoleRoutes.isBundled()),
         new WarmUp(broker.reader(), isAlone(config))::start);
   }
 
@@ -117,7 +123,14 @@ record Process(Steps steps, NodeStatus status, Supplier<Banner> banner, Runnable
     if (config.connectors() != null)
       ConnectorSteps.add(steps, config, gateway, () -> portsOf(gateway.rest()));
     return new Process(
-        steps, gateway.status(), () -> Banner.of(config, gateway.rest().isRunning()), () -> {});
+        steps,
+        gateway.status(),
+        () -> Banner.of(config, portOf(gateway.rest()), ConsoleRoutes.isBundled()),
+        () -> {});
+  }
+
+  private static @Nullable Integer portOf(RestServer rest) {
+    return rest.isRunning() ? rest.port() : null;
   }
 
   private static List<Integer> portsOf(RestServer rest) {

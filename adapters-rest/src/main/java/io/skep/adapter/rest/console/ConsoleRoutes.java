@@ -81,6 +81,11 @@ public final class ConsoleRoutes implements RouteTable.Source {
     policy = PagePolicy.of(formHosts);
   }
 
+  /// Whether the build includes the console, which needs Node.js.
+  public static boolean isBundled() {
+    return ConsoleRoutes.class.getResource("/console/index.html") != null;
+  }
+
   @Override
   public void addTo(RouteTable table) {
     table
