@@ -84,7 +84,7 @@ async function confirm(page, verb, count) {
 
 test('should say what to do while nothing is deployed', async () => {
   const page = await open('#/');
-  await page.getByText('Nothing is running').waitFor();
+  await page.getByText('No process is deployed').waitFor();
 
   await page.getByRole('link', { name: /running/ }).click();
 

@@ -5,6 +5,8 @@ import type { ProcessInstance, ProcessStatistics, Topology } from '../../api/typ
 import { to } from '../../app/address';
 import { mayOpen } from '../../app/entrance';
 import { useLive, useNow } from '../../app/live';
+import { READ_PROCESS } from '../../app/needs';
+import { may } from '../../app/user';
 import { OfTenant } from '../../ui/Exact';
 import { count, counted, lasted } from '../../ui/format';
 import { PageHead } from '../../ui/Page';
@@ -40,6 +42,7 @@ export default function OverviewPage() {
     [],
     { concerns: about('user-tasks', 'jobs') },
   ).data?.page;
+  const FirstSteps = useFirstSteps(processes?.length === 0 && latest.data?.items.length === 0);
   const stopped = processes?.reduce((sum, one) => sum + one.activeInstancesWithIncidentCount, 0);
   const running = processes?.reduce((sum, one) => sum + runningIn(one), 0);
   return (
@@ -58,10 +61,24 @@ export default function OverviewPage() {
         )}
       </div>
       {processes && <Attention />}
-      <RunningProcesses processes={processes} />
+      {FirstSteps ? <FirstSteps /> : <RunningProcesses processes={processes} />}
       <StartedLast items={latest.data?.items ?? []} />
     </>
   );
+}
+
+/** The component for a cluster without any process; undefined for all others. */
+function useFirstSteps(hasNoInstance: boolean) {
+  const { data } = useLive(
+    async (signal) => {
+      if (!hasNoInstance || !may(READ_PROCESS, '*')) return undefined;
+      const { items } = await search('process-definitions', { limit: 1, signal });
+      return items.length ? undefined : { FirstSteps: (await import('./FirstSteps')).default };
+    },
+    [hasNoInstance],
+    { concerns: about('process-definitions') },
+  );
+  return data?.FirstSteps;
 }
 
 interface FigureProps {
