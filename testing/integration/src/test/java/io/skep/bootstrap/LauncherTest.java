@@ -1,5 +1,6 @@
 package io.skep.bootstrap;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -39,6 +40,24 @@ class LauncherTest {
     Path jdk = Files.createDirectories(directory.resolve("jdk/bin"));
     install("java", jdk, "#!/bin/sh\nprintf '%s\\n' \"$@\"\n");
     Files.writeString(jdk.resolveSibling("release"), "JAVA_VERSION=\"25.0.1\"\n");
+  }
+
+  @Test
+  void shouldPreferItsOwnRuntimeToJavaHome() throws Exception {
+    // given
+    Path runtime = Files.createDirectories(directory.resolve("skep/runtime/bin"));
+    install("java", runtime, "#!/bin/sh\n");
+    var findJava = new ProcessBuilder(bin.resolve("find-java").toString());
+    findJava.environment().put("JAVA_HOME", directory.resolve("jdk").toString());
+
+    // when
+    String found;
+    try (var output = findJava.start().inputReader(UTF_8)) {
+      found = output.readLine();
+    }
+
+    // then
+    assertEquals(runtime.toRealPath().resolve("java").toString(), found);
   }
 
   private static void install(String name, Path where, String text) throws IOException {
