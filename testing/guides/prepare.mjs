@@ -61,3 +61,6 @@ await project(
 );
 
 await project('node', { 'worker.mjs': blocks(workers, 'js')[0] }, inline(workers, 'npm install'));
+
+// The first build compiles Go's standard library, which takes minutes on a busy machine.
+await run('go build -o /dev/null worker.go', join(HOME, 'examples/workers'));
