@@ -1,4 +1,4 @@
-// What the console offers while nothing is deployed. The tests run in order: the last ones deploy the example.
+// What the console offers while nothing is deployed. The tests run in order: the third deploys the example.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { expectAccessible, screenshots, useConsole } from '../support/console.js';
@@ -22,6 +22,8 @@ test('should open the editor with a new process', async () => {
 
   await page.getByRole('link', { name: 'Draw a process' }).click();
 
+  await page.getByRole('dialog').getByLabel('Name').fill('Order');
+  await page.getByRole('dialog').getByRole('button', { name: 'Create' }).click();
   await page.locator('.djs-palette').waitFor();
 });
 
