@@ -58,7 +58,7 @@ test('should edit the diagram, a table and an expression of one file', async () 
   await page.locator('.djs-direct-editing-content').fill('Postage');
   assert.match(await draftText(page), /id="shipping" name="Postage"/);
 
-  await button(page, 'Discount').click();
+  await page.locator('[data-container-id=discount] .drill-down-overlay button').click();
   await page.locator('th.input-cell').first().dblclick();
   await typeInto(page, page.locator('.context-menu .literal-expression'), 'amount + 100');
   assert.match(await draftText(page), /<text>amount \+ 100</);
@@ -101,7 +101,9 @@ test('should name what it cannot show or keep', async () => {
     .replace(/<dmndi:DMNDI>.*<\/dmndi:DMNDI>/s, '');
   const page = await skep.edit('old.dmn', old);
   await page.getByText('If you change it, it is saved as DMN 1.3').waitFor();
-  await page.locator('#bio-properties-panel-name').fill('Newer');
+  await page.locator('#bio-properties-panel-name').selectText();
+  await page.keyboard.type('New prices');
+  assert.match(await draftText(page), / name="New prices"/);
   await deploy(skep.broker, { 'old.dmn': await draftText(page) });
   assert.equal(await evaluate('price', { amount: 50, customer: { kind: 'guest' } }), '50');
 
@@ -126,11 +128,12 @@ test('should drag a field into a new form, and preview it', async () => {
   await page.mouse.down();
   await page.mouse.move(heading.x + 200, heading.y + heading.height + 40, { steps: 5 });
   await page.mouse.up();
-  await page.locator('[data-entry-id=key] input').fill('city');
+  await page.locator('[data-entry-id=key] input').selectText();
+  await page.keyboard.type('home.city');
   await page.locator('[data-entry-id=label] .cm-content').fill('City');
 
   const saved = await draftText(page);
-  assert.match(saved, /"label": "City",[^]*"key": "city"/);
+  assert.match(saved, /"label": "City",[^]*"key": "home.city"/);
   await deploy(skep.broker, { 'new.form': saved });
   await expectWatermark(page);
   await expectAccessible(page);
