@@ -38,6 +38,8 @@ function filesOf(ending) {
 /** `change` makes a change in the open file. `check` lists the differences, apart from that change. */
 async function saveAll(context, ending, change, check) {
   const page = await skep.open('#/editor');
+  // The Problems tab would check each file together with all earlier ones.
+  await page.route('**/v2/drafts/check', (route) => route.abort());
   const faults = [];
   let count = 0;
   for (const [name, text] of filesOf(ending)) {
