@@ -4,7 +4,7 @@ import { rename, rm, stat, symlink } from 'node:fs/promises';
 import { request } from 'node:http';
 import { describe, test } from 'node:test';
 import { deploy, expectAccessible, PASSWORD, screenshots, until } from '../support/console.js';
-import { barButton, draftText, hasStatus, newFile, opened, openFile, useEditor } from '../support/editor.js';
+import { barButton, draftText, hasStatus, newFile, opened, openFile, showPanel, useEditor } from '../support/editor.js';
 import { bpmn, part, service } from '../support/models.js';
 
 const model = (id, name = 'Pack') =>
@@ -135,6 +135,12 @@ describe('in skep dev', () => {
     await shows(page, 'Mine');
     await expectAccessible(page, { exclude: ['.editor-main'] });
     await screenshots(page, 'editor-conflict');
+    await button(page, 'Compare').click();
+    await page
+      .getByRole('dialog')
+      .getByRole('row', { name: /Theirs\s+Mine/ })
+      .waitFor();
+    await confirm(page, 'Close');
     await button(page, 'Overwrite the file').click();
     await hasStatus(page, 'Saved and deployed');
     assert.match(await skep.read('both.bpmn'), /name="Mine"/);
@@ -211,6 +217,10 @@ describe('on a cluster', () => {
     await confirm(page, 'Deploy');
 
     await page.getByText(/order is 2, deployed by admin .* based on version 1/).waitFor();
+    await page
+      .getByRole('dialog')
+      .getByRole('row', { name: /Theirs\s+Mine/ })
+      .waitFor();
     await page.getByRole('dialog').getByLabel('other.bpmn').check();
     await screenshots(page, 'editor-deploy');
     await expectAccessible(page);
@@ -248,6 +258,23 @@ describe('on a cluster', () => {
     await page.getByLabel('Password').fill(PASSWORD);
     await button(page, 'Sign in').click();
     await page.getByText('No drafts').waitFor();
+  });
+
+  test('should resize and hide the drawer', async () => {
+    const page = await skep.edit('drawer.bpmn', model('drawer'), { user: 'ada' });
+    const panel = await showPanel(page, 'Problems');
+    const handle = page.getByRole('separator', { name: 'Height of the panel' });
+    const { x, y } = await handle.boundingBox();
+
+    await page.mouse.move(x + 300, y + 4);
+    await page.mouse.down();
+    await page.mouse.move(x + 300, y + 4 - 100);
+    await page.mouse.up();
+    await handle.press('ArrowDown');
+
+    await until(async () => (await panel.boundingBox()).height === 260 + 100 - 40);
+    await button(page, 'Hide panel').click();
+    await panel.waitFor({ state: 'hidden' });
   });
 
   test('should say when the browser cannot store a draft', async () => {

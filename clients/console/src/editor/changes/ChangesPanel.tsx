@@ -11,7 +11,7 @@ import { Field } from '../../ui/Field';
 import { when } from '../../ui/format';
 import { addMarkers, selectElement } from '../canvas';
 import type { Editing, PanelProps } from '../editing';
-import { NoVersion } from './ChangeSummary';
+import { NoVersion } from './NoVersion';
 import { ReplayDialog } from './ReplayDialog';
 import { replayOf, useVersions } from './versions';
 

@@ -5,6 +5,7 @@ import type { Deployment } from '../../api/types';
 import { go, to } from '../../app/address';
 import { notify } from '../../app/notice';
 import { user } from '../../app/user';
+import { LazyDifference } from '../../difference/LazyDifference';
 import { Dialog, show } from '../../ui/Dialog';
 import { Loading } from '../../ui/Empty';
 import { Field } from '../../ui/Field';
@@ -79,6 +80,7 @@ export function DeployDialog({ files }: { files: ModelFile[] }) {
     await deploy(chosen);
   }
 
+  const compared = known?.get(first)?.find((one) => one.latest);
   const lossOf = (file: ModelFile) => isChanged(file) && file.loss;
   const isRisky = chosen.some((file) => lossOf(file) || known?.get(file)?.some((one) => one.state === 'outdated'));
   const facts = (file: ModelFile) => (
@@ -96,10 +98,19 @@ export function DeployDialog({ files }: { files: ModelFile[] }) {
       title={`Deploy ${first.name}${user().tenants.length > 1 ? ` to tenant ${first.tenantId}` : ''}`}
       confirm={isRisky ? 'Deploy anyway' : 'Deploy'}
       danger={isRisky}
+      wide={!!compared}
       disabled={!known}
       onConfirm={confirm}
     >
       {failure ? <p class="problem user-text">{explain(failure)}</p> : known ? <div>{facts(first)}</div> : <Loading />}
+      {compared?.latest && compared.latestText && (
+        <LazyDifference
+          kind={first.kind}
+          before={compared.latestText}
+          after={first.text}
+          titles={[`Version ${compared.latest.version}`, 'Draft']}
+        />
+      )}
       {others.length > 0 && (
         <fieldset class="editor-others">
           <legend>Deploy other drafts with it</legend>

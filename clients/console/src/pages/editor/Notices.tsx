@@ -2,7 +2,9 @@
 import type { ComponentChildren } from 'preact';
 import { useCommand } from '../../app/command';
 import { useStore } from '../../app/store';
+import { LazyDifference } from '../../difference/LazyDifference';
 import { Button } from '../../ui/Button';
+import { Dialog, show } from '../../ui/Dialog';
 import { Actions } from '../../ui/Page';
 import { chooseDraft, discardDraft, unstored } from './drafts';
 import type { ModelFile } from './file';
@@ -23,14 +25,22 @@ const Choice = ({ text, children }: { text: string; children: ComponentChildren 
   </div>
 );
 
+const Comparison = ({ theirs, mine }: { theirs: ModelFile; mine: ModelFile }) => (
+  <Dialog title={`What overwriting ${mine.name} would change`} wide>
+    <LazyDifference kind={mine.kind} before={theirs.text} after={mine.text} titles={['In the folder', 'Your draft']} />
+  </Dialog>
+);
+
 function Conflict({ open: { file, save } }: { open: OpenFile }) {
   const { run, busy } = useCommand();
   const entry = entryOf(file);
+  const theirs = entry?.file;
   const what = entry ? 'changed' : renamed.has(file.name) ? `renamed to ${renamed.get(file.name)}` : 'deleted';
   return (
     <Choice
       text={`${file.name} was ${what} outside the editor, and you have unsaved changes. To keep both, download yours first.`}
     >
+      {theirs && <Button onClick={() => show(<Comparison theirs={theirs} mine={file} />)}>Compare</Button>}
       <Button onClick={() => discardDraft(file.id)}>Discard my changes</Button>
       <Button busy={busy} onClick={() => run('', () => save(entry?.hash ?? null))}>
         {entry ? 'Overwrite the file' : 'Create the file again'}

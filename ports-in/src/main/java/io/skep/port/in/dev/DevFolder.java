@@ -27,6 +27,8 @@ public interface DevFolder {
   /// @param problem why it cannot be read; `null` if it can
   record Entry(String name, @Nullable String hash, @Nullable String problem, Status status) {}
 
+  /// The models of the folder.
+  ///
   /// @param path the folder's absolute path
   /// @param models sorted by name
   /// @param rejection why the last deployment failed; `null` if it did not
