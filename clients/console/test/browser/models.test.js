@@ -4,6 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { deploy, useConsole } from '../support/console.js';
+import { decodeXml } from '../support/models.js';
 
 const folder = process.env.MODELS;
 const skep = folder && useConsole();
@@ -30,12 +31,6 @@ function brokenLabels(diagram) {
   });
 }
 
-function decode(bytes) {
-  const declared = /^<\?xml[^>]*encoding=["']([^"']+)/.exec(bytes.toString('latin1', 0, 100))?.[1];
-  const marked = { fffe: 'utf-16le', feff: 'utf-16be' }[bytes.toString('hex', 0, 2)];
-  return new TextDecoder(marked ?? declared ?? 'utf-8').decode(bytes);
-}
-
 test('should draw every model that has a diagram', { skip: !folder && 'MODELS names no folder' }, async (context) => {
   const names = readdirSync(folder, { recursive: true }).filter((name) => name.endsWith('.bpmn'));
   const page = await skep.open('#/instance/0');
@@ -50,7 +45,7 @@ test('should draw every model that has a diagram', { skip: !folder && 'MODELS na
 
   for (const name of names.sort()) {
     const bytes = readFileSync(join(folder, name));
-    const xml = decode(bytes);
+    const xml = decodeXml(bytes);
     const shapes = await parser.evaluate(shapesIn, xml);
     const processes = shapes?.filter(([, ids]) => ids.length) ?? [];
     if (!processes.length) {

@@ -29,12 +29,16 @@ export async function choose(page, menu, name) {
 /** The text of the draft, once it contains this part. */
 export const draftWith = (page, part) => until(async () => [await draftText(page)].find((text) => text.includes(part)));
 
-/** Moves all elements down, which changes nothing but the layout. */
-export async function moveAll(page) {
+/** Moves all elements down, which changes nothing but the layout. Lanes cannot be selected for that, and follow their pool. */
+export async function moveAll(page, laneIds = []) {
   await tool(page, 'Fit').waitFor();
   await page.locator('.bpmn-editor .djs-container > svg').focus();
   await page.keyboard.press('Control+a');
-  await page.keyboard.press('Shift+ArrowDown');
+  for (const id of laneIds)
+    await shape(page, id).evaluateAll((lanes) =>
+      lanes[0]?.dispatchEvent(new MouseEvent('click', { bubbles: true, shiftKey: true })),
+    );
+  await page.keyboard.press('ArrowDown');
   await tool(page, 'Undo').and(page.locator(':enabled')).waitFor();
 }
 
@@ -54,10 +58,12 @@ export function difference([before, after]) {
         const name = `{${child.namespaceURI}}${child.localName}`;
         // The shapes of a collapsed subprocess move to a diagram of their own.
         const shown = /^BPMN(Shape|Edge)$/.test(child.localName) && child.getAttribute('bpmnElement');
-        const own = shown ? `layout ${name} of ${shown}` : `${path}/${name}${child.id && `#${child.id}`}`;
+        // Annotations belong to the pool or to the collaboration, depending on how they were moved.
+        const parent = /^(textAnnotation|association|group)$/.test(child.localName) ? '' : path;
+        const own = shown ? `layout ${name} of ${shown}` : `${parent}/${name}${child.id && `#${child.id}`}`;
         facts.push(own);
         for (const { namespaceURI, localName, value } of child.attributes) {
-          const isPosition = child.localName === 'Bounds' && /^[xy]$/.test(localName);
+          const isPosition = child.localName === 'Bounds' && /^(x|y|width|height)$/.test(localName);
           if (!isPosition) facts.push(`${own} @{${namespaceURI}}${localName}=${JSON.stringify(value)}`);
         }
         visit(child, own);

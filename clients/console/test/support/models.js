@@ -228,3 +228,10 @@ export const PAYOUT = `<?xml version="1.0" encoding="UTF-8"?>
 <output id="o1" label="Share" name="share" typeRef="number"/><output id="o2" label="Paid by" name="by" typeRef="string"/>
 ${rule('r1', ['< 50', ''], ['1', '"voucher"'], 'Not worth a look')}${rule('r2', ['[50..5000]', '"luggage","delay"'], ['0.8', '"transfer"'], '')}${rule('r3', ['', ''], ['0.5', '"transfer"'], 'Everything else')}
 </decisionTable></decision></definitions>`;
+
+/** The text of a file, in the encoding that it declares. */
+export function decodeXml(bytes) {
+  const declared = /^<\?xml[^>]*encoding=["']([^"']+)/.exec(bytes.toString('latin1', 0, 100))?.[1];
+  const marked = { fffe: 'utf-16le', feff: 'utf-16be' }[bytes.toString('hex', 0, 2)];
+  return new TextDecoder(marked ?? declared ?? 'utf-8').decode(bytes);
+}

@@ -10,10 +10,12 @@ import type { EditorProps } from '../editing';
 import { useSheet } from '../useSheet';
 import sheet from './bpmn.css' with { type: 'css' };
 import { type OpenFile, openFile } from './file';
-import { createModeler, fit } from './modeler';
+import { createModeler, fit, onFailedCommand } from './modeler';
 import { Tools } from './Tools';
 
 const MOST_NAMED = 3;
+const FAILED =
+  'The editor could not complete the last change, and records no further changes. Reload the page to continue.';
 
 export default function BpmnEditor(props: EditorProps) {
   const container = useRef<HTMLDivElement>(null);
@@ -22,6 +24,8 @@ export default function BpmnEditor(props: EditorProps) {
   latest.current = props;
   const [open, setOpen] = useState<{ modeler: Modeler; file: OpenFile } | null>();
   const [hasProperties, setProperties] = useState(true);
+  const [diagram, setDiagram] = useState(0);
+  const text = useRef(props.text);
   const scheme = useStore(theme);
 
   useSheet(sheet);
@@ -31,14 +35,15 @@ export default function BpmnEditor(props: EditorProps) {
     const sizes = new ResizeObserver(() => canvas.resized());
     let isMounted = true;
     async function start() {
-      const file = await openFile(modeler, props.text);
+      const file = await openFile(modeler, text.current, diagram);
       if (!isMounted) return;
       modeler.on('commandStack.changed', () => {
         file.write().then(
-          (text) => isMounted && latest.current.onChange(text),
+          (written) => isMounted && latest.current.onChange((text.current = written)),
           (error) => isMounted && latest.current.onFault(`The last change is not in the draft. ${explain(error)}`),
         );
       });
+      onFailedCommand(modeler, () => latest.current.onFault(FAILED));
       canvas.getContainer().querySelector('svg')!.setAttribute('aria-label', 'Diagram');
       sizes.observe(container.current!);
       fit(modeler);
@@ -53,10 +58,11 @@ export default function BpmnEditor(props: EditorProps) {
     return () => {
       isMounted = false;
       sizes.disconnect();
+      setOpen(undefined);
       latest.current.onModeler(null);
       modeler.destroy();
     };
-  }, []);
+  }, [diagram]);
 
   const hidden = open?.file.hidden ?? [];
   return (
@@ -77,7 +83,21 @@ export default function BpmnEditor(props: EditorProps) {
       </div>
       <div class="diagram" data-scheme={scheme}>
         <div class="bpmn-canvas" ref={container} />
-        {open && <Tools modeler={open.modeler} hasProperties={hasProperties} onProperties={setProperties} />}
+        {open && (
+          <Tools modeler={open.modeler} hasProperties={hasProperties} onProperties={setProperties}>
+            {open.file.diagrams.length > 1 && (
+              <select
+                aria-label="Process"
+                value={diagram}
+                onChange={({ currentTarget }) => setDiagram(Number(currentTarget.value))}
+              >
+                {open.file.diagrams.map(({ index, name }) => (
+                  <option value={index}>{name}</option>
+                ))}
+              </select>
+            )}
+          </Tools>
+        )}
       </div>
       <section class="bpmn-properties" aria-label="Properties" ref={properties} hidden={!hasProperties} />
     </div>

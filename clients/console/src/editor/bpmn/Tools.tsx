@@ -1,6 +1,7 @@
 // The buttons above the diagram.
 import type Modeler from 'bpmn-js/lib/Modeler';
 import type CommandStack from 'diagram-js/lib/command/CommandStack';
+import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useState } from 'preact/hooks';
 import { zoomBy } from '../../diagram/gestures';
 import { Button } from '../../ui/Button';
@@ -19,14 +20,16 @@ interface ToolsProps {
   modeler: Modeler;
   hasProperties: boolean;
   onProperties: (isShown: boolean) => void;
+  children: ComponentChildren;
 }
 
-export function Tools({ modeler, hasProperties, onProperties }: ToolsProps) {
+export function Tools({ modeler, hasProperties, onProperties, children }: ToolsProps) {
   const commands = modeler.get<CommandStack>('commandStack');
   const [, redraw] = useState({});
   useLayoutEffect(() => void modeler.on('commandStack.changed', () => redraw({})), [modeler]);
   return (
     <div class="bpmn-tools">
+      {children}
       <Button aria-label="Undo" title="Undo (Ctrl+Z)" disabled={!commands.canUndo()} onClick={() => commands.undo()}>
         <Glyph path="M9 5L4 10l5 5M4 10h11a5 5 0 0 1 0 10h-4" />
       </Button>

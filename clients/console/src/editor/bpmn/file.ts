@@ -1,6 +1,5 @@
 // Reads a file into the modeler, and writes it back without loss.
 import type Modeler from 'bpmn-js/lib/Modeler';
-import type ElementRegistry from 'diagram-js/lib/core/ElementRegistry';
 import { type LabeledDefinitions, widenLabels } from '../../diagram/labels';
 import { withLayout } from '../../diagram/layout/layout';
 import { Omissions, parseXml } from '../omissions';
@@ -10,6 +9,8 @@ export interface OpenFile {
   /** The text as it is drawn now. It is the original text if nothing has changed. */
   write: () => Promise<string>;
   isCamunda7: boolean;
+  /** The processes and collaborations that have a diagram of their own. */
+  diagrams: { index: number; name: string }[];
   /** The names of the parts that the editor does not show. They stay in the file. */
   hidden: string[];
 }
@@ -19,13 +20,20 @@ interface Parsed {
   elementsById?: Record<string, { id: string }>;
 }
 
+interface Diagram {
+  plane?: {
+    bpmnElement?: { $type: string; id: string; name?: string };
+    planeElement?: { bpmnElement?: { id: string } }[];
+  };
+}
+
 const BPMN = 'http://www.omg.org/spec/BPMN/20100524/MODEL';
 const CAMUNDA_7 = /^http:\/\/(camunda|operaton|cibseven)\.org\/schema\/1\.0\/bpmn$/;
 const ZEEBE = 'http://camunda.org/schema/zeebe/1.0';
-const HAS_SHAPE = /(Event|Task|Gateway|ubProcess|^callActivity|^task|^transaction|^sequenceFlow)$/;
+const HAS_SHAPE = /^(?!global).*(Event|Task|Gateway|ubProcess|^callActivity|^task|^transaction|^sequenceFlow)$/;
 
-/** Rejects if the text is not a BPMN file that bpmn-js can draw. */
-export async function openFile(modeler: Modeler, text: string): Promise<OpenFile> {
+/** Shows the diagram with this index. Rejects if the text is not a BPMN file that bpmn-js can draw. */
+export async function openFile(modeler: Modeler, text: string, shown: number): Promise<OpenFile> {
   const file = parseXml(text);
   // The objects that each ID of the file has stood for, because the user can change both the ID and the type.
   const owners = new Map<string, { id: string }[]>();
@@ -37,6 +45,11 @@ export async function openFile(modeler: Modeler, text: string): Promise<OpenFile
     for (const known of owners.values()) if (known.includes(before.businessObject)) known.unshift(after.businessObject);
   });
   await modeler.importXML(withLayout(text));
+  const all: Diagram[] = modeler.getDefinitions().diagrams;
+  if (shown > 0) await modeler.open(all[shown]);
+  const diagrams = all.flatMap(({ plane: { bpmnElement: root } = {} }, index) =>
+    root && /^bpmn:(Process|Collaboration)$/.test(root.$type) ? { index, name: root.name || root.id } : [],
+  );
 
   const serialize = async () => (await modeler.saveXML({ format: true })).xml!;
   const baseline = await serialize();
@@ -46,12 +59,18 @@ export async function openFile(modeler: Modeler, text: string): Promise<OpenFile
     return xml === baseline ? text : omissions.restoreIn(xml, (id) => owners.get(id)?.map((one) => one.id) ?? [id]);
   }
 
-  const elements = modeler.get<ElementRegistry>('elementRegistry');
+  // Writing has removed the shapes that bpmn-js could not draw.
+  const drawn = new Set(all.flatMap(({ plane }) => plane?.planeElement ?? []).map((one) => one.bpmnElement?.id));
   const undrawn = [...file.getElementsByTagNameNS(BPMN, '*')].filter(
-    ({ id, localName }) => HAS_SHAPE.test(localName) && !elements.get(id),
+    ({ id, localName }) => HAS_SHAPE.test(localName) && !drawn.has(id),
   );
   const unknown = omissions.hidden.filter(({ localName }) => !/^(BPMN\w+|incoming|outgoing)$/.test(localName));
-  return { write, isCamunda7: isCamunda7(file), hidden: [...new Set([...undrawn, ...unknown].map(describe))] };
+  return {
+    write,
+    diagrams,
+    isCamunda7: isCamunda7(file),
+    hidden: [...new Set([...undrawn, ...unknown].map(describe))],
+  };
 }
 
 function describe(element: Element) {

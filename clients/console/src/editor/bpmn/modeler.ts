@@ -15,17 +15,28 @@ import {
   ZeebeTooltipProvider,
 } from 'bpmn-js-properties-panel';
 import Modeler from 'bpmn-js/lib/Modeler';
+import DataInputBehavior from 'bpmn-js/lib/features/modeling/behavior/DataInputAssociationBehavior';
+import type BpmnFactory from 'bpmn-js/lib/features/modeling/BpmnFactory';
 import type { Shape } from 'bpmn-js/lib/model/Types';
 import ZeebeBehaviors from 'camunda-bpmn-js-behaviors/lib/camunda-cloud';
 import type Canvas from 'diagram-js/lib/core/Canvas';
+import type EventBus from 'diagram-js/lib/core/EventBus';
 import templates from 'skep:element-templates';
 import zeebe from 'zeebe-bpmn-moddle/resources/zeebe.json';
 import { textStyles } from '../../diagram/labels';
 
-/** These delete settings that they consider invalid when an event is merely moved. The Problems tab reports them instead. */
+/** bpmn-js would replace the target of a data association with a placeholder whenever the association moves. */
+function dataInputBehavior(eventBus: EventBus, factory: BpmnFactory) {
+  const on = (event: string, priority: number, listener: () => void, that: unknown) =>
+    event.includes('connection.move') || eventBus.on(event, priority, listener, that);
+  return new DataInputBehavior({ on } as unknown as EventBus, factory);
+}
+
+/** Moving an element must not delete its settings. The Problems tab reports those that are invalid. */
 const WITHOUT_CLEAN_UP = {
   cleanUpTimerExpressionBehavior: ['value', null],
   cleanUpConditionalEventBehavior: ['value', null],
+  dataInputAssociationBehavior: ['factory', ['eventBus', 'bpmnFactory', dataInputBehavior]],
 };
 
 /** The groups of properties without which an element cannot run. */
@@ -105,6 +116,17 @@ export function onReplace(modeler: Modeler, listener: (before: Shape, after: Sha
       listener(context.oldShape, context.newShape);
     },
   );
+}
+
+/** Calls the listener when a command ends in an exception, after which bpmn-js reports no more changes. */
+export function onFailedCommand(modeler: Modeler, listener: () => void) {
+  let isRunning = false;
+  modeler.on('commandStack.changed', PRIORITY, () => void (isRunning = false));
+  modeler.on('commandStack.preExecute', PRIORITY, () => {
+    // Commands are synchronous.
+    if (!isRunning) queueMicrotask(() => isRunning && listener());
+    isRunning = true;
+  });
 }
 
 /** Shows the whole diagram, at most at its real size, with the free space on the right, where a process grows. */

@@ -304,6 +304,7 @@ class LauncherTest {
     "domain/src/main/java/Engine.java, new",
     "domain/src/main/java, new",
     "clients/console/src/main.tsx, new",
+    "packaging/element-templates/rest.json, new",
     "clients/cli/src/main/java/Api.java, new",
     "libs/disk/pom.xml, new",
     "domain/src/test/java/EngineTest.java, old",
