@@ -24,7 +24,7 @@ const named = (parent: Element, name: string) => [...parent.children].filter((on
 /** A reference may have the prefix of a namespace. */
 const idIn = (reference: string | null) => reference?.replace(/^.*:/, '') ?? '';
 
-/** Throws if the text is not well-formed. */
+/** Throws if the text is not valid XML. */
 export function parseModel(text: string) {
   const file = new DOMParser().parseFromString(text, 'application/xml');
   if (file.querySelector('parsererror')) throw new Error('The file is not valid XML.');

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { deploy, expectAccessible, screenshots, until, work } from '../support/console.js';
-import { choose, property, shape } from '../support/drawing.js';
+import { choose, property, shape, tool } from '../support/drawing.js';
 import { openFile, showPanel, useEditor } from '../support/editor.js';
 import { bpmn, part, service } from '../support/models.js';
 
@@ -173,10 +173,10 @@ test('should never report a failed, incomplete or outdated check as clean', asyn
     until(() => held.find((one) => atob(one.request().postDataJSON().files[0].content).includes(part)));
   const outdated = await requestWith('terminateEventDefinition');
   await shape(page, 'pay').click();
-  await choose(page, 'replace', 'Script task');
-  const current = await requestWith('scriptTask');
+  await choose(page, 'replace', 'Receive task');
+  const current = await requestWith('receiveTask');
   await current.continue();
-  await panel.getByRole('button', { name: /Pay/ }).first().waitFor();
+  await panel.getByRole('button', { name: /(To do|Error) Pay/ }).first().waitFor();
   await outdated.fulfill(answer({ complete: true, reason: null })).catch(() => {});
   await panel.getByText('The search for deadlocks starts when the process can be deployed.').waitFor();
 });
@@ -217,6 +217,7 @@ test('should give the results that the engine gives for the draft', async () => 
   await work(skep.broker, 'pay-1205-2030-01-01', 1, (job) => (real = job.variables));
   assert.deepEqual({ ...real, ...mapped }, real);
 
+  await tool(page, 'Fit').click();
   await panel.getByLabel('Instance', { exact: true }).selectOption(keys[0]);
   await result(panel, 'Input mapping “gross”', 'Result: 25');
   await shape(page, 'review').click();
@@ -284,6 +285,7 @@ test('should compare the draft with a deployed version, and replay instances aga
   await dialog.getByText('The replay was stopped').waitFor();
   await dialog.getByRole('button', { name: 'Close' }).click();
 
+  await tool(page, 'Fit').click();
   await shape(page, 'review').click();
   await page.locator('.djs-context-pad [data-action="delete"]').click();
   await shape(page, 'pay').click();

@@ -15,14 +15,14 @@ import java.util.function.LongConsumer;
 
 /// Explores the processes of a [ModelCheck].
 final class Searches {
-  private record Process(ProcessModel model, SourceFile source) {}
+  private record Located(ProcessModel model, SourceFile source) {}
 
   private final int maxSteps;
   private final LongConsumer budget;
-  private final Deque<Process> open = new ArrayDeque<>();
+  private final Deque<Located> open = new ArrayDeque<>();
 
   /// By ID. They are explored only if an explored process calls them, to find recursions.
-  private final Map<String, Process> others = new HashMap<>();
+  private final Map<String, Located> others = new HashMap<>();
 
   private final List<Exploration> explorations = new ArrayList<>();
   private final List<Finding> findings = new ArrayList<>();
@@ -35,19 +35,20 @@ final class Searches {
   }
 
   void add(ProcessModel model, SourceFile source, boolean isWanted) {
-    if (isWanted) open.add(new Process(model, source));
-    else others.put(model.bpmnProcessId(), new Process(model, source));
+    if (isWanted) open.add(new Located(model, source));
+    else others.put(model.bpmnProcessId(), new Located(model, source));
   }
 
   /// Call it once.
   List<Finding> run() {
     while (!open.isEmpty()) {
-      Process next = open.remove();
+      Located next = open.remove();
       explore(next.model(), next.source());
       findings.addAll(LostValues.of(next.model(), next.source()));
-      for (Element element : next.model().elements())
-        if (element instanceof CallActivity call
-            && others.remove(call.processId().text()) instanceof Process called) open.add(called);
+      for (Element element : next.model().elements()) {
+Located called = element instanceof CallActivity call ? others.remove(call.processId().text()) : null;
+if (called != null) open.add(called);
+}
     }
     findings.addAll(recursions.findings());
     return findings;
