@@ -5,6 +5,7 @@ import { request, search } from '../../api/client';
 import type { DeployedFile } from '../../api/types';
 import { useLive } from '../../app/live';
 import { parseModel } from '../../difference/xml';
+import { decode } from '../../pages/editor/encoding';
 import type { Editing, TextFile } from '../editing';
 
 const KINDS = { bpmn: 'PROCESS', dmn: 'DECISIONS', form: 'FORM' } as const;
@@ -70,7 +71,7 @@ async function readText(key: string, signal: AbortSignal) {
     accept: 'application/octet-stream',
     signal,
   });
-  return response.text();
+  return decode(new Uint8Array(await response.arrayBuffer())).text;
 }
 
 /** The deployed versions of the draft, the latest first, and the text of the chosen or the latest one. */

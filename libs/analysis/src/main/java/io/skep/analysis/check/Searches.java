@@ -46,9 +46,10 @@ final class Searches {
       explore(next.model(), next.source());
       findings.addAll(LostValues.of(next.model(), next.source()));
       for (Element element : next.model().elements()) {
-Located called = element instanceof CallActivity call ? others.remove(call.processId().text()) : null;
-if (called != null) open.add(called);
-}
+        Located called =
+            element instanceof CallActivity call ? others.remove(call.processId().text()) : null;
+        if (called != null) open.add(called);
+      }
     }
     findings.addAll(recursions.findings());
     return findings;
