@@ -6,12 +6,11 @@
 type Locate = (place: Element) => Element | undefined;
 type Restore = (locate: Locate, document: XMLDocument) => void;
 
-/** Throws if the text is not well-formed. */
+/** Throws if the text is not valid XML. */
 export function parseXml(text: string): XMLDocument {
   const document = new DOMParser().parseFromString(text, 'application/xml');
   const error = document.querySelector('parsererror');
-  if (error)
-    throw new Error(`The file is not well-formed XML: ${(error.querySelector('div') ?? error).textContent.trim()}`);
+  if (error) throw new Error(`The file is not valid XML: ${(error.querySelector('div') ?? error).textContent.trim()}`);
   return document;
 }
 

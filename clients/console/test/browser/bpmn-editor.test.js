@@ -222,7 +222,7 @@ test('should zoom, hide the properties, and remove its styles when it is closed'
   await until(async () => !(await hasSheet()));
 });
 
-test('should advise converting a Camunda 7 model, and refuse a file that is not well-formed', async () => {
+test('should advise converting a Camunda 7 model, and refuse a file that is not valid XML', async () => {
   const old = HANDWRITTEN.replace('schema/zeebe/1.0', 'schema/1.0/bpmn').replaceAll('zeebe', 'camunda');
   const page = await skep.edit('old.bpmn', old);
   await page.getByRole('note').getByText('skep convert old.bpmn').waitFor();
@@ -232,7 +232,7 @@ test('should advise converting a Camunda 7 model, and refuse a file that is not 
   const broken = await skep.edit('broken.bpmn', HANDWRITTEN.replace('Prüfen', 'R&D'));
   await broken
     .locator('.editor-workspace')
-    .getByText(/not well-formed XML.*line 10/)
+    .getByText(/not valid XML.*line 10/)
     .first()
     .waitFor();
   // Chromium's own description of the error has style attributes.
