@@ -13,6 +13,7 @@ import io.skep.port.in.Access;
 import io.skep.port.in.HeapBudget;
 import io.skep.port.in.TenantScope;
 import io.skep.port.in.access.Clearance;
+import io.skep.port.in.access.Operation;
 import io.skep.port.in.session.Sessions;
 import io.skep.port.out.history.Cancellation;
 import java.io.InputStream;
@@ -114,10 +115,11 @@ public final class Dispatcher implements Service {
       else keyed.handle(match.route(), key, request, answered);
     }
 
-    /// A read is cancelled when its client disconnects. A change continues, with the searches it
-    /// needs.
+    /// A read or the work on a draft is cancelled when its client disconnects. A change continues,
+    /// with the searches it needs.
     private TenantScope scope(Client client) {
-      if (match.route().operation().clearance() != Clearance.LOOK) return scope;
+      Operation operation = match.route().operation();
+      if (operation.clearance() != Clearance.LOOK && operation != Operation.TRY_DRAFT) return scope;
       var cancellation = new Cancellation();
       client.onGone(cancellation::cancel);
       return scope.until(cancellation);

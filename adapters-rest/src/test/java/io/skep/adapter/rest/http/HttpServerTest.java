@@ -35,6 +35,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class HttpServerTest {
   private static final int LIMIT = 1_000;
@@ -58,6 +60,9 @@ class HttpServerTest {
     routes
         .requiring(Operation.SEARCH_INSTANCES)
         .get("/search", (request, _) -> searches.add(request.tenants().cancellation()));
+    routes
+        .requiring(Operation.TRY_DRAFT)
+        .get("/draft", (request, _) -> searches.add(request.tenants().cancellation()));
     return routes;
   }
 
@@ -200,11 +205,12 @@ class HttpServerTest {
     assertTrue(gone.await(60, TimeUnit.SECONDS));
   }
 
-  @Test
-  void shouldCancelTheSearchesOfAClientThatGoes() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"/search", "/draft"})
+  void shouldCancelTheSearchesOfAClientThatGoes(String path) throws Exception {
     // given
     var cancelled = new CountDownLatch(1);
-    send("GET /search HTTP/1.1\r\nHost: x\r\n\r\n");
+    send("GET " + path + " HTTP/1.1\r\nHost: x\r\n\r\n");
     searches.take().onCancel(cancelled::countDown);
     assertEquals(1, cancelled.getCount());
 
