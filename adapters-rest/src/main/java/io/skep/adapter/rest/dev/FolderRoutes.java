@@ -4,15 +4,22 @@ import io.skep.adapter.rest.http.Handler;
 import io.skep.adapter.rest.http.JsonBody;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
+import io.skep.adapter.rest.instance.ReplayRoutes;
 import io.skep.adapter.rest.search.ReadCall;
+import io.skep.domain.engine.process.deployment.Resource;
+import io.skep.http.Client;
 import io.skep.http.JsonWriter;
 import io.skep.http.Problem;
 import io.skep.http.Response;
 import io.skep.port.in.access.Operation;
 import io.skep.port.in.dev.DevFolder;
 import io.skep.port.in.dev.FolderException;
+import io.skep.port.in.dev.TestReport;
 import java.util.Base64;
+import java.util.LinkedHashMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /// The routes through which the console edits the folder of `skep dev`. No other broker has them.
@@ -34,7 +41,8 @@ public final class FolderRoutes implements RouteTable.Source {
         .requiring(Operation.DEPLOY)
         .get(FILES, guarded(_ -> list()))
         .get("/v2/dev/file", guarded(this::read))
-        .put("/v2/dev/file", guarded(this::write));
+        .put("/v2/dev/file", guarded(this::write))
+        .post("/v2/dev/tests", this::test);
   }
 
   /// Serves only the local console, and leaves the event loop.
@@ -81,6 +89,34 @@ public final class FolderRoutes implements RouteTable.Source {
     String replacedHash = body.text("replacedHash");
     body.refuseRest();
     return new JsonWriter().open().text("hash", folder.write(name, content, replacedHash)).close();
+  }
+
+  private void test(Request request, Client client) {
+    var isGone = new AtomicBoolean();
+    client.onGone(() -> isGone.set(true));
+    guarded(_ -> report(request, isGone::get)).handle(request, client);
+  }
+
+  private JsonWriter report(Request request, BooleanSupplier isAbandoned) {
+    var drafts = new LinkedHashMap<String, byte[]>();
+    for (Resource file : ReplayRoutes.files(request.body()))
+      drafts.put(file.name(), file.content());
+    request.body().refuseRest();
+    TestReport report = folder.test(drafts, isAbandoned);
+    var out = new JsonWriter().open().text("summary", report.summary()).openArray("scenarios");
+    for (TestReport.Outcome one : report.scenarios()) {
+      out.open()
+          .text("fileName", one.fileName())
+          .text("name", one.name())
+          .textOrNull("details", one.details());
+      out.json("visits", JsonWriter.of(one.visits()).bytes()).close();
+    }
+    out.closeArray().openArray("coverage");
+    for (TestReport.Coverage one : report.coverage()) {
+      out.open().text("processId", one.processId()).text("summary", one.summary());
+      out.json("visits", JsonWriter.of(one.visits()).bytes()).close();
+    }
+    return out.closeArray().texts("warnings", report.warnings()).close();
   }
 
   private static byte[] content(JsonBody body) {

@@ -87,7 +87,7 @@ public final class Dev implements Runnable, ModelCommand {
     if (!Files.isDirectory(folder))
       throw new Problem.Misuse("'%s' is not a directory".formatted(folder));
     PrintWriter out = command.commandLine().getOut();
-    var files = new FolderFiles(folder);
+    var files = new FolderFiles(folder, requireNonNull(reader));
     try (DevBroker broker = start(files)) {
       String editor = "http://%s:%d/#/editor".formatted(HOST, broker.restPort());
       out.printf("Console and REST API  http://%s:%d%n", HOST, broker.restPort());

@@ -9,9 +9,11 @@ import io.skep.api.ClientException;
 import io.skep.cli.argument.ModelFolder;
 import io.skep.cli.cluster.Status;
 import io.skep.domain.engine.admin.document.Content;
+import io.skep.domain.expression.ProcessReader;
 import io.skep.port.in.dev.DevFolder;
 import io.skep.port.in.dev.FolderException;
 import io.skep.port.in.dev.FolderException.Reason;
+import io.skep.port.in.dev.TestReport;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -30,8 +32,10 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Reads and writes the files of the folder for the console.
@@ -51,10 +55,12 @@ final class FolderFiles implements DevFolder {
   }
 
   private final Path folder;
+  private final FolderTests tests;
   private volatile Round round = new Round(Map.of(), Set.of(), null);
 
-  FolderFiles(Path folder) {
+  FolderFiles(Path folder, ProcessReader reader) {
     this.folder = folder;
+    tests = new FolderTests(folder, reader);
   }
 
   void report(Round outcome) {
@@ -119,6 +125,15 @@ final class FolderFiles implements DevFolder {
       return hash;
     } catch (IOException e) {
       throw failed("write", name, e);
+    }
+  }
+
+  @Override
+  public TestReport test(SequencedMap<String, byte[]> drafts, BooleanSupplier isAbandoned) {
+    try {
+      return tests.run(drafts, isAbandoned);
+    } catch (IOException e) {
+      throw failed("read", folder.toString(), e);
     }
   }
 

@@ -31,6 +31,17 @@ public final class ScenarioFiles {
     return endings.stream().anyMatch(name::endsWith);
   }
 
+  /// The absolute path without symbolic links, also of a file that does not exist.
+  public static Path realPathOf(Path path) {
+    try {
+      return path.toRealPath();
+    } catch (IOException _) {
+      Path absolute = path.toAbsolutePath().normalize();
+      Path parent = absolute.getParent();
+      return parent == null ? absolute : realPathOf(parent).resolve(absolute.getFileName());
+    }
+  }
+
   /// The matching files in a folder and its subfolders, or the path itself if it is no folder.
   static List<Path> find(Path path, Predicate<Path> matches) throws IOException {
     if (!Files.isDirectory(path)) return List.of(path.normalize());

@@ -22,13 +22,16 @@ import org.jspecify.annotations.Nullable;
 /// The model files of one test run. Each is read once, and is named by its path.
 final class TestModels {
   private final ProcessReader reader;
+  private final Map<Path, byte[]> drafts = new LinkedHashMap<>();
   private final Map<Path, Resource> byRealPath = new LinkedHashMap<>();
   private final Map<Path, List<Path>> listings = new HashMap<>();
   private final Map<String, ModelDescription> descriptions = new HashMap<>();
   private final Set<String> warnings = new LinkedHashSet<>();
 
-  TestModels(ProcessReader reader) {
+  /// @param drafts contents that replace or add files
+  TestModels(ProcessReader reader, Map<Path, byte[]> drafts) {
     this.reader = reader;
+    drafts.forEach((path, content) -> this.drafts.put(ScenarioFiles.realPathOf(path), content));
   }
 
   /// Returns what the scenarios of a file deploy. An invalid model is left out with a warning, so
@@ -97,7 +100,7 @@ final class TestModels {
     try {
       Path place = scenarioFile.resolveSibling(relative);
       List<Path> listing = listings.get(place);
-      if (listing == null) listing = ScenarioFiles.find(place, ModelFolder::isModel);
+      if (listing == null) listing = list(place);
       listings.put(place, listing);
       for (Path path : listing) files.add(read(path));
       return files;
@@ -110,10 +113,23 @@ final class TestModels {
     }
   }
 
+  private List<Path> list(Path place) throws IOException {
+    var paths = new ArrayList<>(ScenarioFiles.find(place, ModelFolder::isModel));
+    if (drafts.isEmpty() || !Files.isDirectory(place)) return paths;
+    Path folder = place.toRealPath();
+    for (Path draft : drafts.keySet())
+      if (draft.startsWith(folder) && !Files.exists(draft))
+        paths.add(place.resolve(folder.relativize(draft)).normalize());
+    return paths;
+  }
+
   private Resource read(Path path) throws IOException {
-    Path real = path.toRealPath();
+    Path real = ScenarioFiles.realPathOf(path);
     Resource file = byRealPath.get(real);
-    if (file == null) file = new Resource(nameOf(path), Files.readAllBytes(real));
+    if (file == null) {
+      byte[] draft = drafts.get(real);
+      file = new Resource(nameOf(path), draft != null ? draft : Files.readAllBytes(real));
+    }
     byRealPath.put(real, file);
     return file;
   }

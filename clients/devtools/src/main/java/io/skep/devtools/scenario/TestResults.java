@@ -34,7 +34,7 @@ public record TestResults(List<OfFile> files, List<Coverage> coverage, List<Stri
       Map<String, Integer> flows) {
 
     /// Such as `6 of 7 elements, 5 of 8 sequence flows`.
-    String summary() {
+    public String summary() {
       return "%d of %d elements, %d of %d sequence flows"
           .formatted(reached(elements), elements.size(), reached(flows), flows.size());
     }

@@ -51,8 +51,20 @@ public final class TestRunner {
     return run(paths, _ -> true);
   }
 
+  /// Runs all scenarios of a folder, with unsaved models in place of the files.
+  ///
+  /// @param drafts by path. A draft without a file counts as a file of its folder
+  public TestResults run(Path folder, Map<Path, byte[]> drafts) {
+    return run(List.of(folder), _ -> true, drafts);
+  }
+
   /// Runs the scenarios whose names are selected.
   TestResults run(List<Path> paths, Predicate<String> isSelected) {
+    return run(paths, isSelected, Map.of());
+  }
+
+  private TestResults run(
+      List<Path> paths, Predicate<String> isSelected, Map<Path, byte[]> drafts) {
     var results = new ArrayList<OfFile>();
     var files = new LinkedHashMap<Path, Path>();
     for (Path path : paths) {
@@ -64,7 +76,7 @@ public final class TestRunner {
         results.add(new OfFile(path, List.of(), new Failure(1, message)));
       }
     }
-    var models = new TestModels(reader);
+    var models = new TestModels(reader, drafts);
     var warnings = new LinkedHashSet<String>();
     for (var file : files.entrySet()) {
       OfFile result = run(file.getKey(), file.getValue(), models, isSelected, warnings);

@@ -60,18 +60,20 @@ public final class TextReport {
   }
 
   /// The failures of a scenario, and the state in which it left its instance.
-  static String details(Path file, ScenarioResult result) {
+  public static String details(Path file, ScenarioResult result) {
     var lines = new ArrayList<String>();
     for (Failure failure : result.failures()) lines.add(located(file, failure));
     lines.addAll(result.situation());
     return String.join("\n", lines);
   }
 
-  static String located(Path file, Failure failure) {
+  /// A failure with its position.
+  public static String located(Path file, Failure failure) {
     return "%s:%d: %s".formatted(file, failure.line(), failure.message());
   }
 
-  static String summary(TestResults results) {
+  /// Such as `2 passed, 1 failed`.
+  public static String summary(TestResults results) {
     long failed = results.failedCount();
     String counts = "%d passed, %d failed".formatted(results.scenarioCount() - failed, failed);
     long errors = results.errorCount();

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
+import io.skep.devtools.ToolShell;
 import io.skep.port.in.dev.DevFolder;
 import io.skep.port.in.dev.FolderException;
 import io.skep.port.in.dev.FolderException.Reason;
@@ -47,7 +48,7 @@ class FolderFilesTest {
   @BeforeEach
   void createFolder() throws IOException {
     folder = Files.createDirectory(parent.resolve("project"));
-    files = new FolderFiles(folder);
+    files = new FolderFiles(folder, ToolShell.READER);
   }
 
   @Test

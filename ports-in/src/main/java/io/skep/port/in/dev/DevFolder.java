@@ -1,6 +1,8 @@
 package io.skep.port.in.dev;
 
 import java.util.List;
+import java.util.SequencedMap;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// The folder that `skep dev` watches. A file's name is its path in the folder, with `/` between
@@ -48,4 +50,11 @@ public interface DevFolder {
   /// @return the hash of the new content
   /// @throws FolderException with the reason `CHANGED` if the file is not as expected
   String write(String name, byte[] content, @Nullable String replacedHash);
+
+  /// Runs the folder's scenarios as `skep test` does, with drafts in place of their files. One call
+  /// runs at a time.
+  ///
+  /// @param drafts by name, one or more; the report's coverage is that of the first
+  /// @param isAbandoned whether the caller has stopped waiting, so that the call may fail
+  TestReport test(SequencedMap<String, byte[]> drafts, BooleanSupplier isAbandoned);
 }
