@@ -9,6 +9,7 @@ import io.skep.adapter.rest.batch.IncidentBatchRoutes;
 import io.skep.adapter.rest.definition.DefinitionRoutes;
 import io.skep.adapter.rest.definition.WebhookRoutes;
 import io.skep.adapter.rest.draft.DraftRoutes;
+import io.skep.adapter.rest.draft.DraftRunRoutes;
 import io.skep.adapter.rest.http.RouteTable;
 import io.skep.adapter.rest.identity.AuthorizationRoutes;
 import io.skep.adapter.rest.identity.ExplanationRoutes;
@@ -138,6 +139,10 @@ public interface SearchModule {
   @Binds
   @IntoSet
   RouteTable.Source drafts(DraftRoutes routes);
+
+  @Binds
+  @IntoSet
+  RouteTable.Source draftRuns(DraftRunRoutes routes);
 
   @Binds
   @IntoSet

@@ -344,6 +344,35 @@ paths:
         '400': {$ref: '#/components/responses/Refused'}
         '503': {$ref: '#/components/responses/NotNow'}
         default: {$ref: '#/components/responses/Problem'}
+  /v2/drafts/run:
+    post:
+      tags: [definitions]
+      operationId: runDraft
+      summary: Run a process step by step, without deploying it
+      description: >-
+        Skep extension. Starts an instance in memory and takes the steps, as `skep test` does. It stores nothing, so send all steps
+        each time. No worker or connector is called, and no secret is read. What the files refer to but lack comes from the latest
+        deployed versions that the caller may read. Runs share the thread and the memory of replays. The status is 400 if the first
+        file cannot be deployed, the instance cannot start, or the run takes more than 100,000 events or 15 seconds.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/DraftRunRequest'}}}}
+      responses:
+        '200': {description: 'The situation after the last step, or before the step that does not fit.', content: {application/json: {schema: {$ref: '#/components/schemas/DraftRun'}}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/NotNow'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/drafts/evaluation:
+    post:
+      tags: [definitions]
+      operationId: evaluateDraft
+      summary: Evaluate a decision, without deploying it
+      description: >-
+        Skep extension. Stores nothing, and has the limits of `POST /v2/drafts/run`.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/DraftEvaluationRequest'}}}}
+      responses:
+        '200': {description: 'The result, also if the evaluation fails.', content: {application/json: {schema: {$ref: '#/components/schemas/DraftEvaluation'}}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/NotNow'}
+        default: {$ref: '#/components/responses/Problem'}
   /v2/resources/{resourceKey}/deletion:
     parameters:
       - {name: resourceKey, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
@@ -4224,6 +4253,30 @@ components:
         tenantId: {type: string}
         fileName: {type: string, description: 'Reports warnings only for this file, and searches only its processes and those that they call. Other files without an executable process are skipped.'}
         includeDeployed: {type: boolean, default: true, description: 'Whether the files can refer to the deployed processes, decisions and forms that the caller may read.'}
+    DraftDecision:
+      type: object
+      required: [decisionDefinitionId, name, output, matchedRules]
+      properties:
+        decisionDefinitionId: {type: string}
+        name: {type: string}
+        output: {type: string, description: JSON text.}
+        matchedRules: {type: array, items: {type: integer}, description: 'The rows of its table, from 1.'}
+    DraftEvaluation:
+      type: object
+      required: [output, failureMessage, decisions]
+      properties:
+        output: {type: string, description: JSON text.}
+        failureMessage: {type: [string, 'null']}
+        decisions: {type: array, items: {$ref: '#/components/schemas/DraftDecision'}, description: In the order of their evaluation.}
+    DraftEvaluationRequest:
+      type: object
+      required: [files, decisionDefinitionId, time]
+      properties:
+        files: {type: array, items: {$ref: '#/components/schemas/ReplayFile'}, description: 'The draft, and then the files that it may refer to. The limits of a deployment apply.'}
+        tenantId: {type: string}
+        decisionDefinitionId: {type: string}
+        variables: {type: object, additionalProperties: true}
+        time: {type: string, format: date-time, description: The current time for expressions.}
     DraftExploration:
       type: object
       required: [file, processId, states, complete, reason]
@@ -4245,6 +4298,13 @@ components:
         elementId: {type: [string, 'null']}
         message: {type: string}
         path: {type: array, items: {$ref: '#/components/schemas/DraftPathStep'}, description: The steps of a run that leads to the fault.}
+    DraftMisfit:
+      type: [object, 'null']
+      description: The first step that could not be taken. Later steps were not tried.
+      required: [index, message]
+      properties:
+        index: {type: integer, description: 'In `steps`, from 0.'}
+        message: {type: string}
     DraftPathStep:
       type: object
       required: [action, elementId, code, line, text]
@@ -4254,6 +4314,68 @@ components:
         code: {type: [string, 'null'], description: The code of an error or escalation.}
         line: {type: [integer, 'null']}
         text: {type: string}
+    DraftReached:
+      type: object
+      required: [processDefinitionId, elementId, visitCount, activeCount, incidentCount]
+      properties:
+        processDefinitionId: {type: string}
+        elementId: {type: string, description: Of an element or a sequence flow.}
+        visitCount: {type: integer}
+        activeCount: {type: integer}
+        incidentCount: {type: integer}
+    DraftRun:
+      type: object
+      required: [state, variables, reached, waiting, waitingCount, misfit, warnings]
+      properties:
+        state: {type: string, enum: [ACTIVE, COMPLETED, TERMINATED]}
+        variables: {type: object, additionalProperties: true, description: Of the started instance.}
+        reached: {type: array, items: {$ref: '#/components/schemas/DraftReached'}}
+        waiting: {type: array, items: {$ref: '#/components/schemas/DraftWait'}, description: 'Incidents come first. At most 100, and at most 10 for one element.'}
+        waitingCount: {type: integer, description: Includes those that are not listed.}
+        misfit: {$ref: '#/components/schemas/DraftMisfit'}
+        scenario: {$ref: '#/components/schemas/InstanceScenario'}
+        warnings: {type: array, items: {type: string}, description: About files that were left out.}
+    DraftRunRequest:
+      type: object
+      required: [files, processDefinitionId, time]
+      properties:
+        files: {type: array, items: {$ref: '#/components/schemas/ReplayFile'}, description: 'The draft, and then the files that it may refer to. The limits of a deployment apply.'}
+        tenantId: {type: string}
+        processDefinitionId: {type: string}
+        startEventId: {type: string, description: 'Default: the none start event, or the only start event.'}
+        variables: {type: object, additionalProperties: true}
+        time: {type: string, format: date-time, description: 'The time of the virtual clock, which does not move.'}
+        steps: {type: array, items: {$ref: '#/components/schemas/DraftStep'}}
+        scenarioName: {type: string, description: 'If all steps fit, the response has a `scenario` with this name, which repeats the run and expects its outcome.'}
+    DraftStep:
+      type: object
+      description: A property that the action does not use is rejected.
+      required: [action]
+      properties:
+        action:
+          type: string
+          enum: [COMPLETE, FAIL, THROW, PUBLISH, BROADCAST, FIRE, SET, RETRY, ACTIVATE, CHOOSE, FINISH]
+          description: >-
+            As the steps of a scenario. `FAIL` leaves no retries. `CHOOSE` and `FINISH` complete the job of an ad-hoc sub-process,
+            and activate an activity or end the sub-process.
+        target: {type: string, description: 'An element as in a scenario, or the name of a message or signal. Without it, `SET` applies to the instance.'}
+        index: {type: integer, minimum: 1, description: 'Among the targets with this name, oldest first. Default: 1.'}
+        errorCode: {type: string, description: For `THROW`.}
+        correlationKey: {type: string, description: 'For `PUBLISH`. Default: that of the oldest subscription.'}
+        activityId: {type: string, description: For `ACTIVATE` and `CHOOSE`.}
+        variables: {type: object, additionalProperties: true, description: Not for `FIRE` and `RETRY`.}
+    DraftWait:
+      type: object
+      required: [kind, processDefinitionId, elementId, elementName, detail, formId, variables, steps]
+      properties:
+        kind: {type: string, enum: [INCIDENT, USER_TASK, JOB, AD_HOC_SUB_PROCESS, MESSAGE, SIGNAL, TIMER]}
+        processDefinitionId: {type: string}
+        elementId: {type: string}
+        elementName: {type: string, description: The ID if the element has no name.}
+        detail: {type: [string, 'null'], description: 'The message of an incident, the type of a job, the name of a message or signal, or the due date of a timer.'}
+        formId: {type: [string, 'null'], description: The linked form of a user task.}
+        variables: {type: object, additionalProperties: true, description: 'Those that a job, a user task or the element of an incident sees.'}
+        steps: {type: array, items: {$ref: '#/components/schemas/DraftStep'}, description: The steps that it accepts.}
     DryRun:
       type: object
       required: [processInstanceKey, resultingState, newIncidents, hasMoreSteps, omittedEffects, effects]

@@ -27,6 +27,8 @@ public enum KeySupport {
           "/process-instances/replay",
           "/conversions",
           "/drafts/check",
+          "/drafts/run",
+          "/drafts/evaluation",
           "/authorizations/explanation");
 
   /// The jobs of a lost response become available again, and an MCP client sends the same headers

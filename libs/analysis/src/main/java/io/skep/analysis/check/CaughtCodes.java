@@ -17,11 +17,12 @@ import java.util.Set;
 /// searched as in [io.skep.domain.engine.process.element.event.Catcher].
 ///
 /// @param codes from the nearest event outward; the empty code catches all
-record CaughtCodes(Set<String> codes) {
+public record CaughtCodes(Set<String> codes) {
   /// A code that only an event for all codes catches.
   static final String OTHER = "any-other-code";
 
-  static CaughtCodes from(
+  /// Those of a kind of event, by the rules of the model.
+  public static CaughtCodes from(
       Element thrower, ProcessModel model, Class<? extends ThrownDefinition> kind) {
     return from(thrower, model, kind, model.camunda7() == null);
   }
@@ -56,7 +57,7 @@ record CaughtCodes(Set<String> codes) {
   }
 
   /// One code to throw for each event.
-  List<String> examples() {
+  public List<String> examples() {
     return codes.stream().map(code -> code.isEmpty() ? OTHER : code).toList();
   }
 }

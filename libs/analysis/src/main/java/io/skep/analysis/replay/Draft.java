@@ -1,9 +1,9 @@
 package io.skep.analysis.replay;
 
+import io.skep.analysis.memory.AnalysisMemory.Share;
 import io.skep.analysis.past.HistoryReader;
 import io.skep.analysis.sandbox.Sandbox;
 import io.skep.domain.engine.HeapLimits;
-import io.skep.domain.engine.admin.clustervariable.ClusterVariableCommand.CreateClusterVariable;
 import io.skep.domain.engine.process.deployment.Resource;
 import io.skep.domain.expression.ProcessReader;
 import io.skep.port.in.draft.DraftFiles;
@@ -14,10 +14,6 @@ import org.jspecify.annotations.Nullable;
 /// The files of one request of an editor, and the time and memory for working on them. After it has
 /// thrown once, [#take] always throws.
 public final class Draft implements Sandbox.Room {
-  /// What a [Sandbox] needs to deploy models that are already parsed.
-  ///
-  /// @param files placeholders that only the reader understands
-  public record Models(ProcessReader reader, List<Resource> files) {}
 
   private final DraftFiles draft;
   private final HistoryReader history;
@@ -44,19 +40,42 @@ public final class Draft implements Sandbox.Room {
     return history;
   }
 
-  /// The draft's models, and the latest versions of the other processes and decisions that they
-  /// call, if the caller may read them. Forms and linked resources are assumed to be deployed.
-  ///
-  /// @throws QueryRejectedException if a deployment would refuse the files
-  public Models withDeployed() {
-    var library = new ModelLibrary(history, reader, ChangedFiles.parse(files(), reader, this));
-    ModelSet models = library.latestIn(draft.tenantId());
-    return new Models(models, models.files());
+  String tenantId() {
+    return draft.tenantId();
   }
 
-  /// The current cluster variables of the draft's tenant that the caller may read.
-  public List<CreateClusterVariable> clusterVariables() {
-    return new ModelLibrary(history, reader).clusterVariables(draft.tenantId());
+  /// A room for one of several sandboxes.
+  public Part part() {
+    return new Part(history.memory().part());
+  }
+
+  /// Has the time of its draft. Closing it gives its memory back.
+  public final class Part implements Sandbox.Room, AutoCloseable {
+    private final Share memory;
+
+    private Part(Share memory) {
+      this.memory = memory;
+    }
+
+    @Override
+    public HeapLimits limits() {
+      return Draft.this.limits();
+    }
+
+    @Override
+    public void take(long bytes) {
+      Draft.this.take(bytes, memory);
+    }
+
+    @Override
+    public RuntimeException tooLarge() {
+      return Draft.this.tooLarge();
+    }
+
+    @Override
+    public void close() {
+      memory.close();
+    }
   }
 
   /// Throws as [#take] does.
@@ -70,18 +89,22 @@ public final class Draft implements Sandbox.Room {
   /// @throws ReadingException if other requests hold the memory
   @Override
   public void take(long bytes) {
-    if (failure == null) failure = refusalOf(bytes);
+    take(bytes, history.memory());
+  }
+
+  private void take(long bytes, Share memory) {
+    if (failure == null) failure = refusalOf(bytes, memory);
     if (failure != null) throw failure;
   }
 
-  private @Nullable RuntimeException refusalOf(long bytes) {
+  private @Nullable RuntimeException refusalOf(long bytes, Share memory) {
     if (history.scope().cancellation().isCancelled())
       return new Sandbox.OutOfRoom("the request was canceled");
     if (System.nanoTime() - startNanos > Allowance.PER_INSTANCE.toNanos())
       return new Sandbox.OutOfRoom(
           "it reached the limit of %d seconds".formatted(Allowance.PER_INSTANCE.toSeconds()));
     try {
-      return bytes == 0 || history.memory().tryTake(bytes) ? null : tooLarge();
+      return bytes == 0 || memory.tryTake(bytes) ? null : tooLarge();
     } catch (ReadingException busy) {
       return busy;
     }

@@ -7,8 +7,6 @@ import io.skep.analysis.past.PastReader;
 import io.skep.analysis.scenario.Scenario;
 import io.skep.analysis.scenario.ScenarioRun;
 import io.skep.domain.engine.Rejection;
-import io.skep.domain.engine.Tenants;
-import io.skep.domain.engine.admin.clustervariable.ClusterVariableCommand.CreateClusterVariable;
 import io.skep.domain.expression.ProcessReader;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.limit.Footprint;
@@ -23,8 +21,6 @@ import jakarta.inject.Inject;
 import jakarta.inject.Provider;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
@@ -74,12 +70,7 @@ final class InstanceScenariosUseCase implements InstanceScenarios {
 
   private static ScenarioFile save(Recording recording, ModelSet models, Allowance allowance) {
 
-    var clusterVariables = new TreeMap<String, byte[]>();
-    // A tenant's variable hides a global one.
-    for (String tenantId : List.of("", Tenants.DEFAULT))
-      for (CreateClusterVariable variable : recording.inputs().clusterVariables())
-        if (variable.tenantId().equals(tenantId))
-          clusterVariables.put(variable.name(), variable.value());
+    JsonObject clusterVariables = ScenarioVariables.visible(recording.inputs().clusterVariables());
     Predicate<Scenario> passes =
         scenario -> {
           try (Allowance ofRun = allowance.part()) {
@@ -94,9 +85,7 @@ final class InstanceScenariosUseCase implements InstanceScenarios {
       Scenario scenario;
       List<String> unchecked;
       try (Allowance ofDraft = allowance.part()) {
-        var draft =
-            new ScenarioDraft(
-                recording, models, JsonObject.of(clusterVariables), ofDraft, keepsTimes);
+        var draft = new ScenarioDraft(recording, models, clusterVariables, ofDraft, keepsTimes);
         scenario = draft.build();
         unchecked = draft.omittedVariables();
       }
@@ -107,15 +96,10 @@ final class InstanceScenariosUseCase implements InstanceScenarios {
       if (omitted.isEmpty()) break;
     }
     if (best == null) throw notRepeatable(recording);
-    Scenario found = best;
-    dropUnused(
-        List.copyOf(clusterVariables.keySet()),
-        clusterVariables,
-        kept -> passes.test(with(found, kept)));
+    Scenario found = ScenarioVariables.withoutUnused(best, passes);
     List<String> notes = notes(recording, omitted, allowance);
     allowance.take(textBytes(recording));
-    return new ScenarioFile(
-        fileName(recording), ScenarioYaml.of(with(found, clusterVariables), notes), notes);
+    return new ScenarioFile(fileName(recording), ScenarioYaml.of(found, notes), notes);
   }
 
   /// The heap for the variables of the file, on their way into the response.
@@ -123,31 +107,6 @@ final class InstanceScenariosUseCase implements InstanceScenarios {
     long bytes = Footprint.of(recording.trace().variables());
     for (Input input : recording.inputs().all()) bytes += Footprint.of(input.variables());
     return bytes;
-  }
-
-  /// Removes the candidates that the scenario does not need, so that the file does not disclose
-  /// unrelated configuration.
-  private static void dropUnused(
-      List<String> candidates,
-      Map<String, byte[]> variables,
-      Predicate<Map<String, byte[]>> suffice) {
-    if (candidates.isEmpty()) return;
-    var rest = new TreeMap<>(variables);
-    candidates.forEach(rest::remove);
-    if (suffice.test(rest)) candidates.forEach(variables::remove);
-    else if (candidates.size() > 1) {
-      dropUnused(candidates.subList(0, candidates.size() / 2), variables, suffice);
-      dropUnused(candidates.subList(candidates.size() / 2, candidates.size()), variables, suffice);
-    }
-  }
-
-  private static Scenario with(Scenario scenario, Map<String, byte[]> clusterVariables) {
-    boolean hasManualTimers = scenario.environment().hasManualTimers();
-    var environment =
-        new Scenario.Environment(
-            Map.of(), Map.of(), Map.of(), JsonObject.of(clusterVariables), hasManualTimers);
-    return new Scenario(
-        scenario.name(), 0, scenario.start(), environment, scenario.steps(), scenario.checks());
   }
 
   private static List<String> notes(

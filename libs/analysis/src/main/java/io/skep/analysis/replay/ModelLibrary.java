@@ -48,6 +48,7 @@ import io.skep.domain.view.field.TypedField;
 import io.skep.port.in.query.InstanceReplays.Obstacle;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -142,18 +143,22 @@ public final class ModelLibrary {
               ModelSet.nameOf(process.bpmnProcessId()),
               reader.describe(changes.files().get(i).content()));
     return new ModelNames(
-        latest,
-        latest.files(),
-        file -> descriptions.get(file.name()),
-        (typed, known) ->
-            Optional.ofNullable(Likeness.nearest(typed, known))
-                .map(" Did you mean '%s'?"::formatted)
-                .orElse(""));
+        latest, latest.files(), file -> descriptions.get(file.name()), ModelLibrary::hint);
+  }
+
+  /// See [io.skep.analysis.scenario.ScenarioRun.Hints].
+  static String hint(String typed, Collection<String> known) {
+    String nearest = Likeness.nearest(typed, known);
+    return nearest == null ? "" : " Did you mean '%s'?".formatted(nearest);
   }
 
   /// Their current values, if a model that has been loaded names any.
   List<CreateClusterVariable> clusterVariablesFor(Past past) {
-    return needsClusterVariables ? clusterVariables(tenantOf(past)) : List.of();
+    return clusterVariablesIn(tenantOf(past));
+  }
+
+  List<CreateClusterVariable> clusterVariablesIn(String tenantId) {
+    return needsClusterVariables ? clusterVariables(tenantId) : List.of();
   }
 
   private static String tenantOf(Past past) {

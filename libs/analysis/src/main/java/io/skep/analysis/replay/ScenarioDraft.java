@@ -244,12 +244,7 @@ final class ScenarioDraft {
   }
 
   private static Target target(Waiting wanted, List<Waiting> all) {
-    long older =
-        all.stream()
-            .takeWhile(each -> each.key() != wanted.key())
-            .filter(each -> each.names().contains(wanted.name()))
-            .count();
-    return new Target(wanted.name(), JsonObject.empty(), (int) older + 1);
+    return new Target(wanted.name(), JsonObject.empty(), wanted.indexAmong(all, wanted.name()));
   }
 
   private List<Check> checks() {

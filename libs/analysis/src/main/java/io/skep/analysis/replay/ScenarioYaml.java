@@ -20,8 +20,8 @@ import java.util.List;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
 
-/// Writes a scenario of a [ScenarioDraft] in the format that `skep test` reads.
-final class ScenarioYaml {
+/// Writes a scenario without workers and mocks in the format that `skep test` reads.
+public final class ScenarioYaml {
   /// Lists and maps up to this length stay on one line.
   private static final int MAX_INLINE_CHARACTERS = 100;
 
@@ -31,12 +31,17 @@ final class ScenarioYaml {
   private static final Pattern PLAIN =
       Pattern.compile("(?!(?i:null|true|false)$)[A-Za-z_][\\w./-]*");
 
+  private static final Pattern WORDS = Pattern.compile("[A-Za-z][\\w ]* \\w+");
+
   private final StringBuilder yaml = new StringBuilder();
 
   private ScenarioYaml() {}
 
+  /// Returns the content of a file.
+  ///
   /// @param notes become comments
-  static String of(Scenario scenario, List<String> notes) {
+  /// @throws IllegalArgumentException for a step or check that no saved scenario has
+  public static String of(Scenario scenario, List<String> notes) {
     var writer = new ScenarioYaml();
     writer.yaml.append("# Put this file next to the models, and run: skep test\n");
     for (String note : notes) writer.yaml.append("# ").append(printable(note)).append('\n');
@@ -46,7 +51,8 @@ final class ScenarioYaml {
 
   private void write(Scenario scenario) {
     Scenario.Start start = scenario.start();
-    line("name", scenario.name());
+    line(
+        "name", WORDS.matcher(scenario.name()).matches() ? scenario.name() : text(scenario.name()));
     line("process", text(start.processId()));
     List<String> at = start.elementIds().stream().map(ScenarioYaml::text).toList();
     if (!at.isEmpty()) line("startAt", at.size() == 1 ? at.getFirst() : at.toString());
@@ -76,6 +82,17 @@ final class ScenarioYaml {
         target("  - throw", target);
         line("    error", text(code));
         if (!message.isEmpty()) line("    message", text(message));
+        variables("    variables", variables);
+      }
+      case Step.Work(
+              _,
+              Target target,
+              _,
+              Response.Fail(String message, Integer retries, long backoffMs, var variables))
+          when backoffMs == 0 -> {
+        target("  - fail", target);
+        if (!message.isEmpty()) line("    message", text(message));
+        if (retries != null) line("    retries", retries.toString());
         variables("    variables", variables);
       }
       case Step.Publish(_, String name, String key, var variables, _) -> {
@@ -115,6 +132,7 @@ final class ScenarioYaml {
     switch (check) {
       case Check.HasState(_, var state) -> line("  state", state.word());
       case Check.HasPath(_, var ids) -> ids("path", ids);
+      case Check.WaitsAt(_, var ids) -> ids("waitsAt", ids);
       case Check.Visited(_, var ids) -> ids("visited", ids);
       case Check.HasVariables(_, var variables) -> variables("  variables", variables);
       case Check.HasIncidents(_, var incidents) ->

@@ -7,7 +7,6 @@ import io.skep.analysis.scenario.Check.ExpectedIncident;
 import io.skep.analysis.scenario.Check.InstanceState;
 import io.skep.analysis.scenario.Observations.Instance;
 import io.skep.analysis.scenario.ScenarioResult.Failure;
-import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.model.ElementType;
 import io.skep.domain.engine.process.incident.IncidentEvent.IncidentCreated;
 import java.util.ArrayList;
@@ -196,13 +195,17 @@ final class Checks {
 
   /// The labels of the innermost active elements.
   private Set<String> waitingAt(Instance instance) {
-    var labels = new TreeSet<String>();
-    for (ElementInstance element : sandbox.elements())
-      if (element.processInstanceKey() == instance.key
-          && !element.hasChildren()
-          && element.element().type() != ElementType.PROCESS)
-        labels.add(names.label(instance.processId, element.element().id()));
-    return labels;
+    return new TreeSet<>(labels(innermostOf(instance), instance, names));
+  }
+
+  /// The IDs of the innermost active elements.
+  List<String> innermostOf(Instance instance) {
+    return sandbox.elements().stream()
+        .filter(one -> one.processInstanceKey() == instance.key && !one.hasChildren())
+        .filter(one -> one.element().type() != ElementType.PROCESS)
+        .map(one -> one.element().id())
+        .distinct()
+        .toList();
   }
 
   private String whereabouts(Instance instance) {

@@ -235,7 +235,7 @@ public final class ModelNames {
   }
 
   /// How messages show an element of a process. No two elements of it have the same label.
-  String label(String processId, String id) {
+  public String label(String processId, String id) {
     return labelOr(processId + "/" + id, id);
   }
 

@@ -10,11 +10,13 @@ import io.skep.domain.engine.process.element.ElementEvent.FlowTaken;
 import io.skep.domain.engine.process.element.Place;
 import io.skep.domain.engine.process.element.model.ElementType;
 import io.skep.domain.engine.process.variable.VariableEvent.Assignment;
+import io.skep.domain.json.JsonObject;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +48,12 @@ final class Observations {
     byte @Nullable [] variable(String name) {
       Assignment last = variables.get(name);
       return last == null ? null : last.value();
+    }
+
+    JsonObject variables() {
+      var values = new TreeMap<String, byte[]>();
+      variables.forEach((name, last) -> values.put(name, last.value()));
+      return JsonObject.of(values);
     }
   }
 

@@ -3,8 +3,10 @@ package io.skep.analysis.scenario;
 import static io.skep.domain.engine.Tenants.DEFAULT;
 
 import io.skep.analysis.sandbox.Sandbox;
+import io.skep.analysis.scenario.Check.InstanceState;
 import io.skep.analysis.scenario.Observations.Instance;
 import io.skep.analysis.scenario.ScenarioResult.Failure;
+import io.skep.analysis.scenario.ScenarioResult.Visit;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Event;
 import io.skep.domain.engine.Rejection;
@@ -40,6 +42,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -163,6 +166,31 @@ public final class ScenarioRun {
   /// The IDs of the elements that the tested instance has entered so far, in order.
   public List<String> path() {
     return List.copyOf(seen.tested().path);
+  }
+
+  /// The state of the tested instance.
+  public InstanceState state() {
+    return seen.tested().state;
+  }
+
+  /// The last values of the tested instance's variables, sorted by name.
+  public JsonObject variables() {
+    return seen.tested().variables();
+  }
+
+  /// The IDs of the innermost active elements of the tested instance.
+  public List<String> waitsAt() {
+    return checks.innermostOf(seen.tested());
+  }
+
+  /// How often each element has been entered and each sequence flow taken so far.
+  public Map<Visit, Integer> visits() {
+    return seen.visits();
+  }
+
+  /// Why [#start] or [#take] has not succeeded.
+  public List<Failure> failures() {
+    return List.copyOf(failures);
   }
 
   /// Whether a check holds now.

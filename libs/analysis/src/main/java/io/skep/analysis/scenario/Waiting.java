@@ -74,6 +74,16 @@ public record Waiting(long key, long elementInstanceKey, List<String> names) {
     return names.get(1);
   }
 
+  /// The [Target#index] that selects it from a list by one of its names.
+  public int indexAmong(List<Waiting> all, String name) {
+    return 1
+        + (int)
+            all.stream()
+                .takeWhile(each -> each.key != key)
+                .filter(each -> each.names.contains(name))
+                .count();
+  }
+
   /// How messages show its element.
   String label(ModelNames models) {
     return models.labelOr(names.getFirst(), name());

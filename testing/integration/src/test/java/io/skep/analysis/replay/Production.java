@@ -104,7 +104,7 @@ final class Production implements AutoCloseable, Queries {
           });
   private final ReplayThreads threads = new ReplayThreads(memory);
   final InstanceReplays replays = new InstanceReplaysUseCase(this, () -> reader, threads);
-  final Drafts drafts = new Drafts(this, () -> BPMN, threads);
+  final Drafts drafts = new Drafts(this, () -> built.isEmpty() ? BPMN : reader, threads);
   private final LocalHistory history;
   private long position;
   private volatile Map<Object, Object> remembered;
