@@ -4,7 +4,7 @@ import type { Masks } from '../api/types';
 import { NO_MASKS } from '../app/masks';
 import { t } from '../i18n/strings';
 import { Loading } from '../ui/Empty';
-import type { Filling, Submission } from './filling';
+import type { Filling, Store, Submission } from './filling';
 import type { Variables } from './values';
 
 export interface FormHandle {
@@ -37,6 +37,8 @@ export interface FormViewProps {
   onChange?: (draft: Variables) => void;
   /** The form's own submit button was pressed. */
   onSubmit?: () => void;
+  /** Takes the picked files in place of an upload. */
+  store?: Store;
   handle?: { current: FormHandle | null };
 }
 
@@ -48,7 +50,8 @@ export function FormView(props: FormViewProps) {
   const filling = useRef<Promise<Filling> | null>(null);
   const [outcome, setOutcome] = useState<{ problem?: string } | null>(null);
   latest.current = props;
-  if (handle) handle.current = { submit: async (tenantId) => (await filling.current)?.submit(tenantId) ?? null };
+  if (handle)
+    handle.current = { submit: async (tenantId) => (await filling.current)?.submit(tenantId, props.store) ?? null };
 
   useLayoutEffect(() => {
     const end = new AbortController();

@@ -5,7 +5,7 @@ import '@bpmn-io/form-js-viewer/dist/assets/form-js-base.css';
 import type { Masks, MemberUpdate } from '../api/types';
 import { entryFields } from './entry-fields';
 import { ownFields } from './fields';
-import { upload } from './files';
+import { type DocumentReference, upload } from './files';
 import { readHosts } from './hosts';
 import { markInvalid, revealInvalid } from './invalid';
 import { maskedFields } from './masked-fields';
@@ -24,6 +24,8 @@ export interface FillingOptions {
   onChange(draft: Variables): void;
   onSubmit(): void;
 }
+
+export type Store = (file: File, tenantId?: string) => Promise<DocumentReference>;
 
 export interface Submission {
   variables: Variables;
@@ -119,8 +121,8 @@ export class Filling {
     markInvalid(this.#container, signal);
   }
 
-  /** What to send, or null if a field is invalid. Picked files are uploaded, for `tenantId` if it is given. */
-  async submit(tenantId?: string): Promise<Submission | null> {
+  /** What to send, or null if a field is invalid. Picked files go to `store`, for `tenantId` if it is given. */
+  async submit(tenantId?: string, store: Store = upload): Promise<Submission | null> {
     const focused = document.activeElement;
     // A field hands on what was typed last when it is left.
     if (focused instanceof HTMLElement && focused.matches('input, textarea') && this.#container.contains(focused))
@@ -140,7 +142,7 @@ export class Filling {
       fields.push({
         path,
         field,
-        value: picked ? await Promise.all(picked.map((file) => upload(file, tenantId))) : value,
+        value: picked ? await Promise.all(picked.map((file) => store(file, tenantId))) : value,
       });
     }
     const lists = shown.filter(({ field }) => field.isRepeating).map(({ path }) => path);

@@ -29,8 +29,8 @@ export const EDITORS: Record<Kind, EditorPart> = {
 export const PANELS: PanelPart[] = [
   { name: 'Problems', kinds: ['bpmn', 'dmn', 'form'], load: () => import('../../editor/problems/ProblemsPanel') },
 
-  // { name: 'Run', kinds: ['bpmn'], load: () => import('../../editor/run/RunPanel') },
-  // { name: 'Tests', kinds: ['bpmn'], needsFolder: true, load: () => import('../../editor/coverage/CoveragePanel') },
+  { name: 'Run', kinds: ['bpmn', 'dmn'], load: () => import('../../editor/run/RunPanel') },
+  { name: 'Tests', kinds: ['bpmn'], load: () => import('../../editor/coverage/CoveragePanel') },
 
   { name: 'Values', kinds: ['bpmn'], load: () => import('../../editor/values/ValuesPanel') },
   { name: 'Changes', kinds: ['bpmn', 'dmn', 'form'], load: () => import('../../editor/changes/ChangesPanel') },

@@ -1,0 +1,42 @@
+// Saves a run as a scenario file.
+import type { DraftRun } from '../../api/types';
+import { notify } from '../../app/notice';
+import { download } from '../../ui/csv';
+import { Dialog } from '../../ui/Dialog';
+import { Field } from '../../ui/Field';
+import type { Editing } from '../editing';
+
+interface SaveDialogProps {
+  editing: Editing;
+  /** Repeats the run, and asks for its scenario. */
+  runAs: (scenarioName: string) => Promise<DraftRun>;
+}
+
+export function SaveDialog({ editing: { folder }, runAs }: SaveDialogProps) {
+  async function save(form: HTMLFormElement) {
+    const { scenario, misfit } = await runAs((form.elements.namedItem('scenario') as HTMLInputElement).value.trim());
+    if (!scenario) throw new Error(misfit?.message);
+    const { fileName, content, notes } = scenario;
+    if (folder) await folder.create({ name: fileName, text: content });
+    else download(fileName, new Blob([content], { type: 'application/yaml' }));
+    notify([`${folder ? 'Created' : 'Downloaded'} ${fileName}.`, ...notes.map((note) => `${note}.`)].join(' '));
+  }
+  return (
+    <Dialog title="Save as test" confirm={folder ? 'Create file' : 'Download'} onConfirm={save}>
+      <Field label="Name" hint="What the test shows, such as: A large order needs approval">
+        <input name="scenario" required pattern=".*\S.*" autocomplete="off" />
+      </Field>
+      <p class="quiet">
+        The test repeats these steps, and expects the same path and variables.{' '}
+        {!folder && 'Put it next to the models. '}
+        <code>skep test</code> runs it.
+      </p>
+      {folder && folder.unsaved.length > 0 && (
+        <p class="problem user-text">
+          Save {folder.unsaved.join(', ')} too. Until then, <code>skep test</code> does not see your changes, and the
+          test may fail.
+        </p>
+      )}
+    </Dialog>
+  );
+}
