@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { deploy, expectAccessible, screenshots, until, work } from '../support/console.js';
 import { choose, property, shape, tool } from '../support/drawing.js';
 import { openFile, showPanel, useEditor } from '../support/editor.js';
-import { bpmn, part, service } from '../support/models.js';
+import { bpmn, part, PAYOUT, service } from '../support/models.js';
 
 const escaped = (text) => text.replaceAll('<', '&lt;').replaceAll('"', '&quot;');
 const mappings = (direction, sources) =>
@@ -176,7 +176,10 @@ test('should never report a failed, incomplete or outdated check as clean', asyn
   await choose(page, 'replace', 'Receive task');
   const current = await requestWith('receiveTask');
   await current.continue();
-  await panel.getByRole('button', { name: /(To do|Error) Pay/ }).first().waitFor();
+  await panel
+    .getByRole('button', { name: /(To do|Error) Pay/ })
+    .first()
+    .waitFor();
   await outdated.fulfill(answer({ complete: true, reason: null })).catch(() => {});
   await panel.getByText('The search for deadlocks starts when the process can be deployed.').waitFor();
 });
@@ -225,6 +228,48 @@ test('should give the results that the engine gives for the draft', async () => 
   await panel.getByText('Values when “Large?” ended, because the instance has not been at “Review”').waitFor();
   await panel.getByLabel('Key of another instance').fill('1');
   await panel.getByText('has no instance with this key').waitFor();
+});
+
+test('should use the scope of a sub-process only while the draft defines it as the instance did', async () => {
+  const model = (
+    rate,
+  ) => `<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" xmlns:zeebe="http://camunda.org/schema/zeebe/1.0" id="d" targetNamespace="t">
+    <process id="nested" isExecutable="true"><startEvent id="s"/><sequenceFlow id="f" sourceRef="s" targetRef="sub"/>
+      <subProcess id="sub"><extensionElements><zeebe:ioMapping>${mappings('input', { rate })}</zeebe:ioMapping></extensionElements>
+        <startEvent id="t"/><sequenceFlow id="g" sourceRef="t" targetRef="each"/>
+        <serviceTask id="each"><extensionElements><zeebe:taskDefinition type="each"/><zeebe:ioMapping>${mappings('input', { fee: '=item * rate' })}</zeebe:ioMapping></extensionElements>
+          <multiInstanceLoopCharacteristics><extensionElements><zeebe:loopCharacteristics inputCollection="=items" inputElement="item"/></extensionElements></multiInstanceLoopCharacteristics>
+        </serviceTask></subProcess></process></definitions>`;
+  await deploy(skep.broker, { 'nested.bpmn': model('=2') });
+  await skep.broker.api('POST', 'process-instances', {
+    processDefinitionId: 'nested',
+    variables: { items: [7, 8], rate: 100 },
+  });
+
+  for (const [rate, expected] of [
+    ['=2', 'Result: 14'],
+    ['=3', 'It depends on “rate”, which is local to “sub”'],
+  ]) {
+    const page = await skep.edit('nested.bpmn', model(rate));
+    const panel = await showPanel(page, 'Values');
+    await shape(page, 'each').click();
+    await result(panel, 'Input mapping “fee”', expected);
+    await panel.getByText('Values when “each” started, for the first item').waitFor();
+  }
+});
+
+test('should list the problems of a decision and the changes of a form', async () => {
+  const decision = await skep.edit('payout.dmn', PAYOUT.replace('<text>damage</text>', '<text>damage +</text>'));
+  await (
+    await showPanel(decision, 'Problems')
+  )
+    .getByRole('button', { name: /^Error/ })
+    .first()
+    .click();
+
+  const form = await skep.edit('review.form', REVIEW.replace('"Verdict"', '"Result"'));
+  await (await showPanel(form, 'Changes')).getByRole('row', { name: /Label Verdict Result/ }).waitFor();
+  await tab(form, 'Problems 0').waitFor();
 });
 
 test('should complete names of the instance and of linked forms, and evaluate while typing', async () => {
