@@ -15,13 +15,17 @@ export interface Delayed<T> {
 }
 
 /** New inputs cancel the running request. It is repeated while the server is busy or away. */
-export function useDelayed<T>(read: (signal: AbortSignal) => Promise<T>, inputs: unknown[]): Delayed<T> {
+export function useDelayed<T>(
+  read: (signal: AbortSignal) => Promise<T>,
+  inputs: unknown[],
+  delayMs = DELAY_MS,
+): Delayed<T> {
   const [attempt, setAttempt] = useState(0);
   const round = useMemo(() => ({}), [...inputs, attempt]);
   const [outcome, setOutcome] = useState<{ round?: object; data?: T; error?: unknown }>({});
   useEffect(() => {
     const ended = new AbortController();
-    let timer = setTimeout(ask, DELAY_MS);
+    let timer = setTimeout(ask, delayMs);
     async function ask() {
       try {
         const data = await read(ended.signal);

@@ -1,10 +1,8 @@
-// Asks the server about a draft, again whenever the draft or the question changes.
-import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
+// Asks the server about a draft: at once after a click, and after a pause while the user draws.
+import { useEffect, useRef } from 'preact/hooks';
 import { explain } from '../../api/client';
 import type { Editing, TextFile } from '../editing';
-
-/** While the user draws or types, only the last change is sent. */
-const PAUSE_MS = 300;
+import { useDelayed } from '../useDelayed';
 
 export interface Answer<T> {
   /** Stays until the next answer arrives. */
@@ -31,28 +29,9 @@ export function useAnswer<T>(
   inputs: unknown[],
 ): Answer<T> {
   const files = useFiles(editing);
-  const question = useMemo(() => ({}), [files, !ask, ...inputs]);
-  const askedFiles = useRef<TextFile[] | null>(null);
-  const [answer, setAnswer] = useState<{ question?: object; data?: T; problem?: string }>({});
-  useEffect(() => {
-    const pauseMs = askedFiles.current && askedFiles.current !== files ? PAUSE_MS : 0;
-    askedFiles.current = ask && files;
-    if (!ask) return setAnswer({});
-    const end = new AbortController();
-    async function send() {
-      const outcome = await ask!(end.signal).then(
-        (data) => ({ data }),
-        (error: unknown) => ({ problem: explain(error) }),
-      );
-      if (!end.signal.aborted) setAnswer({ question, ...outcome });
-    }
-    const timer = setTimeout(send, pauseMs);
-    return () => {
-      clearTimeout(timer);
-      end.abort();
-    };
-  }, [question]);
-  return ask
-    ? { data: answer.data, problem: answer.problem, isStale: answer.question !== question }
-    : { isStale: false };
+  const previous = useRef(files);
+  const delayMs = previous.current === files ? 0 : undefined;
+  useEffect(() => void (previous.current = files), [files]);
+  const { data, error, isStale } = useDelayed(async (signal) => ask?.(signal), [ask && files, ...inputs], delayMs);
+  return ask ? { data, problem: error ? explain(error) : undefined, isStale } : { isStale: false };
 }
