@@ -19,6 +19,8 @@ public record TestReport(
   public record Outcome(
       String fileName, @Nullable String name, String details, Map<String, Integer> visits) {}
 
+  /// What the scenarios reach of one process.
+  ///
   /// @param summary such as `6 of 7 elements, 5 of 8 sequence flows`
   /// @param visits of all elements and flows, by ID; 0 for those that no scenario has reached
   public record Coverage(String processId, String summary, Map<String, Integer> visits) {}
