@@ -36,7 +36,7 @@ export default function FirstSteps() {
       <Empty
         title="No process is deployed"
         action={
-          <div class="actions" style={{ justifyContent: 'center', alignItems: 'end', marginBlock: 16 }}>
+          <div class="actions" style={{ justifyContent: 'center', alignItems: 'end', marginTop: '14px' }}>
             <TenantChoice />
             <Button
               kind="primary"

@@ -34,7 +34,7 @@ class ManualTest {
         interface Repository<T> { void save(T entity); }
         Repository<Order> orders;
         Repository<Payment> payments;
-        %s
+        FRAGMENTS
       }
       """;
 
@@ -45,7 +45,8 @@ class ManualTest {
     assertEquals(2, fragments.size());
     Path source =
         Files.writeString(
-            folder.resolve("Shop.java"), APPLICATION.formatted(String.join("", fragments)));
+            folder.resolve("Shop.java"),
+            APPLICATION.replace("FRAGMENTS", String.join("", fragments)));
     var errors = new ByteArrayOutputStream();
 
     // when
