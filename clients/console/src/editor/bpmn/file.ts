@@ -2,6 +2,7 @@
 import type Modeler from 'bpmn-js/lib/Modeler';
 import { type LabeledDefinitions, widenLabels } from '../../diagram/labels';
 import { withLayout } from '../../diagram/layout/layout';
+import { type Definitions, dropLooseEnds } from '../../diagram/loose-ends';
 import { Omissions, parseXml } from '../omissions';
 import { onReplace } from './modeler';
 
@@ -16,7 +17,7 @@ export interface OpenFile {
 }
 
 interface Parsed {
-  definitions?: LabeledDefinitions;
+  definitions?: Definitions & LabeledDefinitions;
   elementsById?: Record<string, { id: string }>;
 }
 
@@ -39,6 +40,7 @@ export async function openFile(modeler: Modeler, text: string, shown: number): P
   const owners = new Map<string, { id: string }[]>();
   modeler.on('import.parse.complete', ({ definitions = {}, elementsById = {} }: Parsed) => {
     for (const [id, owner] of Object.entries(elementsById)) owners.set(id, [owner]);
+    dropLooseEnds(definitions);
     widenLabels(definitions, modeler.get('textRenderer'));
   });
   onReplace(modeler, (before, after) => {
