@@ -1,6 +1,5 @@
 package io.skep.bootstrap;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -46,18 +45,13 @@ class LauncherTest {
   void shouldPreferItsOwnRuntimeToJavaHome() throws Exception {
     // given
     Path runtime = Files.createDirectories(directory.resolve("skep/runtime/bin"));
-    install("java", runtime, "#!/bin/sh\n");
-    var findJava = new ProcessBuilder(bin.resolve("find-java").toString());
-    findJava.environment().put("JAVA_HOME", directory.resolve("jdk").toString());
+    install("java", runtime, "#!/bin/sh\necho own runtime\n");
 
     // when
-    String found;
-    try (var output = findJava.start().inputReader(UTF_8)) {
-      found = output.readLine();
-    }
+    List<String> output = options("0::/", Map.of());
 
     // then
-    assertEquals(runtime.toRealPath().resolve("java").toString(), found);
+    assertEquals(List.of("own runtime"), output);
   }
 
   private static void install(String name, Path where, String text) throws IOException {
