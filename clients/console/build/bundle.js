@@ -4,6 +4,7 @@ import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
 import { markButtons, marksIn } from './buttons.js';
+import { oneFirstChunk, ownLibraries } from './chunks.js';
 import { editorSheets, elementTemplates, menuPreact, withoutInlineStyles } from './editors.js';
 import { bundledPackages } from './packages.js';
 
@@ -30,6 +31,8 @@ const { metafile, outputFiles } = await build({
   loader: { '.woff2': 'file', '.woff': 'file', '.ttf': 'file', '.eot': 'empty', '.svg': 'file', '.png': 'file' },
   plugins: [
     markButtons(join(HOME, 'src')),
+    oneFirstChunk,
+    ownLibraries,
     editorSheets(sheets),
     withoutInlineStyles,
     menuPreact,

@@ -74,10 +74,10 @@ export const elementTemplates = (folder) => ({
 /** diagram-js renders its menus with its own Preact, so htm must create their elements with that one, not with ours. */
 export const menuPreact = {
   name: 'menu-preact',
-  setup({ initialOptions: { absWorkingDir }, onResolve, resolve }) {
-    const resolveDir = join(absWorkingDir, 'node_modules/@bpmn-io/diagram-js-ui');
-    onResolve({ filter: /^preact$/ }, ({ importer, kind }) =>
-      /node_modules.htm.preact/.test(importer) ? resolve('preact', { resolveDir, kind }) : undefined,
-    );
+  setup({ onResolve, resolve }) {
+    onResolve({ filter: /^preact$/ }, ({ importer, kind }) => {
+      const [, modules] = /^(.*node_modules).htm.preact/.exec(importer) ?? [];
+      return modules && resolve('preact', { resolveDir: join(modules, '@bpmn-io/diagram-js-ui'), kind });
+    });
   },
 };

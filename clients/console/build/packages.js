@@ -1,6 +1,7 @@
 // The packages of which something is in the bundle, for packaging/licenses/Licenses.java.
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { COPIES } from './chunks.js';
 
 /** The text of MIT, and that the watermark stays. These packages only point to their file. */
 const BPMN_IO = /^Copyright[^\n]*\s+Permission is hereby granted, free of charge.*bpmn\.io project watermark/s;
@@ -10,7 +11,7 @@ export function bundledPackages(outputs, home) {
   const folders = outputs
     .flatMap(({ inputs }) => Object.entries(inputs))
     .filter(([, { bytesInOutput }]) => bytesInOutput > 0)
-    .flatMap(([path]) => /^.*node_modules\/(@[^/]+\/)?[^/]+/.exec(path)?.[0] ?? []);
+    .flatMap(([path]) => /^.*node_modules\/(@[^/]+\/)?[^/]+/.exec(path.replace(COPIES, ''))?.[0] ?? []);
   return [...new Set(folders)].sort().map((folder) => {
     const { name, version, license = '' } = JSON.parse(readFileSync(join(home, folder, 'package.json'), 'utf8'));
     const text = join(home, folder, 'LICENSE');

@@ -23,6 +23,28 @@ function sourcesOf(script, except) {
   return [...paths].flatMap((path) => Object.keys(outputs[path]?.inputs ?? {}));
 }
 
+/** The files that a script needs before it can run, with itself. */
+function filesOf(source) {
+  const paths = new Set([startingAt(source)]);
+  for (const path of paths)
+    for (const next of outputs[path].imports) if (next.kind === 'import-statement') paths.add(next.path);
+  return [...paths];
+}
+
+test('should not divide the code of all pages into many files', () => {
+  assert.ok(filesOf('src/main.tsx').length <= 8, filesOf('src/main.tsx').join('\n'));
+});
+
+test('should share no library between an editor and a viewer, except for Preact and Inferno', () => {
+  const editors = ['bpmn/Bpmn', 'dmn/Dmn', 'form/Form'].flatMap((name) => filesOf(`src/editor/${name}Editor.tsx`));
+  const viewers = ['src/diagram/drawing.ts', 'src/pages/decisions/viewer.ts', 'src/form/filling.ts'].flatMap(filesOf);
+
+  const shared = viewers.filter((path) => editors.includes(path)).flatMap((path) => Object.keys(outputs[path].inputs));
+
+  const libraries = shared.flatMap((source) => /^node_modules\/((@[^/]+\/)?[^/]+)/.exec(source)?.[1] ?? []);
+  assert.deepEqual([...new Set(libraries)].sort(), ['inferno', 'preact']);
+});
+
 test('should load the code and the styles of editors only on the editor page', () => {
   const editor = startingAt('src/pages/editor/EditorPage.tsx');
   const others = sourcesOf(startingAt('src/main.tsx'), editor);
