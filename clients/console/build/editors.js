@@ -42,19 +42,40 @@ export const editorSheets = (outputs) => ({
 export const withoutInlineStyles = {
   name: 'without-inline-styles',
   setup({ onLoad }) {
-    const rewrite = (filter, pattern, replacement) =>
-      onLoad({ filter }, async ({ path }) => {
-        const source = await readFile(path, 'utf8');
-        const contents = source.replace(pattern, replacement);
-        if (contents === source) throw new Error(`Expected ${pattern} in ${path}, but this version differs`);
-        return { contents };
-      });
+    const rewrite = (filter, ...changes) =>
+      onLoad({ filter }, async ({ path }) => ({
+        contents: changes.reduce(
+          (source, [pattern, replacement]) => {
+            const changed = source.replace(pattern, replacement);
+            if (changed === source) throw new Error(`Expected ${pattern} in ${path}, but this version differs`);
+            return changed;
+          },
+          await readFile(path, 'utf8'),
+        ),
+      }));
     // CodeMirror uses a constructed sheet only in a shadow root, and otherwise a <style>.
-    rewrite(/style-mod\.js$/, '!root.head && root.adoptedStyleSheets', 'root.adoptedStyleSheets');
-    // SVG has an attribute for each of these properties.
-    rewrite(/(Align|Distribute)ElementsIcons\.js$/, /style="([^"]*)"/g, (_, style) =>
-      style.replace(/([\w-]+):([^;]+);?/g, '$1="$2" '),
+    rewrite(/style-mod\.js$/, ['!root.head && root.adoptedStyleSheets', 'root.adoptedStyleSheets']);
+    // Chromium gives typed text the colour of the text that it replaces, so CodeMirror must replace a selection itself.
+    rewrite(
+      /@codemirror.view.dist.index\.js$/,
+      [
+        'handlers.beforeinput = (view, event) => {',
+        `$&
+        if (event.inputType == 'insertText' && event.data && event.cancelable && !view.compositionStarted) {
+          view.observer.flush();
+          const { from, to } = view.state.selection.main;
+          if (from < to && !view.state.readOnly)
+            return applyDOMChangeInner(view, { from, to, insert: view.state.toText(event.data) }, null);
+        }`,
+      ],
+      // When a composition starts, it does so only for a selection of several lines.
+      ['!main.empty && view.lineBlockAt(main.from).from != view.lineBlockAt(main.to).from', '!main.empty'],
     );
+    // SVG has an attribute for each of these properties.
+    rewrite(/(Align|Distribute)ElementsIcons\.js$/, [
+      /style="([^"]*)"/g,
+      (_, style) => style.replace(/([\w-]+):([^;]+);?/g, '$1="$2" '),
+    ]);
   },
 };
 

@@ -283,7 +283,6 @@ test('should complete names of the instance and of linked forms, and evaluate wh
     await page.locator('.djs-connection[data-element-id="large-review"] .djs-hit').dispatchEvent('click');
     await editor.click();
     await page.keyboard.press('Control+a');
-    await page.keyboard.press('Backspace');
     await page.keyboard.type(text);
   }
 

@@ -17,7 +17,6 @@ async function typeInto(page, locator, text) {
   await locator.click();
   await locator.locator('.cm-content').waitFor();
   await page.keyboard.press('ControlOrMeta+a');
-  await page.keyboard.press('Backspace');
   await page.keyboard.insertText(text);
 }
 

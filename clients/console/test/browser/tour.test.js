@@ -14,7 +14,6 @@ const skep = useEditor({ folder: Object.fromEntries(FILES.map((name) => [name, r
 async function setCondition(page, text) {
   await property(page, 'conditionExpression').locator('.cm-content').click();
   await page.keyboard.press('Control+a');
-  await page.keyboard.press('Backspace');
   await page.keyboard.type(text);
 }
 
