@@ -141,7 +141,7 @@ test('should edit each process of a file that has several', async () => {
   assert.doesNotMatch(await page.getByRole('note').textContent(), /begin|end/);
 });
 
-test('should keep the target of a data association that moves, and report a change that bpmn-js fails at', async () => {
+test('should keep the target of a data association that moves, and take back a change that bpmn-js fails at', async () => {
   const box = (id, x) =>
     `<di:BPMNShape id="${id}_di" bpmnElement="${id}"><dc:Bounds x="${x}" y="0" width="100" height="80"/></di:BPMNShape>`;
   const model = (root) => `<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" id="all"
@@ -169,11 +169,69 @@ test('should keep the target of a data association that moves, and report a chan
 
   // bpmn-js draws a process that has no pool in its collaboration, but cannot move its elements.
   const poolless = await skep.edit('poolless.bpmn', model('poolless'));
+  const name = property(poolless, 'name').locator('textarea');
   await shape(poolless, 'read').click();
+  await name.fill('Before');
+  await poolless.locator('.bpmn-editor .djs-container > svg').focus();
   await poolless.keyboard.press('ArrowDown');
-  await poolless.getByText('The editor could not complete the last change').waitFor();
+  await poolless.getByRole('note').getByText('The editor could not complete the last change').waitFor();
   await until(() => poolless.problems.some((one) => one.startsWith('TypeError')));
   poolless.problems.length = 0;
+
+  await shape(poolless, 'store').click();
+  await until(async () => (await property(poolless, 'id').locator('input').inputValue()) === 'store');
+  await name.fill('After');
+  assert.match(await draftWith(poolless, 'name="After"'), /<task id="read" name="Before".*x="200" y="0"/s);
+  await poolless.getByText('The editor could not complete').waitFor({ state: 'detached' });
+});
+
+test('should replace selected text in a FEEL field within the security policy', async () => {
+  const page = await skep.edit('kept.bpmn', HANDWRITTEN);
+  await shape(page, 'check').click();
+  await property(page, 'taskDefinitionRetries').locator('.cm-content').click();
+  const selectAll = () => page.keyboard.press('Control+a');
+
+  await selectAll();
+  await page.keyboard.type('42');
+  await draftWith(page, 'retries="=42"');
+  await property(page, 'taskDefinitionRetries').locator('.cm-content').click();
+  await selectAll();
+  await page.keyboard.type('(');
+  await draftWith(page, 'retries="=(42)"');
+
+  // As a dead key or an input method does.
+  await property(page, 'taskDefinitionRetries').locator('.cm-content').click();
+  await selectAll();
+  const session = await page.context().newCDPSession(page);
+  await session.send('Input.imeSetComposition', { text: '´', selectionStart: 1, selectionEnd: 1 });
+  await page.keyboard.insertText('é');
+  await draftWith(page, 'retries="=é"');
+  assert.deepEqual(page.problems, []);
+});
+
+test("should take the first click on an element's button while a property is being typed", async () => {
+  const page = await skep.edit('kept.bpmn', HANDWRITTEN);
+  await shape(page, 'check').click();
+  await page.locator('.djs-context-pad [data-action=replace]').hover();
+  await property(page, 'name').locator('textarea').fill('Typed');
+
+  await page.mouse.down();
+  await shape(page, 'check').getByText('Typed').waitFor();
+  await page.mouse.up();
+
+  await page.locator('.djs-popup .entry', { hasText: 'User task' }).first().click();
+  await draftWith(page, '<userTask id="check" name="Typed"');
+});
+
+test('should keep its buttons clear of the palette on a phone', async () => {
+  const two = HANDWRITTEN.replace('</definitions>', '<process id="other"><startEvent id="begin"/></process>$&');
+  const page = await skep.edit('two.bpmn', two, { width: 390, height: 844 });
+  await tool(page, 'Fit').waitFor();
+  await screenshots(page, 'bpmn-narrow');
+
+  const palette = await page.locator('.djs-palette').boundingBox();
+  for (const control of await page.locator('.bpmn-tools > *').all())
+    assert.ok((await control.boundingBox()).x >= palette.x + palette.width);
 });
 
 test('should keep the encoding, the byte order mark and the line ends of a file', async () => {

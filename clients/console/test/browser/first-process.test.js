@@ -17,15 +17,10 @@ const button = (within, name) => within.getByRole('button', { name, exact: true 
 async function type(page, field, text) {
   await field.click();
   await page.keyboard.press('Control+a');
-  await page.keyboard.press('Backspace');
   await page.keyboard.type(text);
 }
 
-/** Leaves the field afterward, which applies its value and redraws the element's buttons. */
-async function setProperty(page, id, text) {
-  await type(page, property(page, id).locator('input, textarea, .cm-content'), text);
-  await page.locator('.editor-bar h1').click();
-}
+const setProperty = (page, id, text) => type(page, property(page, id).locator('input, textarea, .cm-content'), text);
 
 async function typeExpression(page, cell, text) {
   await cell.click();

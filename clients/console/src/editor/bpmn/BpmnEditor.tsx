@@ -15,7 +15,7 @@ import { Tools } from './Tools';
 
 const MOST_NAMED = 3;
 const FAILED =
-  'The editor could not complete the last change, and records no further changes. Reload the page to continue.';
+  'The editor could not complete the last change, and has taken it back. Earlier changes are kept, but cannot be undone.';
 
 export default function BpmnEditor(props: EditorProps) {
   const container = useRef<HTMLDivElement>(null);
@@ -25,6 +25,8 @@ export default function BpmnEditor(props: EditorProps) {
   const [open, setOpen] = useState<{ modeler: Modeler; file: OpenFile } | null>();
   const [hasProperties, setProperties] = useState(true);
   const [diagram, setDiagram] = useState(0);
+  const [failures, setFailures] = useState(0);
+  const [hasFailed, setFailed] = useState(false);
   const text = useRef(props.text);
   const scheme = useStore(theme);
 
@@ -38,12 +40,19 @@ export default function BpmnEditor(props: EditorProps) {
       const file = await openFile(modeler, text.current, diagram);
       if (!isMounted) return;
       modeler.on('commandStack.changed', () => {
+        setFailed(false);
         file.write().then(
           (written) => isMounted && latest.current.onChange((text.current = written)),
           (error) => isMounted && latest.current.onFault(`The last change is not in the draft. ${explain(error)}`),
         );
       });
-      onFailedCommand(modeler, () => latest.current.onFault(FAILED));
+      // A new modeler starts from the last complete change, once that is written.
+      onFailedCommand(modeler, () =>
+        setTimeout(() => {
+          setFailed(true);
+          setFailures(failures + 1);
+        }),
+      );
       canvas.getContainer().querySelector('svg')!.setAttribute('aria-label', 'Diagram');
       sizes.observe(container.current!);
       fit(modeler);
@@ -62,12 +71,13 @@ export default function BpmnEditor(props: EditorProps) {
       latest.current.onModeler(null);
       modeler.destroy();
     };
-  }, [diagram]);
+  }, [diagram, failures]);
 
   const hidden = open?.file.hidden ?? [];
   return (
     <div class="bpmn-editor" aria-busy={open === undefined} hidden={open === null}>
       <div class="bpmn-notes">
+        {hasFailed && <p role="note">{FAILED}</p>}
         {open?.file.isCamunda7 && (
           <p role="note">
             This is a Camunda 7 model, and the editor shows only the settings of Camunda 8. Convert it first with{' '}

@@ -93,7 +93,32 @@ export function createModeler(container: HTMLElement, properties: HTMLElement) {
     textRenderer: textStyles(),
   });
   keepForeignExtensions(modeler);
+  keepPressedPad(modeler);
   return modeler;
+}
+
+/**
+ * Pressing one of an element's buttons leaves the focused field, which changes the element. bpmn-js would then replace
+ * the buttons, and the click would be lost. So the pad counts as closed during such a change.
+ */
+function keepPressedPad(modeler: Modeler) {
+  const contextPad = modeler.get<{ _current: object | null }>('contextPad');
+  let isPressed = false;
+  let kept: object | null = null;
+  modeler.on('contextPad.create', ({ pad }: { pad: HTMLElement }) => {
+    pad.addEventListener('mousedown', ({ button }) => {
+      isPressed = button === 0;
+      addEventListener('mouseup', () => (isPressed = false), { capture: true, once: true });
+    });
+    pad.addEventListener('dragstart', () => (isPressed = false));
+  });
+  modeler.on('elements.changed', PRIORITY, () => {
+    if (isPressed) [kept, contextPad._current] = [contextPad._current, null];
+  });
+  modeler.on('elements.changed', 1, () => {
+    contextPad._current ??= kept;
+    kept = null;
+  });
 }
 
 /** bpmn-js would drop the elements and attributes of other tools when the type of an element changes. */
@@ -118,11 +143,11 @@ export function onReplace(modeler: Modeler, listener: (before: Shape, after: Sha
   );
 }
 
-/** Calls the listener when a command ends in an exception, after which bpmn-js reports no more changes. */
+/** Calls the listener when a command, an undo or a redo ends in an exception, after which bpmn-js reports no more changes. */
 export function onFailedCommand(modeler: Modeler, listener: () => void) {
   let isRunning = false;
   modeler.on('commandStack.changed', PRIORITY, () => void (isRunning = false));
-  modeler.on('commandStack.preExecute', PRIORITY, () => {
+  modeler.on(['commandStack.preExecute', 'commandStack.execute', 'commandStack.revert'], PRIORITY, () => {
     // Commands are synchronous.
     if (!isRunning) queueMicrotask(() => isRunning && listener());
     isRunning = true;
