@@ -15,6 +15,8 @@ export interface Folder {
   create: (file: TextFile) => Promise<void>;
   /** The names of the files that have unsaved changes, the open one included. */
   unsaved: string[];
+  /** Changes whenever a scenario file does. */
+  scenarioChangeCount: number;
 }
 
 /** An open file. A new object is made whenever one of its values changes. */
@@ -43,7 +45,7 @@ export interface EditorProps {
   /** Read once. The page renders a new editor when other content replaces the file. */
   text: string;
   editing: Editing;
-  /** The user has changed the file. Opening a file never calls this. */
+  /** The user has changed the file. Opening a file never calls this. The last call may follow the unmount. */
   onChange: (text: string) => void;
   /** The file cannot be opened, or saving it would lose the part that the message names. */
   onFault: (message: string) => void;

@@ -42,7 +42,7 @@ export default function BpmnEditor(props: EditorProps) {
       modeler.on('commandStack.changed', () => {
         setFailed(false);
         file.write().then(
-          (written) => isMounted && latest.current.onChange((text.current = written)),
+          (written) => latest.current.onChange((text.current = written)),
           (error) => isMounted && latest.current.onFault(`The last change is not in the draft. ${explain(error)}`),
         );
       });

@@ -60,6 +60,9 @@ const TEMPLATES = templates.map((template) => ({
   ...(template.groups && { groups: template.groups.map((group, at) => ({ openByDefault: at === 0, ...group })) }),
 }));
 
+/** Shorter than the time for which Save waits, see pages/editor/typing.ts. */
+const INPUT_DELAY_MS = 300;
+
 /** Above the library's own listeners. */
 const PRIORITY = 2000;
 
@@ -89,12 +92,32 @@ export function createModeler(container: HTMLElement, properties: HTMLElement) {
       tooltip: ZeebeTooltipProvider,
       layout: { groups: Object.fromEntries(OPEN_GROUPS.map((id) => [id, { open: true }])) },
     },
+    debounceInput: INPUT_DELAY_MS,
     elementTemplates: TEMPLATES,
     textRenderer: textStyles(),
   });
   keepForeignExtensions(modeler);
   keepPressedPad(modeler);
+  applyPopupInput(modeler);
+  // Otherwise it would follow its element when a panel removes its marks later.
+  modeler.on('diagram.destroy', PRIORITY, () => modeler.get<{ close(): void }>('contextPad').close());
   return modeler;
+}
+
+/** The large editor of an expression would apply its text only when it is closed. */
+function applyPopupInput(modeler: Modeler) {
+  const popup = modeler.get<{ commit(): void }>('feelPopup');
+  const ended = new AbortController();
+  const options = { capture: true, signal: ended.signal };
+  let timer = 0;
+  function applySoon() {
+    clearTimeout(timer);
+    timer = window.setTimeout(() => popup.commit(), INPUT_DELAY_MS);
+  }
+  for (const type of ['input', 'keydown', 'paste', 'cut', 'pointerup'])
+    document.addEventListener(type, applySoon, options);
+  document.addEventListener('focusout', () => popup.commit(), options);
+  modeler.on('diagram.destroy', () => ended.abort());
 }
 
 /**

@@ -6,6 +6,7 @@ import type { DeployedFile } from '../../api/types';
 import { useLive } from '../../app/live';
 import { parseModel } from '../../difference/xml';
 import { decode } from '../../pages/editor/encoding';
+import { kindOf } from '../../pages/editor/file';
 import type { Editing, TextFile } from '../editing';
 
 const KINDS = { bpmn: 'PROCESS', dmn: 'DECISIONS', form: 'FORM' } as const;
@@ -23,7 +24,7 @@ interface Outline {
 
 function outlineOf(file: TextFile): Outline {
   try {
-    if (file.name.endsWith('.form')) {
+    if (kindOf(file.name) === 'form') {
       const id = String(JSON.parse(file.text).id);
       return { file, resourceIds: [id], defines: [`form:${id}`], uses: [] };
     }
@@ -32,7 +33,7 @@ function outlineOf(file: TextFile): Outline {
       [...model.querySelectorAll(selector)].map(
         (one) => prefix + (one.getAttribute(attribute) ?? '').replace(/^=[^]*/, ''),
       );
-    if (file.name.endsWith('.dmn'))
+    if (kindOf(file.name) === 'dmn')
       return { file, resourceIds: [model.documentElement.id], defines: all('decision', 'id', 'decision:'), uses: [] };
     const resourceIds = all('process[isExecutable="true"]', 'id');
     const uses = [
@@ -61,7 +62,7 @@ export function replayOf({ kind, draft, others }: Editing) {
     processIds: kind === 'bpmn' ? own.resourceIds : callers.flatMap((one) => one.resourceIds),
     files: [...needed].map(({ file, resourceIds }) => ({
       file,
-      processIds: file.name.endsWith('.bpmn') ? resourceIds : [],
+      processIds: kindOf(file.name) === 'bpmn' ? resourceIds : [],
     })),
   };
 }

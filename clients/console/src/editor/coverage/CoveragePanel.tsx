@@ -39,7 +39,11 @@ export default function CoveragePanel({ editing, isShown, onBadge }: PanelProps)
   const [round, setRound] = useState(0);
   const [chosenKey, setChosenKey] = useState('');
   const runAll = (signal: AbortSignal) => post<Tests>('dev/tests', { files: filesOf(editing).files }, signal);
-  const { data: tests, problem, isStale } = useAnswer(editing, isShown && editing.folder ? runAll : null, [round]);
+  const {
+    data: tests,
+    problem,
+    isStale,
+  } = useAnswer(editing, isShown && editing.folder ? runAll : null, [round, editing.folder?.scenarioChangeCount]);
   const chosen = tests?.scenarios.find((one) => keyOf(one) === chosenKey);
   const marks = useMemo(
     () => (chosen ? [chosen] : (tests?.coverage ?? [])).flatMap(({ visits }) => Object.entries(visits).map(markOf)),

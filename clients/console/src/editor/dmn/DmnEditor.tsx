@@ -25,7 +25,7 @@ export default function DmnEditor(props: EditorProps) {
     const { modeler, destroy } = createModeler(container.current!, properties.current!, () => {
       redraw({});
       file?.write().then(
-        (text) => isMounted && latest.current.onChange(text),
+        (text) => latest.current.onChange(text),
         (error) => isMounted && latest.current.onFault(`The last change is not in the draft. ${explain(error)}`),
       );
     });

@@ -7,7 +7,7 @@ import { readSchema } from '../../form/schema';
 import type { EditorProps } from '../editing';
 import { useSheet } from '../useSheet';
 import { type Commands, ViewBar } from '../ViewBar';
-import { FormFile } from './file';
+import { FormFile, withRows } from './file';
 import sheet from './form.css' with { type: 'css' };
 import { placeholders } from './placeholders';
 
@@ -35,7 +35,7 @@ export default function FormEditor(props: EditorProps) {
     editor.get<Panel>('propertiesPanel').registerProvider(OPEN_GENERAL_GROUP, 1);
     let isMounted = true;
     async function start() {
-      await editor.importSchema(readSchema(props.text, false));
+      await editor.importSchema(withRows(readSchema(props.text, false)));
       if (!isMounted) return;
       const file = new FormFile(props.text, editor.getSchema());
       editor.on('formField.updateId', ({ formField, newId }: { formField: { id: string }; newId: string }) =>

@@ -24,6 +24,29 @@ const memberOf = ({ inFile, imported }: Origin, name: string): Origin => ({
 
 const NEW: Origin = { inFile: undefined, imported: undefined };
 
+const layoutOf = ({ layout }: Members) => (isObject(layout) ? layout : {});
+
+/**
+ * Gives each component a row. form-js would make up a new one after each change, draw the component again, and move the
+ * focus there from the property that is being typed. Such a row is saved only if another component joins it.
+ */
+export function withRows<T>(form: T): T {
+  const pending: unknown[] = [form];
+  for (const one of pending) {
+    if (!isObject(one)) continue;
+    if (one !== form && !layoutOf(one).row)
+      one.layout = { ...layoutOf(one), row: `Row_${crypto.getRandomValues(new Uint32Array(1))[0]!.toString(36)}` };
+    if (Array.isArray(one.components)) pending.push(...one.components);
+  }
+  return form;
+}
+
+function withSharedRow(merged: Members, component: Members, siblings: Members[]) {
+  const { row } = layoutOf(component);
+  const isShared = row && siblings.some((one) => one !== component && layoutOf(one).row === row);
+  return isShared ? { ...merged, layout: { ...layoutOf(merged), row } } : merged;
+}
+
 export class FormFile {
   readonly #text: string;
   readonly #form: Origin;
@@ -60,7 +83,8 @@ export class FormFile {
         name === 'components'
           ? this.#components.get(item.id)
           : (items.find((one) => isSame(one.imported, item)) ?? items[at]);
-      return now.map((item: Members, at) => this.#merge(originOf(item, at) ?? NEW, item));
+      const merged = now.map((item: Members, at) => this.#merge(originOf(item, at) ?? NEW, item));
+      return name === 'components' ? merged.map((one, at) => withSharedRow(one as Members, now[at], now)) : merged;
     }
     if (!isObject(now)) return now;
     const names = new Set([...Object.keys(isObject(origin.inFile) ? origin.inFile : {}), ...Object.keys(now)]);

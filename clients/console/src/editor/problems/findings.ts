@@ -13,7 +13,7 @@ export interface Entry {
   key: string;
   finding: DraftFinding;
   level: Level;
-  /** The name of its element, or of the other file that it is in. Empty if it has neither. */
+  /** The name of its element, or another file with the element's ID. Empty if it has neither. */
   title: string;
   /** The shape that shows it. */
   shapeId: string | null;
@@ -32,7 +32,13 @@ export function entriesOf(findings: DraftFinding[], { kind, draft, modeler }: Ed
     const { rule, elementId, message, severity } = finding;
     const key = `${finding.file} ${rule} ${elementId} ${message}`;
     if (finding.file && finding.file !== draft.name)
-      return { key, finding, level: severity, title: finding.file, shapeId: null };
+      return {
+        key,
+        finding,
+        level: severity,
+        title: [finding.file, elementId].filter(Boolean).join(': '),
+        shapeId: null,
+      };
     const element = file?.getElementById(elementId ?? '') ?? null;
     const shown = (element && modeler && drawnFor(element, modeler)) ?? element;
     const level = kind === 'bpmn' && shown && isUnfinished(finding, shown) ? 'unfinished' : severity;

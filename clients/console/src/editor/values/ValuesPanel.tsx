@@ -3,6 +3,7 @@ import './values.css';
 import type Modeler from 'bpmn-js/lib/Modeler';
 import type Selection from 'diagram-js/lib/features/selection/Selection';
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
+import { about } from '../../api/changes';
 import { explain, get, post, search, searchAll } from '../../api/client';
 import type { ElementInstance, ExplainedExpression, InstanceSteps, ProcessInstance } from '../../api/types';
 import { to } from '../../app/address';
@@ -12,6 +13,7 @@ import { lacks } from '../../app/user';
 import { modelOf } from '../../diagram/models';
 import { parseModel, titleOf } from '../../difference/xml';
 import { Result } from '../../pages/instance/Expressions';
+import { concernsInstance } from '../../pages/instance/standing';
 import { Loading } from '../../ui/Empty';
 import { Field } from '../../ui/Field';
 import { when, words } from '../../ui/format';
@@ -24,8 +26,6 @@ import { type Question, questionsOf } from './questions';
 const MOST_LISTED = 50;
 /** An instance with more elements has no steps. */
 const MOST_ELEMENTS = 5000;
-
-const calm = { concerns: () => false, quiet: true };
 
 async function readInstances(filter: object, signal: AbortSignal) {
   const sort = [{ field: 'startDate', order: 'DESC' as const }];
@@ -73,7 +73,7 @@ function useSelected(modeler: Modeler | null) {
 }
 
 export default function ValuesPanel({ editing, isShown }: PanelProps) {
-  const { draft, modeler, tenantId } = editing;
+  const { draft, folder, modeler, tenantId } = editing;
   const file = useMemo(() => modeler && parseModel(draft.text), [modeler, draft.text]);
   const selected = useSelected(modeler);
   const element = file?.getElementById(selected?.id ?? '') ?? null;
@@ -91,11 +91,17 @@ export default function ValuesPanel({ editing, isShown }: PanelProps) {
       );
     },
     [processId, tenantId, key, isShown],
-    calm,
+    {
+      quiet: true,
+      // On a cluster, the latest instance could change all the time.
+      concerns: (change): boolean =>
+        isShown && (!!folder || !instances.data?.length) && about('process-instances')(change),
+    },
   );
   const instance = instances.data?.find((one) => one.processInstanceKey === chosenKey) ?? instances.data?.[0];
   useCompletion(editing, file, instance);
   if (!isShown) return null;
+  if (!processId) return <p class="quiet">No executable process is shown.</p>;
 
   return (
     <div class="values">
@@ -139,7 +145,10 @@ export default function ValuesPanel({ editing, isShown }: PanelProps) {
 }
 
 function Results({ instance, element }: { instance: ProcessInstance; element: Element | null }) {
-  const { data: history, error } = useLive((signal) => readHistory(instance, signal), [], calm);
+  const { data: history, error } = useLive((signal) => readHistory(instance, signal), [], {
+    quiet: true,
+    concerns: concernsInstance(instance.processInstanceKey),
+  });
   const lack = lacks(EVALUATE_EXPRESSION);
   if (lack) return <p class="quiet">{lack}</p>;
   if (error) return <p class="problem user-text">{explain(error)}</p>;
@@ -155,7 +164,7 @@ function Results({ instance, element }: { instance: ProcessInstance; element: El
             {one.moment && one.moment !== questions[at - 1]?.moment && (
               <p class="values-moment user-text">Values {one.moment}</p>
             )}
-            <Answer question={one} instanceKey={instance.processInstanceKey} />
+            <Answer question={one} instanceKey={instance.processInstanceKey} history={history} />
           </li>
         ))}
       </ul>
@@ -166,7 +175,7 @@ function Results({ instance, element }: { instance: ProcessInstance; element: El
   );
 }
 
-function Answer({ question, instanceKey }: { question: Question; instanceKey: string }) {
+function Answer({ question, instanceKey, history }: { question: Question; instanceKey: string; history: History }) {
   const { label, text, request, obstacle, expected, locals = [] } = question;
   const notes = locals.length
     ? [`It reads ${locals.join(', ')} as the draft sets ${locals.length > 1 ? 'them' : 'it'} here.`]
@@ -174,7 +183,8 @@ function Answer({ question, instanceKey }: { question: Question; instanceKey: st
   const { data, error, isStale } = useDelayed(
     async (signal) =>
       request && post<ExplainedExpression>(`process-instances/${instanceKey}/expression/evaluation`, request, signal),
-    [JSON.stringify(request)],
+    // The same request for the latest step has another answer once the instance has continued.
+    [JSON.stringify(request), history],
   );
   const isMistyped = expected && data?.result && !expected.starts.test(data.result);
   const problem = isMistyped ? `The result must be ${expected.words}, so the engine would raise an incident.` : null;

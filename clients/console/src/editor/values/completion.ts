@@ -6,6 +6,7 @@ import type { Form, ProcessInstance, Variable } from '../../api/types';
 import { useLive } from '../../app/live';
 import { NO_MASKS } from '../../app/masks';
 import type { Component } from '../../form/schema';
+import { kindOf } from '../../pages/editor/file';
 import type { Editing } from '../editing';
 
 /** As @bpmn-io/variable-resolver takes it. */
@@ -105,7 +106,7 @@ export function useCompletion(
     formId: one.getAttribute('formId')!,
   }));
   const open = useMemo(() => {
-    const forms = others.filter(({ name }) => name.endsWith('.form')).map(({ text }) => tryToParse<Component>(text));
+    const forms = others.filter(({ name }) => kindOf(name) === 'form').map(({ text }) => tryToParse<Component>(text));
     return new Map(forms.map((form) => [form?.id, form]));
   }, [others]);
   const missing = [...new Set(links.map((one) => one.formId))].filter(

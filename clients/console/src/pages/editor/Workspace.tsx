@@ -1,5 +1,6 @@
 // An open file: the bar, its editor, and the panels.
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { useStore } from '../../app/store';
 import { useTitle } from '../../app/title';
 import type { Editing, EditorProps, Folder } from '../../editor/editing';
 import { discardDraft, findDraft, keepDraft } from './drafts';
@@ -7,16 +8,14 @@ import { Drawer } from './Drawer';
 import { EditorBar } from './EditorBar';
 import { fromText } from './encoding';
 import { bytesOf, isChanged, type ModelFile } from './file';
-import { writeFile } from './folder';
+import { listing, writeFile } from './folder';
 import { Notices } from './Notices';
 import { Part } from './Part';
 import { EDITORS } from './parts';
 import { entryOf } from './Status';
+import { finishTyping } from './typing';
 
 const create: Folder['create'] = async ({ name, text }) => void (await writeFile(name, fromText(text), null));
-
-/** Text fields report their value this long after the last key, at the latest. */
-const TYPING_MS = 400;
 
 export interface OpenFile {
   file: ModelFile;
@@ -68,17 +67,13 @@ export function Workspace({ file, files }: { file: ModelFile; files: ModelFile[]
   const inFolder = entryOf(file)?.file;
   useLayoutEffect(() => void (inFolder?.text === text && discardDraft(id)), [inFolder, file]);
 
-  const typedAt = useRef(0);
+  // The editor is unmounted after this component, so it can still report.
+  useLayoutEffect(() => () => void finishTyping(), []);
+
   async function current() {
-    const field = document.activeElement;
     const label = modeler?.get<{ isActive(): boolean; complete(): void }>('directEditing');
     if (label?.isActive()) label.complete();
-    // Some fields report their value only when they lose the focus.
-    if (field instanceof HTMLElement && field.closest('.editor-main')) {
-      field.blur();
-      if (field.isConnected) field.focus({ preventScroll: true });
-    }
-    await new Promise((resolve) => setTimeout(resolve, Math.max(0, typedAt.current + TYPING_MS - performance.now())));
+    await finishTyping();
     return findDraft(id) ?? latest.current;
   }
 
@@ -97,7 +92,11 @@ export function Workspace({ file, files }: { file: ModelFile; files: ModelFile[]
   const draft = useMemo(() => ({ name, text }), [name, text]);
   const otherTexts = useMemo(() => others.map(({ name, text }) => ({ name, text })), [others]);
   const unsaved = useStable([file, ...others].filter(isChanged).map((one) => one.name));
-  const folder = useMemo(() => (file.folder ? { create, unsaved } : null), [unsaved]);
+  const scenarioChangeCount = useStore(listing)?.scenarioChangeCount ?? 0;
+  const folder = useMemo(
+    () => (file.folder ? { create, unsaved, scenarioChangeCount } : null),
+    [unsaved, scenarioChangeCount],
+  );
   const editing = useMemo<Editing>(
     () => ({ kind, draft, tenantId, others: otherTexts, folder, modeler }),
     [draft, otherTexts, folder, modeler],
@@ -108,7 +107,7 @@ export function Workspace({ file, files }: { file: ModelFile; files: ModelFile[]
     <div class="editor-workspace">
       <EditorBar open={open} files={files} others={others} />
       <Notices open={open} />
-      <div class="editor-main" onInputCapture={() => (typedAt.current = performance.now())}>
+      <div class="editor-main">
         <Part
           key={mounted.key}
           load={EDITORS[kind].load}

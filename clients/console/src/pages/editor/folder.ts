@@ -4,6 +4,7 @@ import { store } from '../../app/store';
 import { DEFAULT_TENANT } from '../../ui/TenantChoice';
 import { type Content, decode, fromBase64, toBase64 } from './encoding';
 import { kindOf, type ModelFile } from './file';
+import { isTyping } from './typing';
 
 interface Listed {
   name: string;
@@ -23,6 +24,7 @@ export interface Listing<Model = Entry> {
   path: string;
   /** Why `skep dev` has not deployed the folder. */
   rejection: string | null;
+  scenarioChangeCount: number;
   models: Model[];
 }
 
@@ -71,7 +73,13 @@ async function entryOf(path: string, listed: Listed, known: Entry | undefined, s
 }
 
 const summary = (of?: Listing | null) =>
-  of && JSON.stringify([of.path, of.rejection, of.models.map((one) => [one.name, one.hash, one.problem, one.status])]);
+  of &&
+  JSON.stringify([
+    of.path,
+    of.rejection,
+    of.scenarioChangeCount,
+    of.models.map((one) => [one.name, one.hash, one.problem, one.status]),
+  ]);
 
 async function hasFolder(signal: AbortSignal) {
   const settings = await (await send('GET', 'console/settings.json', { signal })).json();
@@ -94,6 +102,8 @@ export async function readFolder(signal: AbortSignal) {
   const reading = listed.models.map((one) => entryOf(listed.path, one, known.get(one.name), signal));
   const now = { ...listed, models: (await Promise.all(reading)).flat() };
   if (steps !== saveSteps || savesRunning || signal.aborted || summary(now) === summary(before)) return;
+  // New content would replace the editor, and with it the text that is not in the draft yet.
+  if (before && isTyping()) return;
   const added = now.models.filter((one) => !known.has(one.name));
   for (const { name } of now.models) {
     known.delete(name);

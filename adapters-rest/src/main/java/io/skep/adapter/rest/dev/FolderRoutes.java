@@ -60,6 +60,7 @@ public final class FolderRoutes implements RouteTable.Source {
   private JsonWriter list() {
     DevFolder.Listing listing = folder.list();
     var out = new JsonWriter().open().text("path", listing.path());
+    out.number("scenarioChangeCount", listing.scenarioChangeCount());
     out.textOrNull("rejection", listing.rejection()).openArray("models");
     for (DevFolder.Entry model : listing.models())
       out.open()

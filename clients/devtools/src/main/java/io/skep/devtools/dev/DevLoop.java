@@ -77,6 +77,7 @@ final class DevLoop {
       out.flush();
       List<Path> changed = watch.awaitChange();
       if (changed.stream().anyMatch(ModelFolder::isModel)) isDeployed = false;
+      if (changed.stream().anyMatch(ScenarioFiles::isScenario)) files.reportScenarioChange();
       out.printf(
           "%nChanged: %s%n", Controls.shown(names(changed.isEmpty() ? List.of(folder) : changed)));
     }

@@ -35,6 +35,7 @@ import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -56,6 +57,7 @@ final class FolderFiles implements DevFolder {
 
   private final Path folder;
   private final FolderTests tests;
+  private final AtomicInteger scenarioChangeCount = new AtomicInteger();
   private volatile Round round = new Round(Map.of(), Set.of(), null);
 
   FolderFiles(Path folder, ProcessReader reader) {
@@ -65,6 +67,10 @@ final class FolderFiles implements DevFolder {
 
   void report(Round outcome) {
     round = outcome;
+  }
+
+  void reportScenarioChange() {
+    scenarioChangeCount.incrementAndGet();
   }
 
   @Override
@@ -82,7 +88,8 @@ final class FolderFiles implements DevFolder {
             models.add(new Entry(name, null, e.getMessage(), last.statusOf(name, null)));
         }
       }
-      return new Listing(folder.toRealPath().toString(), models, last.rejection());
+      return new Listing(
+          folder.toRealPath().toString(), models, last.rejection(), scenarioChangeCount.get());
     } catch (IOException e) {
       throw failed("list", folder.toString(), e);
     }

@@ -34,7 +34,9 @@ public interface DevFolder {
   /// @param path the folder's absolute path
   /// @param models sorted by name
   /// @param rejection why the last deployment failed; `null` if it did not
-  record Listing(String path, List<Entry> models, @Nullable String rejection) {}
+  /// @param scenarioChangeCount how often scenario files have changed since the start
+  record Listing(
+      String path, List<Entry> models, @Nullable String rejection, int scenarioChangeCount) {}
 
   @SuppressWarnings("ArrayRecordComponent") // never compared
   record Content(byte[] bytes, String hash) {}
