@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { HOME } from '../support/broker.js';
 import { deploy, expectAccessible, screenshots, until } from '../support/console.js';
 import { choose, difference, draftWith, moveAll, property, shape, tool } from '../support/drawing.js';
-import { draftBytes, draftText, useEditor } from '../support/editor.js';
+import { draftBytes, draftText, showPanel, useEditor } from '../support/editor.js';
 
 const skep = useEditor();
 
@@ -48,12 +48,15 @@ test('should draw a process that deploys, with a user task and a template', asyn
   await choose(page, 'append', 'Skep: REST');
   await page.locator('.djs-shape image[href^="data:image/svg"]').waitFor();
   const url = page.locator('.bio-properties-panel-entry', { has: page.getByText('URL', { exact: true }) });
+  const missingUrl = (await showPanel(page, 'Problems')).getByRole('button', { name: /To do .*URL must not be empty/ });
+  await missingUrl.waitFor();
   await url.locator('input').click();
   await page.keyboard.press('=');
   await url.locator('.cm-content').pressSequentially('baseUrl + string(1/2)');
 
   const text = await draftWith(page, 'string(1/2)');
   assert.match(text, /zeebe:modelerTemplate="io.skep.rest"/);
+  await missingUrl.waitFor({ state: 'detached' });
   await deploy(skep.broker, { 'drawn.bpmn': text });
   // CodeMirror's styles have passed the security policy.
   assert.equal(await url.locator('.cm-scroller').evaluate((one) => getComputedStyle(one).display), 'flex');

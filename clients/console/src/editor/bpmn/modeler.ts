@@ -24,6 +24,7 @@ import type EventBus from 'diagram-js/lib/core/EventBus';
 import templates from 'skep:element-templates';
 import zeebe from 'zeebe-bpmn-moddle/resources/zeebe.json';
 import { textStyles } from '../../diagram/labels';
+import { TemplateCheckModule } from './template-check';
 
 /** bpmn-js would replace the target of a data association with a placeholder whenever the association moves. */
 function dataInputBehavior(eventBus: EventBus, factory: BpmnFactory) {
@@ -80,6 +81,7 @@ export function createModeler(container: HTMLElement, properties: HTMLElement) {
       WITHOUT_CLEAN_UP,
       ZeebeVariableResolverModule,
       CloudElementTemplatesPropertiesProviderModule,
+      TemplateCheckModule,
       TemplateChooser,
       TemplateIcons,
       CreateAppendAnythingModule,

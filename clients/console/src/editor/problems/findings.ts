@@ -2,6 +2,7 @@
 import type Modeler from 'bpmn-js/lib/Modeler';
 import type { DraftFinding } from '../../api/types';
 import { parseModel, propertiesOf, titleOf } from '../../difference/xml';
+import type { TemplateCheck } from '../bpmn/template-check';
 import { shapeOf } from '../canvas';
 import type { Editing } from '../editing';
 
@@ -19,6 +20,7 @@ export interface Entry {
   shapeId: string | null;
 }
 
+const TEMPLATE_RULE = 'element-template';
 const LEVELS: Level[] = ['error', 'warning', 'unfinished'];
 
 /** What the editor writes by itself when an element is drawn. */
@@ -28,7 +30,7 @@ const DRAWN =
 /** The most serious first. */
 export function entriesOf(findings: DraftFinding[], { kind, draft, modeler }: Editing): Entry[] {
   const file = kind === 'form' ? null : tryToParse(draft.text);
-  const entries = findings.map((finding): Entry => {
+  const entries = [...findings, ...templateFindings(modeler)].map((finding): Entry => {
     const { rule, elementId, message, severity } = finding;
     const key = `${finding.file} ${rule} ${elementId} ${message}`;
     if (finding.file && finding.file !== draft.name)
@@ -53,6 +55,19 @@ export function entriesOf(findings: DraftFinding[], { kind, draft, modeler }: Ed
   return entries.sort((a, b) => LEVELS.indexOf(a.level) - LEVELS.indexOf(b.level));
 }
 
+function templateFindings(modeler: Modeler | null): DraftFinding[] {
+  const found = modeler?.get<TemplateCheck>('templateCheck')() ?? [];
+  return found.map((one) => ({
+    ...one,
+    severity: 'warning',
+    rule: TEMPLATE_RULE,
+    file: null,
+    line: null,
+    processId: null,
+    path: [],
+  }));
+}
+
 function tryToParse(text: string) {
   try {
     return parseModel(text);
@@ -71,6 +86,7 @@ function drawnFor(element: Element, modeler: Modeler): Element | null {
 }
 
 function isUnfinished({ rule }: DraftFinding, element: Element) {
+  if (rule === TEMPLATE_RULE) return true;
   if (rule === 'unreachable-element')
     return (
       !element.hasAttribute('attachedToRef') &&
