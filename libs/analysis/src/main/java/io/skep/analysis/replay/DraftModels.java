@@ -2,6 +2,7 @@ package io.skep.analysis.replay;
 
 import io.skep.analysis.sandbox.ParsedModels;
 import io.skep.analysis.scenario.ModelNames;
+import io.skep.domain.engine.admin.clustervariable.ClusterVariableCommand.CreateClusterVariable;
 import io.skep.domain.engine.admin.document.Document;
 import io.skep.domain.engine.process.decision.Decisions;
 import io.skep.domain.engine.process.deployment.Resource;
@@ -9,7 +10,6 @@ import io.skep.domain.engine.process.deployment.ResourceKind;
 import io.skep.domain.expression.Expression;
 import io.skep.domain.expression.ModelDescription;
 import io.skep.domain.expression.ProcessReader;
-import io.skep.domain.json.JsonObject;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.FormFields;
 import io.skep.domain.view.field.Condition;
@@ -44,7 +44,7 @@ public final class DraftModels implements ProcessReader {
 
   private final List<String> deployedNames = new ArrayList<>();
   private final List<String> warnings = new ArrayList<>();
-  private final JsonObject clusterVariables;
+  private final List<CreateClusterVariable> clusterVariables;
   private final ModelNames names;
 
   /// @throws io.skep.domain.search.QueryRejectedException if a deployment would refuse the first
@@ -59,7 +59,7 @@ public final class DraftModels implements ProcessReader {
     ModelSet latest = library.latestIn(draft.tenantId());
     for (Resource file : latest.files())
       addDeployed(file, latest.read(file.name(), file.content()));
-    clusterVariables = ScenarioVariables.visible(library.clusterVariablesIn(draft.tenantId()));
+    clusterVariables = library.clusterVariablesIn(draft.tenantId());
     names = new ModelNames(this, files, this::descriptionOf, ModelLibrary::hint);
   }
 
@@ -146,8 +146,9 @@ public final class DraftModels implements ProcessReader {
     return names;
   }
 
-  /// Those that the caller may read; empty if no model uses any.
-  public JsonObject clusterVariables() {
+  /// Those that the caller may read; empty if no model uses any. The tenant's own have the default
+  /// tenant's ID.
+  public List<CreateClusterVariable> clusterVariables() {
     return clusterVariables;
   }
 

@@ -3,6 +3,7 @@ package io.skep.analysis.run;
 import io.skep.analysis.replay.Draft;
 import io.skep.analysis.replay.DraftModels;
 import io.skep.analysis.replay.Drafts;
+import io.skep.analysis.replay.ScenarioVariables;
 import io.skep.analysis.sandbox.Sandbox;
 import io.skep.analysis.scenario.ScenarioResult.Visit;
 import io.skep.analysis.scenario.ScenarioRun;
@@ -49,7 +50,7 @@ final class DraftRunsUseCase implements DraftRuns {
     Misfit misfit;
     try (var played =
         new ScriptRun(
-            ScriptRun.scenarioOf(script, steps, models.clusterVariables()), models, draft)) {
+            ScriptRun.scenarioOf(script, steps, models), models, draft)) {
       misfit = played.play();
       if (misfit == null) {
         ScenarioRun run = played.run();
@@ -122,7 +123,8 @@ final class DraftRunsUseCase implements DraftRuns {
           var sandbox = new Sandbox(models, timeMs, 0);
           sandbox.limitMemory(draft);
           accepted(sandbox.deploy(models.files()));
-          JsonObject shared = models.clusterVariables();
+          // Without an instance, the engine reads only global variables.
+          JsonObject shared = ScenarioVariables.visible(models.clusterVariables());
           for (int i = 0; i < shared.size(); i++)
             accepted(
                 sandbox.process(new CreateClusterVariable(shared.name(i), shared.value(i), "")));

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import io.skep.analysis.replay.Draft;
 import io.skep.analysis.replay.DraftModels;
+import io.skep.analysis.replay.ScenarioVariables;
 import io.skep.analysis.sandbox.Sandbox;
 import io.skep.analysis.scenario.Response;
 import io.skep.analysis.scenario.Scenario;
@@ -32,6 +33,7 @@ final class ScriptRun implements AutoCloseable {
   private static final int MAX_EVENTS = 100_000;
 
   private final Scenario scenario;
+  private final DraftModels models;
   private final Draft.Part room;
   private final ScenarioRun run;
   private int events;
@@ -39,19 +41,22 @@ final class ScriptRun implements AutoCloseable {
 
   ScriptRun(Scenario scenario, DraftModels models, Draft draft) {
     this.scenario = scenario;
+    this.models = models;
     room = draft.part();
     run = new ScenarioRun(scenario, models, models.files(), models.names());
     run.sandbox().limitMemory(room);
   }
 
   /// @param steps how many steps of the script to include
-  static Scenario scenarioOf(Script script, int steps, JsonObject clusterVariables) {
+  static Scenario scenarioOf(Script script, int steps, DraftModels models) {
+    JsonObject global =
+        ScenarioVariables.visible(models.clusterVariables().stream().filter(one -> one.tenantId().isEmpty()).toList());
     List<String> at = script.startEventId().isEmpty() ? List.of() : List.of(script.startEventId());
     return new Scenario(
         requireNonNullElse(script.scenarioName(), script.processId()),
         0,
         new Scenario.Start(script.processId(), script.variables(), at, "", script.timeMs()),
-        new Scenario.Environment(Map.of(), Map.of(), Map.of(), clusterVariables, false),
+        new Scenario.Environment(Map.of(), Map.of(), Map.of(), global, false),
         script.steps().stream().limit(steps).map(ScriptRun::stepOf).toList(),
         List.of());
   }
@@ -96,6 +101,9 @@ final class ScriptRun implements AutoCloseable {
   /// @return the step that failed, and may have changed the sandbox; `null` if none did
   /// @throws QueryRejectedException if the instance cannot start, or the run does not end
   @Nullable Misfit play() {
+    // A scenario has only global cluster variables.
+    for (var variable : models.clusterVariables())
+      if (!variable.tenantId().isEmpty()) sandbox().process(variable);
     if (!run.start(this::count)) throw invalid(run.failures().getFirst().message());
     for (int i = 0; i < scenario.steps().size(); i++) {
       Step step = scenario.steps().get(i);
