@@ -7,11 +7,11 @@ import { Field } from '../ui/Field';
 import { Icon } from '../ui/Icon';
 import { ClockControl } from './ClockControl';
 import { places } from './entrance';
+import { askAndSignOut } from './leaving';
 import { isDrawerOpen } from './Navigation';
 import { READ_CLUSTER } from './needs';
 import { chosenLanguage, theme, zone } from './preferences';
 import { GlobalSearch } from './search/GlobalSearch';
-import { signOut } from './session';
 import { type Store, useStore } from './store';
 import { may, user } from './user';
 
@@ -67,7 +67,7 @@ export function Bar({ isIn }: { isIn: boolean }) {
           {t.settings.title}
         </Button>
         {isIn && user().name !== null && (
-          <Button kind="plain" onClick={signOut}>
+          <Button kind="plain" onClick={askAndSignOut}>
             {t.shell.signOut}
           </Button>
         )}

@@ -54,6 +54,9 @@ export const de: Strings = {
     incorrect: 'Benutzername oder Passwort ist falsch.',
     invalidToken: 'Dies ist kein gültiges Token.',
     rejectedToken: 'Der Server hat dieses Token abgelehnt. Es ist möglicherweise abgelaufen.',
+    draftsLeft: (names) =>
+      `Beim Abmelden werden Ihre Entwürfe im Editor gelöscht: ${names}. Laden Sie sie vorher herunter, um sie zu behalten.`,
+    deleteDrafts: 'Löschen und abmelden',
     stillIn: (reason) => `Sie sind weiterhin angemeldet. ${reason}`,
   },
   common: {

@@ -58,6 +58,9 @@ export const en = {
     incorrect: 'Incorrect username or password.',
     invalidToken: 'This is not a valid token.',
     rejectedToken: 'The server rejected this token. It may have expired.',
+    draftsLeft: (names: string) =>
+      `Signing out deletes your drafts in the editor: ${names}. To keep them, download or deploy them first.`,
+    deleteDrafts: 'Delete and sign out',
     stillIn: (reason: string) => `You are still signed in. ${reason}`,
   },
   common: {

@@ -254,6 +254,7 @@ describe('on a cluster', () => {
     await confirm(page, 'Discard');
     await page.getByRole('row', { name: /large/ }).waitFor({ state: 'detached' });
     await button(page, 'Sign out').click();
+    await confirm(page, 'Delete and sign out');
     await page.getByLabel('Username').fill('lou');
     await page.getByLabel('Password').fill(PASSWORD);
     await button(page, 'Sign in').click();

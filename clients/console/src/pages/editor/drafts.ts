@@ -1,6 +1,7 @@
 // The files that have changes. The browser stores them for each user in IndexedDB, because a model can be larger than
 // what app/drafts.ts keeps. All tabs share them, and a tab replaces only the revision that it has seen.
 import { fileDatabase } from '../../app/drafts';
+import { openDrafts } from '../../app/leaving';
 import { session } from '../../app/session';
 import { store } from '../../app/store';
 import { user } from '../../app/user';
@@ -121,6 +122,7 @@ const follow = () => void (document.hidden || !drafts.get() || loadDrafts());
 tabs.onmessage = follow;
 document.addEventListener('visibilitychange', follow);
 addEventListener('beforeunload', (event) => unstored.get().size && event.preventDefault());
+drafts.subscribe(() => openDrafts.set(drafts.get()?.map((one) => one.name) ?? []));
 session.subscribe(() => {
   if (isSignedIn()) return;
   seen.clear();
