@@ -50,7 +50,7 @@ function Changes({
               <option value="">The latest version</option>
               {versions?.map((one) => (
                 <option key={one.resourceKey} value={one.resourceKey}>
-                  {`${titleOf(one)}, ${when(one.deploymentTime)}`}
+                  {[titleOf(one), when(one.deploymentTime)].filter(Boolean).join(', ')}
                 </option>
               ))}
             </select>

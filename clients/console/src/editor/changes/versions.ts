@@ -1,15 +1,13 @@
 // The deployed versions of a draft, and the files that a replay of it needs.
 import { useMemo } from 'preact/hooks';
 import { about } from '../../api/changes';
-import { request, search } from '../../api/client';
 import type { DeployedFile } from '../../api/types';
 import { useLive } from '../../app/live';
 import { parseModel } from '../../difference/xml';
-import { decode } from '../../pages/editor/encoding';
+import { contentOf, versionsOf } from '../../pages/editor/deployed';
 import { kindOf } from '../../pages/editor/file';
 import type { Editing, TextFile } from '../editing';
 
-const KINDS = { bpmn: 'PROCESS', dmn: 'DECISIONS', form: 'FORM' } as const;
 const MOST_VERSIONS = 100;
 
 /** What a file defines, and what it refers to. IDs have the prefix of their kind, such as `process:`. */
@@ -67,30 +65,17 @@ export function replayOf({ kind, draft, others }: Editing) {
   };
 }
 
-async function readText(key: string, signal: AbortSignal) {
-  const response = await request('GET', `deployed-files/${key}/content`, {
-    accept: 'application/octet-stream',
-    signal,
-  });
-  return decode(new Uint8Array(await response.arrayBuffer())).text;
-}
-
 /** The deployed versions of the draft, the latest first, and the text of the chosen or the latest one. */
 export function useVersions({ kind, draft, tenantId }: Editing, chosenKey = '') {
   const ids = useMemo(() => outlineOf(draft).resourceIds, [draft]);
   const versions = useLive(
-    async (signal) => {
-      if (!ids.length) return [];
-      const filter = { kind: KINDS[kind], resourceId: { $in: ids }, tenantId, state: 'ACTIVE' };
-      const sort = [{ field: 'resourceKey', order: 'DESC' as const }];
-      return (await search<DeployedFile>('deployed-files', { filter, sort, limit: MOST_VERSIONS, signal })).items;
-    },
+    async (signal) => (ids.length ? versionsOf({ kind, tenantId }, ids, MOST_VERSIONS, signal) : []),
     [JSON.stringify(ids), tenantId],
     { quiet: true, concerns: about('deployed-files', 'process-definitions', 'decision-definitions') },
   );
   const version = versions.data?.find((one) => one.resourceKey === chosenKey) ?? versions.data?.[0];
   const key = version?.resourceKey;
-  const content = useLive(async (signal) => key && readText(key, signal), [key], {
+  const content = useLive(async (signal) => version && (await contentOf(version, signal)).text, [key], {
     quiet: true,
     concerns: () => false,
   });

@@ -1,11 +1,12 @@
 // Deploys a draft, and other drafts with it, after it has said which versions they follow.
-import { useLayoutEffect, useState } from 'preact/hooks';
+import { useState } from 'preact/hooks';
 import { call, explain } from '../../api/client';
 import type { Deployment } from '../../api/types';
 import { go, to } from '../../app/address';
 import { notify } from '../../app/notice';
 import { user } from '../../app/user';
 import { LazyDifference } from '../../difference/LazyDifference';
+import { useDelayed } from '../../editor/useDelayed';
 import { Dialog, show } from '../../ui/Dialog';
 import { Loading } from '../../ui/Empty';
 import { Field } from '../../ui/Field';
@@ -16,14 +17,15 @@ import { mayRead, type Succession, successionsOf } from './deployed';
 import { discardDraft, findDraft } from './drafts';
 import { bytesOf, idsOf, isChanged, linkOfVersion, type ModelFile } from './file';
 
-function describe(file: ModelFile, { id, state, latest }: Succession) {
+function describe(file: ModelFile, { id, state, latest, otherFile }: Succession) {
   if (state === 'unknown') return `You are not permitted to see whether ${id} has a newer version.`;
   if (!latest) return `This will be the first version of ${id}.`;
-  if (state === 'current') return `The latest version of ${id} is ${latest.version}.`;
+  const fact = `The latest version of ${id} is ${latest.version}${otherFile ? ` in ${otherFile}` : ''}`;
+  if (state === 'current') return `${fact}.`;
   const by = latest.deployedBy ? ` by ${latest.deployedBy}` : '';
   const deployed = latest.deploymentTime ? `, deployed${by} at ${when(latest.deploymentTime)}` : '';
-  const start = file.version ? `is based on version ${file.version.number}` : 'was not opened from it';
-  return `The latest version of ${id} is ${latest.version}${deployed}. Your draft ${start}, and may undo its changes.`;
+  const start = file.version && !otherFile ? `is based on version ${file.version.number}` : 'was not opened from it';
+  return `${fact}${deployed}. Your draft ${start}, and may undo its changes.`;
 }
 
 const latestKeys = (all: Succession[] = []) => all.map((one) => one.latest?.resourceKey).join();
@@ -65,13 +67,12 @@ export function DeployDialog({ files }: { files: ModelFile[] }) {
   const [first, ...others] = files as [ModelFile, ...ModelFile[]];
   const [chosen, setChosen] = useState([first]);
   const [known, setKnown] = useState<Map<ModelFile, Succession[]>>();
-  const [failure, setFailure] = useState<unknown>();
   async function look() {
     const now = new Map(await Promise.all(files.map(async (file) => [file, await successionsOf(file)] as const)));
     setKnown(now);
     return now;
   }
-  useLayoutEffect(() => void look().catch(setFailure), []);
+  const { error: failure } = useDelayed(look, [], 0);
 
   async function confirm() {
     const now = await look();
@@ -80,13 +81,13 @@ export function DeployDialog({ files }: { files: ModelFile[] }) {
     await deploy(chosen);
   }
 
-  const compared = known?.get(first)?.find((one) => one.latest);
+  const compared = known?.get(first)?.find((one) => one.latestText);
   const lossOf = (file: ModelFile) => isChanged(file) && file.loss;
   const isRisky = chosen.some((file) => lossOf(file) || known?.get(file)?.some((one) => one.state === 'outdated'));
   const facts = (file: ModelFile) => (
     <>
-      {known?.get(file)?.map((one) => (
-        <p key={one.id} class={`user-text ${one.state === 'outdated' ? 'problem' : 'quiet'}`}>
+      {known?.get(file)?.map((one, at) => (
+        <p key={at} class={`user-text ${one.state === 'outdated' ? 'problem' : 'quiet'}`}>
           {describe(file, one)}
         </p>
       ))}
@@ -108,7 +109,7 @@ export function DeployDialog({ files }: { files: ModelFile[] }) {
           kind={first.kind}
           before={compared.latestText}
           after={first.text}
-          titles={[`Version ${compared.latest.version}`, 'Draft']}
+          titles={[compared.otherFile ?? `Version ${compared.latest.version}`, 'Draft']}
         />
       )}
       {others.length > 0 && (

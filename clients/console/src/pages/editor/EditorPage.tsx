@@ -1,12 +1,13 @@
 // Finds the file that the address names: in the folder of `skep dev`, among the browser's drafts, or on the cluster.
 import './editor.css';
 import type { ComponentChildren } from 'preact';
-import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
+import { useLayoutEffect, useMemo } from 'preact/hooks';
 import { explain } from '../../api/client';
 import { go, to, useAddress } from '../../app/address';
 import { useLive } from '../../app/live';
 import { useStore } from '../../app/store';
 import type { Kind } from '../../editor/editing';
+import { useDelayed } from '../../editor/useDelayed';
 import { Empty, Loading } from '../../ui/Empty';
 import { PageHead } from '../../ui/Page';
 import { readVersion } from './deployed';
@@ -78,13 +79,7 @@ function NotInFolder({ name }: { name: string }) {
 }
 
 function Deployed({ kind, versionKey, files }: { kind: Kind; versionKey: string; files: ModelFile[] }) {
-  const [{ version, failure }, setRead] = useState<{ version?: ModelFile; failure?: unknown }>({});
-  useLayoutEffect(() => {
-    readVersion(kind, versionKey).then(
-      (version) => setRead({ version }),
-      (failure: unknown) => setRead({ failure }),
-    );
-  }, []);
+  const { data: version, error: failure } = useDelayed(() => readVersion(kind, versionKey), [], 0);
   if (failure) return <Missing title="This version cannot be opened">{explain(failure)}</Missing>;
   if (!version) return <Loading />;
   const draft = files.find((one) => one.id === version.id);

@@ -1,19 +1,19 @@
 // The versions on the cluster that files are opened from and compared with.
-import { get, request, search, unlessForbidden } from '../../api/client';
-import type { DeployedFile, ProcessDefinition } from '../../api/types';
-import { READ_PROCESS, READ_RESOURCE } from '../../app/needs';
+import { get, request, search, searchAll, unlessForbidden } from '../../api/client';
+import type { DecisionDefinition, DeployedFile, ProcessDefinition } from '../../api/types';
+import { READ_DECISION, READ_PROCESS, READ_RESOURCE } from '../../app/needs';
 import { may } from '../../app/user';
 import type { Kind } from '../../editor/editing';
 import { fileOf } from '../processes/files';
 import { decode } from './encoding';
-import { idsOf, type ModelFile } from './file';
+import { decisionIdsOf, idsOf, type ModelFile } from './file';
 
 const KINDS: Record<Kind, DeployedFile['kind']> = { bpmn: 'PROCESS', dmn: 'DECISIONS', form: 'FORM' };
 
-async function contentOf({ resourceKey, resourceId }: DeployedFile) {
+export async function contentOf({ resourceKey, resourceId }: DeployedFile, signal?: AbortSignal) {
   const response = may(READ_RESOURCE, resourceId)
-    ? await request('GET', `deployed-files/${resourceKey}/content`, { accept: 'application/octet-stream' })
-    : await request('GET', `process-definitions/${resourceKey}/xml`, { text: true });
+    ? await request('GET', `deployed-files/${resourceKey}/content`, { accept: 'application/octet-stream', signal })
+    : await request('GET', `process-definitions/${resourceKey}/xml`, { text: true, signal });
   return decode(new Uint8Array(await response.arrayBuffer()));
 }
 
@@ -37,39 +37,74 @@ export async function readVersion(kind: Kind, key: string): Promise<ModelFile> {
 
 export const mayRead = (kind: Kind, id: string) => may(READ_RESOURCE, id) || (kind === 'bpmn' && may(READ_PROCESS, id));
 
-/** The newest version that is not deleted. The user must be allowed to read it. */
-export async function latestOf({ kind, tenantId }: ModelFile, id: string) {
-  const newest = async <T>(entity: string, filter: object) =>
-    (
-      await search<T>(entity, {
-        filter: { ...filter, tenantId, state: 'ACTIVE' },
-        sort: [{ field: 'version', order: 'DESC' }],
-        limit: 1,
-      })
-    ).items;
-  if (may(READ_RESOURCE, id))
-    return (await newest<DeployedFile>('deployed-files', { kind: KINDS[kind], resourceId: id }))[0];
-  return (await newest<ProcessDefinition>('process-definitions', { processDefinitionId: id })).map(fileOf)[0];
+/** The versions of these IDs that are not deleted and that the user may read, the newest first. */
+export async function versionsOf(
+  { kind, tenantId }: { kind: Kind; tenantId: string },
+  ids: string[],
+  limit: number,
+  signal?: AbortSignal,
+) {
+  async function newest<T>(entity: string, filter: object, key: string) {
+    const sort = [{ field: ids.length > 1 ? key : 'version', order: 'DESC' as const }];
+    return (await search<T>(entity, { filter: { ...filter, tenantId, state: 'ACTIVE' }, sort, limit, signal })).items;
+  }
+  if (kind !== 'bpmn' || ids.every((id) => may(READ_RESOURCE, id)))
+    return newest<DeployedFile>('deployed-files', { kind: KINDS[kind], resourceId: { $in: ids } }, 'resourceKey');
+  const filter = { processDefinitionId: { $in: ids } };
+  return (await newest<ProcessDefinition>('process-definitions', filter, 'processDefinitionKey')).map(fileOf);
 }
+
+export const latestOf = async (file: ModelFile, id: string) => (await versionsOf(file, [id], 1))[0];
 
 /** What deploying a file does to one of the IDs in it. */
 export interface Succession {
   id: string;
   /** `outdated`: the latest version is not what the draft started from. `unknown`: the user may not read it. */
   state: 'new' | 'current' | 'outdated' | 'unknown';
-  latest?: DeployedFile;
+  latest?: Pick<DeployedFile, 'resourceKey' | 'version'> & Partial<DeployedFile>;
   latestText?: string;
+  /** For a decision: the file that has its latest version under another ID. */
+  otherFile?: string;
 }
 
 /** Compares contents instead of keys, because the processes of one file have different keys. */
-export const successionsOf = (file: ModelFile) =>
-  Promise.all(
-    idsOf(file).map(async (id): Promise<Succession> => {
-      if (!mayRead(file.kind, id)) return { id, state: 'unknown' };
-      const latest = await latestOf(file, id);
-      if (!latest) return { id, state: 'new' };
-      const { text } = await contentOf(latest);
-      const isCurrent = text === file.base.text || text === file.text;
-      return { id, state: isCurrent ? 'current' : 'outdated', latest, latestText: text };
-    }),
-  );
+const stateAfter = (file: ModelFile, text?: string) =>
+  text === file.base.text || text === file.text ? 'current' : 'outdated';
+
+async function successionOf(file: ModelFile, id: string): Promise<Succession> {
+  if (!mayRead(file.kind, id)) return { id, state: 'unknown' };
+  const latest = await latestOf(file, id);
+  if (!latest) return { id, state: 'new' };
+  const { text } = await contentOf(latest);
+  return { id, state: stateAfter(file, text), latest, latestText: text };
+}
+
+/** Processes call a decision by its own ID, so a DMN file also replaces decisions of other files. */
+async function replacedDecisions(file: ModelFile): Promise<Succession[]> {
+  const ids = decisionIdsOf(file);
+  const readable = ids.filter((id) => may(READ_DECISION, id));
+  const filter = { decisionDefinitionId: { $in: readable }, tenantId: file.tenantId, isLatestVersion: true };
+  const latest = readable.length
+    ? await searchAll<DecisionDefinition>('decision-definitions', { filter }, readable.length)
+    : [];
+  const [ownId] = idsOf(file);
+  const replaced: Succession[] = [];
+  for (const decision of latest.filter((one) => one.decisionRequirementsId !== ownId)) {
+    const { decisionRequirementsKey: resourceKey, decisionRequirementsId: fileId, version } = decision;
+    const other = may(READ_RESOURCE, fileId) ? await describe('dmn', resourceKey) : undefined;
+    const latestText = other && (await contentOf(other)).text;
+    replaced.push({
+      id: decision.decisionDefinitionId,
+      state: stateAfter(file, latestText),
+      latest: { ...other, resourceKey, version },
+      latestText,
+      otherFile: other?.resourceName ?? fileId,
+    });
+  }
+  return [...replaced, ...ids.filter((id) => !readable.includes(id)).map((id) => ({ id, state: 'unknown' as const }))];
+}
+
+export async function successionsOf(file: ModelFile) {
+  const own = await Promise.all(idsOf(file).map((id) => successionOf(file, id)));
+  return file.kind === 'dmn' ? [...(await replacedDecisions(file)), ...own] : own;
+}

@@ -46,6 +46,12 @@ export const bytesOf = (file: ModelFile) => encode(file.text, file.base);
 export const linkOfVersion = (kind: Kind, key: string) => to('editor', { [KINDS[kind].parameter]: key });
 export const linkOf = (file: ModelFile) => to('editor', file.folder ? { file: file.name } : { draft: file.id });
 
+const elementsOf = (text: string, name: string) => [
+  ...new DOMParser().parseFromString(text, 'application/xml').getElementsByTagNameNS('*', name),
+];
+
+export const decisionIdsOf = ({ text }: ModelFile) => elementsOf(text, 'decision').map((one) => one.id);
+
 /** The IDs under which it is deployed: of its executable processes, its decision requirements, or its form. */
 export function idsOf({ kind, text }: ModelFile): string[] {
   if (kind === 'form') {
@@ -55,10 +61,7 @@ export function idsOf({ kind, text }: ModelFile): string[] {
       return [];
     }
   }
-  const all = new DOMParser()
-    .parseFromString(text, 'application/xml')
-    .getElementsByTagNameNS('*', kind === 'dmn' ? 'definitions' : 'process');
-  return [...all]
+  return elementsOf(text, kind === 'dmn' ? 'definitions' : 'process')
     .filter((one) => kind === 'dmn' || /^(true|1)$/.test(one.getAttribute('isExecutable') ?? ''))
     .map((one) => one.id);
 }
