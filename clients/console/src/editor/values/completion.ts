@@ -1,6 +1,7 @@
 // Offers the fields of linked forms and the variables of a real instance in the FEEL editors.
 import type Modeler from 'bpmn-js/lib/Modeler';
-import { useLayoutEffect, useMemo } from 'preact/hooks';
+import type EventBus from 'diagram-js/lib/core/EventBus';
+import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import { get, search, unlessForbidden } from '../../api/client';
 import type { Form, ProcessInstance, Variable } from '../../api/types';
 import { useLive } from '../../app/live';
@@ -95,6 +96,20 @@ async function deployedForm(formId: string, tenantId: string, signal: AbortSigna
   return latest && tryToParse<Component>((await get<Form>(`forms/${latest.formKey}`, signal)).schema ?? '');
 }
 
+const isInFeelField = () => Boolean(document.activeElement?.closest('.cm-content'));
+
+/** Whether a FEEL field has had the focus. */
+function useFeelFocus() {
+  const [wasFocused, setFocused] = useState(false);
+  useLayoutEffect(() => {
+    const notice = () => isInFeelField() && setFocused(true);
+    notice();
+    addEventListener('focusin', notice);
+    return () => removeEventListener('focusin', notice);
+  }, []);
+  return wasFocused;
+}
+
 /** Forms come from the other open files, or else from the cluster. */
 export function useCompletion(
   { modeler, others, tenantId }: Editing,
@@ -117,9 +132,11 @@ export function useCompletion(
     [JSON.stringify(missing), tenantId],
     { ...calm, keep: true },
   ).data;
+  // Variables can be personal data, and the audit log records who reads them.
+  const isWanted = useFeelFocus();
   const variables = useLive(
-    async (signal) => instance && variablesOf(instance, signal),
-    [instance?.processInstanceKey],
+    async (signal) => (instance && isWanted ? variablesOf(instance, signal) : undefined),
+    [instance?.processInstanceKey, isWanted],
     calm,
   ).data;
 
@@ -136,6 +153,11 @@ export function useCompletion(
     if (instance && variables) byElement.set(instance.processDefinitionId, variables);
     return modeler ? provide(modeler, byElement) : undefined;
   }, [modeler, JSON.stringify(links), open, deployed, variables]);
+
+  useLayoutEffect(() => {
+    // A field that is already shown asks for its suggestions only on this event.
+    if (variables && isInFeelField()) modeler?.get<EventBus>('eventBus').fire('commandStack.changed', {});
+  }, [variables]);
 }
 
 /** Returns a function that removes the suggestions. */
