@@ -15,11 +15,13 @@ import { markFindings, markPath } from './marks';
 
 const LEVELS = { error: 'Error', warning: 'Warning', unfinished: 'To do' };
 
-function check({ draft, others, tenantId, folder }: Editing, signal: AbortSignal) {
+async function check({ draft, others, tenantId, folder }: Editing, signal: AbortSignal) {
   const files = [draft, ...others].map(encodeFile);
   // The broker of `skep dev` also has definitions that were deleted from the folder.
   const request: DraftCheckRequest = { files, fileName: draft.name, tenantId, includeDeployed: !folder };
-  return post<DraftCheck>('drafts/check', request, signal);
+  const report = await post<DraftCheck>('drafts/check', request, signal);
+  // A folder is deployed as a whole, but a draft on a cluster does not depend on the errors of others.
+  return folder ? report : { ...report, findings: report.findings.filter(({ file }) => !file || file === draft.name) };
 }
 
 /** Why the list may lack findings. */
