@@ -48,9 +48,7 @@ final class DraftRunsUseCase implements DraftRuns {
       Script script, DraftModels models, @Nullable Misfit known, Draft draft) {
     int steps = known == null ? script.steps().size() : known.index();
     Misfit misfit;
-    try (var played =
-        new ScriptRun(
-            ScriptRun.scenarioOf(script, steps, models), models, draft)) {
+    try (var played = new ScriptRun(ScriptRun.scenarioOf(script, steps, models), models, draft)) {
       misfit = played.play();
       if (misfit == null) {
         ScenarioRun run = played.run();

@@ -42,8 +42,7 @@ final class SavedRun {
     JsonObject visible = ScenarioVariables.visible(models.clusterVariables());
     var environment = new Scenario.Environment(Map.of(), Map.of(), Map.of(), visible, false);
     var complete =
-        new Scenario(
-            outline.name(), 0, outline.start(), environment, outline.steps(), checks());
+        new Scenario(outline.name(), 0, outline.start(), environment, outline.steps(), checks());
     ScenarioResult result = resultOf(complete);
     if (!result.passed())
       throw ScriptRun.invalid(

@@ -50,7 +50,8 @@ final class ScriptRun implements AutoCloseable {
   /// @param steps how many steps of the script to include
   static Scenario scenarioOf(Script script, int steps, DraftModels models) {
     JsonObject global =
-        ScenarioVariables.visible(models.clusterVariables().stream().filter(one -> one.tenantId().isEmpty()).toList());
+        ScenarioVariables.visible(
+            models.clusterVariables().stream().filter(one -> one.tenantId().isEmpty()).toList());
     List<String> at = script.startEventId().isEmpty() ? List.of() : List.of(script.startEventId());
     return new Scenario(
         requireNonNullElse(script.scenarioName(), script.processId()),

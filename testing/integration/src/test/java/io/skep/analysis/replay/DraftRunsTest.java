@@ -474,10 +474,13 @@ class DraftRunsTest {
     production.process(new CreateClusterVariable("rate", "3".getBytes(UTF_8), ""));
     production.process(new CreateClusterVariable("rate", "5".getBytes(UTF_8), Tenants.DEFAULT));
     String rates = "[camunda.vars.cluster.rate, camunda.vars.tenant.rate, camunda.vars.env.rate]";
-    var decision = new DraftFiles(List.of(changed(DECISION, "u * 2", "camunda.vars.env.rate")), Tenants.DEFAULT);
+    var decision =
+        new DraftFiles(
+            List.of(changed(DECISION, "u * 2", "camunda.vars.env.rate")), Tenants.DEFAULT);
 
     JsonObject variables = new Session("p", "{}", script(rates)).run().variables();
-    var evaluation = runs.evaluate(TenantScope.OFF, decision, "doubled", JsonObject.empty(), TIME_MS);
+    var evaluation =
+        runs.evaluate(TenantScope.OFF, decision, "doubled", JsonObject.empty(), TIME_MS);
 
     assertEquals("[3,5,5]", new String(variables.value(0), UTF_8));
     assertEquals("5", new String(evaluation.toCompletableFuture().join().output(), UTF_8));
