@@ -3,6 +3,7 @@ package io.skep.devtools.dev;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.skep.cli.Shell;
+import io.skep.devtools.ToolShell;
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -14,13 +15,15 @@ class DevSettingsTest {
     var settings = new HashMap<String, String>();
     var shell = new Shell();
     shell.wiring =
-        command ->
-            ((Dev) command)
-                .startWith(
-                    (given, _) -> {
-                      settings.putAll(given);
-                      throw new IllegalStateException("No broker is needed");
-                    });
+        command -> {
+          var dev = (Dev) command;
+          dev.use(ToolShell.READER);
+          dev.startWith(
+              (given, _) -> {
+                settings.putAll(given);
+                throw new IllegalStateException("No broker is needed");
+              });
+        };
 
     // when
     shell.run("dev --skep.a.b=x=y --setting skep.c=1 --port 7");
