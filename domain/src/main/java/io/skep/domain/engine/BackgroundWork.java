@@ -40,6 +40,10 @@ final class BackgroundWork {
   /// full turn of follow-ups.
   private static final int MAX_DUE_RECORDS = 2_000;
 
+  /// No further item of a batch starts after this many steps of expressions. It is far below the
+  /// limit of a turn, because clients wait behind each of a batch's many commands.
+  private static final long MAX_BATCH_STEPS = 30_000;
+
   private final State state;
   private final Turn turn;
   private final Outcome outcome;
@@ -118,7 +122,7 @@ final class BackgroundWork {
     long enough = runner.position() + MAX_DUE_RECORDS;
     batchSteps = 0;
     for (int i = 0;
-        i < MAX_DUE && runner.position() < enough && batchSteps <= Turn.LONG_STEPS;
+        i < MAX_DUE && runner.position() < enough && batchSteps <= MAX_BATCH_STEPS;
         i++) {
       RunningBatch batch = Batches.runnable(state);
       if (batch == null) break;

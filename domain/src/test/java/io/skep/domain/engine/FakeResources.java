@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.skep.domain.engine.process.deployment.Resource;
 import io.skep.domain.engine.process.element.model.ProcessModel;
+import io.skep.domain.expression.Expression;
+import io.skep.domain.expression.FakeExpression;
 import io.skep.domain.expression.ProcessReader;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,6 +43,19 @@ public final class FakeResources implements ProcessReader {
   /// A file that nobody can read.
   public static Resource unreadable(String name) {
     return new Resource(name, "gibberish".getBytes(UTF_8));
+  }
+
+  /// `=steps N` takes that many steps, and gives N.
+  @Override
+  public Expression readExpression(String text) {
+    if (!text.startsWith("=steps ")) return ProcessReader.super.readExpression(text);
+    long steps = Long.parseLong(text.substring("=steps ".length()));
+    return FakeExpression.of(
+        text,
+        visible -> {
+          visible.context().worked(steps);
+          return steps;
+        });
   }
 
   @Override

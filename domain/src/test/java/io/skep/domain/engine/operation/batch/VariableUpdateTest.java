@@ -30,7 +30,8 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/// Expressions need the FEEL adapter, so `IncidentRepairTest` in `testing/integration` has them.
+/// Real expressions need the FEEL adapter, so `IncidentRepairTest` in `testing/integration` has
+/// them.
 class VariableUpdateTest {
   private final EngineFixture partition = new EngineFixture();
 
@@ -92,6 +93,25 @@ class VariableUpdateTest {
     assertEquals(List.of(), finish());
     assertValue(3, instance);
     assertEquals(List.of(), partition.incidents());
+  }
+
+  @Test
+  void shouldLetOtherCommandsRunAfterEachCostlyExpression() {
+    // given
+    partition.deploy(ModelBuilder.process("p").start("s").task("work"));
+    for (int i = 0; i < 10; i++) partition.create("p", "{}");
+    partition.activate("work", 10).forEach(job -> partition.fail(job, 0, 0));
+
+    // then
+    assertEquals(10, itemsOfFirstCommand("=steps 100"));
+    assertEquals(1, itemsOfFirstCommand("=steps 60000"));
+  }
+
+  private long itemsOfFirstCommand(String expression) {
+    partition.process(batch(new VariableUpdate("n", "", expression, false, List.of(), false)));
+    List<Event> events = partition.process(new ContinueBatches()).events();
+    assertEquals(List.of(), finish());
+    return events.stream().filter(BatchItemEnded.class::isInstance).count();
   }
 
   @Test
