@@ -13,7 +13,7 @@ const form = (id, ...components) => JSON.stringify({ id, type: 'default', schema
 const AMOUNT = form('amount', { id: 'a', type: 'number', key: 'amount', label: 'Amount' });
 const REVIEW = form(
   'review',
-  { id: 'a', type: 'text', text: 'The amount is {{amount}}' },
+  { id: 'a', type: 'text', text: 'The amount is {{amount}}. {{remark}}' },
   { id: 'b', type: 'textfield', key: 'remark', label: 'Remark', validate: { required: true } },
   { id: 'c', type: 'filepicker', key: 'offer', label: 'Offer' },
 );
@@ -133,6 +133,8 @@ describe('in skep dev', () => {
     await step(panel, 'Review order', 'Open form');
     await dialog.getByText('The amount is 250').waitFor();
     await dialog.getByLabel('Remark').fill('No: "fine"');
+    // form-js validates the former value if the field is left before it has reported the new one.
+    await dialog.getByText('The amount is 250. No').waitFor();
     await dialog
       .locator('input[type=file]')
       .setInputFiles({ name: 'offer.txt', mimeType: 'text/plain', buffer: Buffer.from('x') });
