@@ -45,7 +45,7 @@ final class FolderTests {
       if (!ModelFolder.isModel(path))
         throw new FolderException(
             FolderException.Reason.INVALID_NAME,
-            "Expected the draft of a model, but got '%s'".formatted(draft.getKey()));
+            "'%s' is not a model. Send only drafts of models".formatted(draft.getKey()));
       byPath.put(path, draft.getValue());
     }
     TestResults results = runner.run(folder, byPath);
