@@ -432,7 +432,7 @@ class DraftRunsTest {
     assertEquals(json("{\"result\":1}"), result.variables());
     assertEquals(
         List.of("broken.bpmn", "copy.bpmn"),
-        result.warnings().stream().map(text -> text.split(" ")[0]).toList());
+        result.warnings().stream().map(text -> text.split(" ", 2)[0]).toList());
     assertTrue(new Session("p", "{}", broken, copy).refusal().contains("broken.bpmn"));
     assertTrue(
         new Session("q", "{}", copy).refusal().startsWith("Expected a model of the process 'q'"));
