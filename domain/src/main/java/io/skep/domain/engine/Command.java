@@ -1,5 +1,6 @@
 package io.skep.domain.engine;
 
+import io.skep.domain.engine.process.deployment.rollout.RolloutCommand;
 import io.skep.domain.cluster.Destination;
 import io.skep.domain.encoding.SealedForm;
 import io.skep.domain.engine.admin.audit.AuditCommand;
@@ -98,6 +99,7 @@ public sealed interface Command extends PartitionRequest
         DocumentCommand,
         DirectoryCommand,
         SavedViewCommand,
+        RolloutCommand,
         PurgeCommand,
         GlobalListenerCommand,
         BusinessIdCommand,

@@ -1,5 +1,7 @@
 package io.skep.domain.engine;
 
+import io.skep.domain.engine.process.deployment.rollout.RolloutCommand;
+import io.skep.domain.engine.admin.rollout.RolloutChanges;
 import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.admin.audit.Audit;
 import io.skep.domain.engine.admin.audit.AuditCommand;
@@ -154,7 +156,8 @@ final class Deciders {
       case CorrelationCommand c -> Correlations.process(c, turn);
       case CatchUpCommand c -> CatchUps.process(c, turn);
       case SignalCommand c -> Signals.process(c, turn);
-      case DeploymentCommand c -> Deployments.process(c, turn);
+      case DeploymentCommand c -> Deployments.process(c, RolloutChanges::publish, turn);
+      case RolloutCommand c -> RolloutChanges.process(c, turn);
       case DecisionCommand c -> Decisions.process(c, turn);
       case EvaluationCommand c -> Evaluations.process(c, turn);
       case OutboxCommand c ->

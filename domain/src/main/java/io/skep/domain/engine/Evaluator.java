@@ -1,5 +1,6 @@
 package io.skep.domain.engine;
 
+import java.util.function.Supplier;
 import io.skep.domain.engine.process.deployment.DecisionDefinition;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.job.secret.SecretPlace;
@@ -45,6 +46,34 @@ public final class Evaluator {
       return evaluate(expression, scopeKey);
     } finally {
       context.add(Turn.nothing());
+    }
+  }
+
+  /// Evaluates an expression without an instance, with the cluster variables of a tenant.
+  public Evaluation evaluateInTenant(Expression expression, JsonObject variables, String tenantId) {
+    return inTenant(tenantId, () -> evaluate(expression, 0, variables));
+  }
+
+  /// Like [#evaluateInTenant], for an instance that is about to start.
+  ///
+  /// @param businessId empty if it has none
+  public Evaluation evaluateForStart(
+      Expression expression, JsonObject variables, String tenantId, String businessId) {
+    context.showBusinessId(businessId);
+    try {
+      return evaluateInTenant(expression, variables, tenantId);
+    } finally {
+      context.showBusinessId(null);
+    }
+  }
+
+  private <T> T inTenant(String tenantId, Supplier<T> evaluation) {
+    if (context.has(Feature.TENANT_VARIABLES_WITHOUT_INSTANCE))
+      context.showClusterVariables(tenantId, null);
+    try {
+      return evaluation.get();
+    } finally {
+      context.showClusterVariables(null, null);
     }
   }
 
@@ -158,7 +187,7 @@ public final class Evaluator {
   public DecisionOutcome evaluate(DecisionDefinition decision, JsonObject variables) {
     context.add(variables);
     try {
-      return evaluate(decision, 0);
+      return inTenant(decision.requirements().tenantId(), () -> evaluate(decision, 0));
     } finally {
       context.add(Turn.nothing());
     }

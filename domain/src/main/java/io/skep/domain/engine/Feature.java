@@ -486,6 +486,17 @@ public enum Feature {
   /// An interrupting subscription also ends with a message that its home has lost in a forced
   /// recovery.
   LOST_DELIVERIES(17),
+
+  /// A deployment can be staged, and a version can be rolled out, promoted, rolled back, or started
+  /// by its tag.
+  ROLLOUTS(17),
+
+  /// A DMN file is not unchanged if another file has the latest version of one of its decisions.
+  REDEPLOYED_DECISIONS(17),
+
+  /// A decision that a client evaluates, and the timer or condition of a start event, see the
+  /// cluster variables of their tenant.
+  TENANT_VARIABLES_WITHOUT_INSTANCE(17),
   ;
 
   private final int sinceLogic;

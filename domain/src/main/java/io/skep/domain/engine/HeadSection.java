@@ -1,5 +1,6 @@
 package io.skep.domain.engine;
 
+import io.skep.domain.engine.process.deployment.rollout.RolloutCounts;
 import io.skep.domain.encoding.StateReader;
 import io.skep.domain.encoding.StateWriter;
 import io.skep.domain.engine.admin.erasure.ErasureMark;
@@ -130,7 +131,8 @@ record HeadSection(
                 SavedViewTable::write,
                 (s, in) -> s.savedViews().read(in))
             .onlyIf(s -> s.savedViews().count() > 0),
-        ofSetting(RecoveryMark.SETTING));
+        ofSetting(RecoveryMark.SETTING),
+        ofSetting(RolloutCounts.SETTING));
   }
 
   /// A section that is encoded at once, because the next turn may change its source.

@@ -56,6 +56,9 @@ final class ScopeContext implements EvaluationContext {
 
   private Predicate<String> isSeen;
 
+  /// The business ID of an instance that does not exist yet; `null` in other evaluations.
+  private String newBusinessId;
+
   /// The variables that an evaluation for display has read; `null` during other evaluations.
   private Set<String> displayed;
 
@@ -177,6 +180,11 @@ final class ScopeContext implements EvaluationContext {
     this.isSeen = isSeen;
   }
 
+  /// Until it is called again, with `null`.
+  void showBusinessId(String businessId) {
+    newBusinessId = businessId;
+  }
+
   @Override
   public SecretSight sightOf(List<String> path) {
     if (!hasSecrets || path.size() < 2 || own(ABOUT) != null) return SecretSight.NONE;
@@ -248,10 +256,13 @@ final class ScopeContext implements EvaluationContext {
         isSeen == null
             ? state.clusterVariables().textFor(tenantId)
             : state.clusterVariables().textFor(tenantId, isSeen);
-    if (processInstanceKey == 0 && clusterVariables == null) return null;
+    if (processInstanceKey == 0 && clusterVariables == null && newBusinessId == null) return null;
     var about = new JsonObject.Builder();
     if (processInstanceKey != 0)
       about.append("processInstance", describe(processInstanceKey, instance));
+    else if (newBusinessId != null)
+      about.append(
+          "processInstance", withBusinessId(new JsonObject.Builder(), newBusinessId).build().text());
     if (clusterVariables != null) about.append("vars", clusterVariables);
     return about.build().text();
   }
@@ -260,11 +271,13 @@ final class ScopeContext implements EvaluationContext {
   private byte[] describe(long key, ElementInstance instance) {
     long shown = state.observer() == null ? key : state.observer().shownKey(key);
     var about = new JsonObject.Builder().append("key", Long.toString(shown).getBytes(ISO_8859_1));
-    if (instance != null && has(Feature.BUSINESS_ID_IN_EXPRESSIONS)) {
-      String businessId = instance.details().businessId();
-      about.append("businessId", businessId.isEmpty() ? Json.nullValue() : Json.quote(businessId));
-    }
+    if (instance != null && has(Feature.BUSINESS_ID_IN_EXPRESSIONS))
+      withBusinessId(about, instance.details().businessId());
     return about.build().text();
+  }
+
+  private static JsonObject.Builder withBusinessId(JsonObject.Builder instance, String id) {
+    return instance.append("businessId", id.isEmpty() ? Json.nullValue() : Json.quote(id));
   }
 
   @Override

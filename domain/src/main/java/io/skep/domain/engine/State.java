@@ -1,5 +1,6 @@
 package io.skep.domain.engine;
 
+import io.skep.domain.engine.process.deployment.rollout.RolloutCounts;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.admin.audit.AuditEvent;
 import io.skep.domain.engine.admin.backup.BackupEvent;
@@ -167,8 +168,8 @@ public final class State {
 
   private void createTables() {
     due = new DueIndex(journal);
-    processes = new ProcessTable(journal, aggregates);
-    resources = new ResourceTable(journal, aggregates);
+    processes = new ProcessTable(journal, aggregates, settings);
+    resources = new ResourceTable(journal, aggregates, settings);
     distributions = new DistributionTable(journal, due);
     BooleanSupplier storesValuesOnce = () -> Feature.VALUES_STORED_ONCE.isIn(logicVersion);
     elements = new ElementInstanceTable(journal, aggregates, fingerprints, storesValuesOnce);
@@ -333,7 +334,10 @@ public final class State {
       case OutboxEvent e -> mailboxes.apply(e);
       case ClockEvent.ClockMoved e -> settings.set(Clocks.SETTING, e.setting());
       case ScrubChanged e -> scrubs.apply(e);
-      case SettingChanged<?> e -> settings.apply(e);
+      case SettingChanged<?> e -> {
+        settings.apply(e);
+        processes.inbound().apply(e);
+      }
       case BackupEvent e -> backupMark.apply(e);
       case ScaleEvent e -> {
         scale.apply(e);
@@ -360,6 +364,7 @@ public final class State {
     mailboxes.goOnFrom(before, new PurgeCommand.SkipMessage());
     for (var sent : event.dropped()) mailboxes.drop(sent.partitionId(), sent.number());
     settings.purge(ClusterSettings.ALL);
+    settings.purge(List.of(RolloutCounts.SETTING));
     directory.purged();
     journal.begin();
   }

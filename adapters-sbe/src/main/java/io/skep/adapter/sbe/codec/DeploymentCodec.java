@@ -29,7 +29,8 @@ final class DeploymentCodec {
 
   static int encode(DeploymentCommand command, MutableDirectBuffer to, int at) {
     return switch (command) {
-      case DeployResources(List<Resource> resources, String tenantId) -> {
+      case DeployResources deploy when deploy.isStaged() -> NamedCodec.encode(deploy, to, at);
+      case DeployResources(List<Resource> resources, String tenantId, _) -> {
         var message = new DeployResourcesEncoder();
         message.wrapAndApplyHeader(to, at, new MessageHeaderEncoder());
         var group = message.resourcesCount(resources.size());

@@ -2,6 +2,7 @@ package io.skep.domain.engine.admin.recovery;
 
 import static java.util.Objects.requireNonNull;
 
+import io.skep.domain.engine.process.deployment.rollout.Rollouts;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.State;
@@ -126,6 +127,9 @@ public final class Recoveries {
 
   private static void report(RecoveryMark mark, Turn turn) {
     State state = turn.state();
+    // Otherwise a staged version would be the default there until the settings are chosen.
+    if (!Rollouts.of(state).isEmpty() && requireNonNull(mark.peer(COORDINATOR)).surplus() > 0)
+      Mail.send(COORDINATOR, new AdoptSetting(SettingValue.in(state, Rollouts.SETTING)), turn);
     DefinitionRepairs.send(
         DefinitionRepairs.keys(mark.keysUpTo(), Long.MAX_VALUE, Integer.MAX_VALUE, state),
         COORDINATOR,

@@ -1,5 +1,7 @@
 package io.skep.domain.engine.admin.setting;
 
+import io.skep.domain.engine.process.deployment.rollout.Rollouts;
+import java.util.function.BiConsumer;
 import io.skep.domain.encoding.StateReader;
 import io.skep.domain.encoding.StateWriter;
 import io.skep.domain.engine.Answer;
@@ -36,7 +38,8 @@ public final class ClusterSettings {
           Sampling.SETTING,
           GroupNames.SETTING,
           SlotTable.SETTING,
-          ClusterIdentity.SETTING);
+          ClusterIdentity.SETTING,
+          Rollouts.SETTING);
 
   private ClusterSettings() {}
 
@@ -50,13 +53,13 @@ public final class ClusterSettings {
   /// it. The calling command must declare that it needs the setting's feature.
   public static <T> void change(ClusterSetting<T> setting, T value, Answer answer, Turn turn) {
     long key = turn.nextKey();
-    turn.append(new SettingChanged<>(key, setting, value));
+    store(key, setting, value, turn);
     Distributions.begin(key, answer, messages(setting, value, turn), turn);
   }
 
   /// Like [#change], for a change that no client waits for.
   public static <T> void publish(ClusterSetting<T> setting, T value, Turn turn) {
-    turn.append(new SettingChanged<>(-1, setting, value));
+    store(-1, setting, value, turn);
     Mail.broadcast(messages(setting, value, turn), turn);
   }
 
@@ -80,7 +83,14 @@ public final class ClusterSettings {
   }
 
   private static <T> void receive(ClusterSetting<T> setting, byte[] value, Turn turn) {
-    turn.append(new SettingChanged<>(-1, setting, setting.reader().apply(new StateReader(value))));
+    store(-1, setting, setting.reader().apply(new StateReader(value)), turn);
+  }
+
+  private static <T> void store(long key, ClusterSetting<T> setting, T value, Turn turn) {
+    T before = turn.state().settings().get(setting);
+    turn.append(new SettingChanged<>(key, setting, value));
+    BiConsumer<T, Turn> follower = setting.follower();
+    if (follower != null) follower.accept(before, turn);
   }
 
   /// The setting with an ID.

@@ -1,5 +1,6 @@
 package io.skep.domain.engine.kernel.setting;
 
+import io.skep.domain.engine.Turn;
 import io.skep.domain.encoding.StateReader;
 import io.skep.domain.encoding.StateWriter;
 import io.skep.domain.engine.Command;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 ///   it never does
 /// @param ownMessages the messages that carry the value if `feature` does not apply
 /// @param recovery how a forced recovery repairs the setting
+/// @param follower acts on a distributed change, and gets the former value; `null` if nothing does
 /// @param <T> must implement `equals`, and be immutable because another thread writes the snapshot
 public record ClusterSetting<T>(
     String id,
@@ -31,7 +33,8 @@ public record ClusterSetting<T>(
     UnaryOperator<T> afterPurge,
     @Nullable Feature feature,
     Function<T, List<Command>> ownMessages,
-    SettingRecovery<T> recovery) {
+    SettingRecovery<T> recovery,
+    @Nullable BiConsumer<T, Turn> follower) {
 
   /// Declares a setting that a purge resets. It needs [#since] to be distributed, and
   /// [#recoveredBy] to be repaired.
@@ -45,30 +48,38 @@ public record ClusterSetting<T>(
         _ -> initial,
         null,
         _ -> List.of(),
-        SettingRecovery.from(Source.NONE));
+        SettingRecovery.from(Source.NONE),
+        null);
   }
 
   /// Distributes the setting once all brokers have a feature.
   public ClusterSetting<T> since(Feature needed) {
     return new ClusterSetting<>(
-        id, initial, writer, reader, afterPurge, needed, ownMessages, recovery);
+        id, initial, writer, reader, afterPurge, needed, ownMessages, recovery, follower);
   }
 
   /// Keeps the value, or a part of it, through a purge.
   public ClusterSetting<T> keptByPurge(UnaryOperator<T> kept) {
-    return new ClusterSetting<>(id, initial, writer, reader, kept, feature, ownMessages, recovery);
+    return new ClusterSetting<>(id, initial, writer, reader, kept, feature, ownMessages, recovery, follower);
   }
 
   /// Distributes the value with other messages than `DistributeSetting`: those that older logs
   /// contain, or those on which the receiver has to act.
   public ClusterSetting<T> sentAs(Function<T, List<Command>> messages) {
     return new ClusterSetting<>(
-        id, initial, writer, reader, afterPurge, feature, messages, recovery);
+        id, initial, writer, reader, afterPurge, feature, messages, recovery, follower);
   }
 
   /// Declares how a forced recovery gives all partitions the same value.
   public ClusterSetting<T> recoveredBy(SettingRecovery<T> repair) {
     return new ClusterSetting<>(
-        id, initial, writer, reader, afterPurge, feature, ownMessages, repair);
+        id, initial, writer, reader, afterPurge, feature, ownMessages, repair, follower);
+  }
+
+  /// Has each partition act on a change in the turn that stores it. The function gets the former
+  /// value.
+  public ClusterSetting<T> followedBy(BiConsumer<T, Turn> action) {
+    return new ClusterSetting<>(
+        id, initial, writer, reader, afterPurge, feature, ownMessages, recovery, action);
   }
 }

@@ -1,5 +1,7 @@
 package io.skep.domain.engine.operation.restart;
 
+import io.skep.domain.engine.process.deployment.rollout.EventStart;
+import io.skep.domain.engine.process.deployment.rollout.StartEventPairs;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.Turn;
@@ -69,11 +71,27 @@ public final class Restarts {
       details = details.counted();
     }
 
+    ProcessDefinition chosen = rolledOut(command, definition, event, turn);
+    if (chosen.key() != definition.key()) {
+      event = event == null ? null : StartEventPairs.counterpart(event, definition, chosen);
+      definition = chosen;
+    }
     long key = start(command, definition, event, details, turn);
     if (lock != null) turn.append(new StartMigrated(key, lock));
     turn.append(new InstanceRestarted(key, event == null ? command.start().eventId() : event.id()));
     receipts.keep(key, slot);
     turn.answer(Creations.created(key, definition, details));
+  }
+
+  /// A restart in the latest version takes part in a rollout like any other start.
+  private static ProcessDefinition rolledOut(
+      RestartProcessInstance command, ProcessDefinition found, @Nullable Element event, Turn turn) {
+    if (event == null || !command.elementIds().isEmpty())
+      return Creations.rolledOut(command.creation(), found, turn);
+    if (command.version() >= 0) return found;
+    return new EventStart(found, event.index())
+        .rolledOut(command.businessId(), command.variables(), turn)
+        .definition();
   }
 
   private static @Nullable Subject startLock(RestartProcessInstance command) {

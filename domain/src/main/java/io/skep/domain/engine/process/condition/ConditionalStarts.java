@@ -1,5 +1,6 @@
 package io.skep.domain.engine.process.condition;
 
+import io.skep.domain.engine.process.deployment.rollout.EventStart;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.Tenants;
@@ -30,20 +31,18 @@ public final class ConditionalStarts {
     }
   }
 
-  private record Start(ProcessDefinition definition, int event) {}
-
   /// The ids of the processes that would be started.
   private static List<String> started(EvaluateConditional command, Turn turn) {
-    List<Start> starts = starts(command, turn);
+    List<EventStart> starts = starts(command, turn);
     if (starts == null) return List.of();
     return starts.stream()
         .filter(start -> isTrue(start, command.variables(), turn))
-        .map(start -> start.definition.bpmnProcessId())
+        .map(start -> start.definition().bpmnProcessId())
         .toList();
   }
 
   private static void evaluate(EvaluateConditional command, Turn turn) {
-    List<Start> starts = starts(command, turn);
+    List<EventStart> starts = starts(command, turn);
     if (starts == null) {
       turn.reject(
           Reason.NOT_FOUND,
@@ -56,19 +55,27 @@ public final class ConditionalStarts {
         new ConditionsEvaluated(
             key, command.processDefinitionKey(), command.variables(), command.tenantId()));
     var started = new ArrayList<Answer.InstanceCreated>();
-    for (Start start : starts) {
+    for (EventStart start : starts) {
       // A condition with a random number may hold now that did not when permissions were checked.
       if (isTrue(start, command.variables(), turn)
-          && turn.sender().may(CommandPermits.CREATE_INSTANCE, start.definition.bpmnProcessId()))
-        started.add(start(start, command.variables(), turn));
+          && turn.sender().may(CommandPermits.CREATE_INSTANCE, start.definition().bpmnProcessId()))
+        started.add(start(rolledOut(start, command, turn), command.variables(), turn));
     }
     turn.answer(new Answer.ConditionsEvaluated(key, started, command.tenantId()));
   }
 
-  private static Answer.InstanceCreated start(Start start, JsonObject variables, Turn turn) {
+  /// The candidate of a rollout takes a start only if its own condition is true as well.
+  private static EventStart rolledOut(EventStart start, EvaluateConditional command, Turn turn) {
+    if (command.processDefinitionKey() > 0) return start;
+    EventStart chosen = start.rolledOut("", command.variables(), turn);
+    boolean isDefault = chosen.definition().key() == start.definition().key();
+    return isDefault || isTrue(chosen, command.variables(), turn) ? chosen : start;
+  }
+
+  private static Answer.InstanceCreated start(EventStart start, JsonObject variables, Turn turn) {
     long instanceKey = turn.nextKey();
-    ProcessDefinition definition = start.definition;
-    Elements.enterProcess(instanceKey, definition, start.event, variables, turn);
+    ProcessDefinition definition = start.definition();
+    Elements.enterProcess(instanceKey, definition, start.event(), variables, turn);
     return new Answer.InstanceCreated(
         definition.key(),
         definition.bpmnProcessId(),
@@ -80,7 +87,7 @@ public final class ConditionalStarts {
   }
 
   /// @return `null` if there is no such definition
-  private static @Nullable List<Start> starts(EvaluateConditional command, Turn turn) {
+  private static @Nullable List<EventStart> starts(EvaluateConditional command, Turn turn) {
     long definitionKey = command.processDefinitionKey();
     if (definitionKey <= 0) {
       return turn
@@ -88,21 +95,21 @@ public final class ConditionalStarts {
           .startSubscriptions()
           .of(Trigger.CONDITION, "", command.tenantId())
           .stream()
-          .map(subscription -> new Start(subscription.definition(), subscription.startEvent()))
+          .map(subscription -> new EventStart(subscription.definition(), subscription.startEvent()))
           .toList();
     }
     ProcessDefinition definition = turn.state().processes().get(definitionKey);
     if (definition == null || !Tenants.same(definition.tenantId(), command.tenantId())) return null;
     return definition.model().triggeredStarts().stream()
         .filter(event -> definition.model().element(event) instanceof ConditionStartEvent)
-        .map(event -> new Start(definition, event))
+        .map(event -> new EventStart(definition, event))
         .toList();
   }
 
-  private static boolean isTrue(Start start, JsonObject variables, Turn turn) {
-    var event = (ConditionStartEvent) start.definition.model().element(start.event);
+  private static boolean isTrue(EventStart start, JsonObject variables, Turn turn) {
+    var event = (ConditionStartEvent) start.definition().model().element(start.event());
     return Conditions.isTrue(
-        turn.evaluator().evaluate(event.condition().condition(), 0, variables));
+        turn.evaluator().evaluateInTenant(event.condition().condition(), variables, start.definition().tenantId()));
   }
 
   /// Checks the processes whose start conditions hold.

@@ -1,5 +1,7 @@
 package io.skep.domain.engine.process.deployment;
 
+import io.skep.domain.engine.process.deployment.rollout.Rollouts;
+import java.util.function.BiConsumer;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection.Reason;
@@ -15,7 +17,7 @@ import java.util.List;
 final class Deletions {
   private Deletions() {}
 
-  static void delete(long resourceKey, Turn turn) {
+  static void delete(long resourceKey, BiConsumer<Rollouts, Turn> publish, Turn turn) {
     ProcessDefinition definition = turn.state().processes().get(resourceKey);
     DeployedResource resource = turn.state().resources().get(resourceKey);
     boolean isVisible =
@@ -41,6 +43,8 @@ final class Deletions {
     turn.append(new ResourceDeleted(key, resourceKey, tenantId));
     Distributions.begin(
         key, new Answer.Done(key), List.of(new DistributeDeletion(resourceKey)), turn);
+    // After the deletion, so that no partition releases the version in between.
+    Deployments.updateRollouts(Withholding::afterDeletion, publish, turn);
   }
 
   /// Deletes a version on this partition. Its running instances continue.

@@ -1,5 +1,6 @@
 package io.skep.domain.engine.process.deployment;
 
+import io.skep.domain.engine.Feature;
 import io.skep.domain.cluster.Destination.Fixed;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Command;
@@ -17,20 +18,27 @@ public sealed interface DeploymentCommand extends Command {
   /// Deploys files: all of them or none.
   ///
   /// @param tenantId whose they are, `<default>` if there are no tenants
-  record DeployResources(List<Resource> resources, String tenantId) implements DeploymentCommand {
+  /// @param isStaged whether the new versions are withheld until they are rolled out or promoted
+  record DeployResources(List<Resource> resources, String tenantId, boolean isStaged) implements DeploymentCommand {
     private static final CommandKind KIND =
         CommandKind.<DeployResources>to(
                 "DEPLOYMENT", "CREATE", _ -> new Fixed(Routing.DEPLOYMENT_PARTITION))
             .permissionOnAll(CommandPermits.DEPLOY)
-            .audited(_ -> Act.on(Subject.RESOURCE, Verb.CREATE, 0))
+            .audited(c -> Act.on(Subject.RESOURCE, Verb.CREATE, 0).described(c.isStaged() ? "staged" : ""))
             .runsWhileSuspended()
             .size(Adds.FILES, c -> Footprint.ofFiles(c.resources()))
             .endingWork()
             .byPeople();
+    private static final CommandKind STAGED = KIND.needing(Feature.ROLLOUTS);
+
+    /// A deployment whose versions become the default at once.
+    public DeployResources(List<Resource> resources, String tenantId) {
+      this(resources, tenantId, false);
+    }
 
     @Override
     public CommandKind kind() {
-      return KIND;
+      return isStaged ? STAGED : KIND;
     }
   }
 

@@ -1,5 +1,9 @@
 package io.skep.domain.engine.process.deployment;
 
+import io.skep.domain.engine.process.deployment.rollout.Rollouts;
+import io.skep.domain.engine.State;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection.Reason;
@@ -12,12 +16,13 @@ import java.util.List;
 public final class Deployments {
   private Deployments() {}
 
-  public static void process(DeploymentCommand command, Turn turn) {
+  /// @param publish changes the setting [Rollouts] on all partitions
+  public static void process(DeploymentCommand command, BiConsumer<Rollouts, Turn> publish, Turn turn) {
     switch (command) {
-      case DeployResources deploy -> deploy(deploy, turn);
+      case DeployResources deploy -> deploy(deploy, publish, turn);
       case DistributeDeployment deployment -> take(deployment, turn);
       case DistributeResources(_, var resources) -> take(resources, turn);
-      case DeleteResource(long key) -> Deletions.delete(key, turn);
+      case DeleteResource(long key) -> Deletions.delete(key, publish, turn);
       case DistributeDeletion(long key) -> Deletions.take(key, turn);
       case NoteDelivery(int partitionId, long upToNumber) ->
           Distributions.noteDelivery(partitionId, upToNumber, turn);
@@ -25,7 +30,7 @@ public final class Deployments {
     }
   }
 
-  private static void deploy(DeployResources command, Turn turn) {
+  private static void deploy(DeployResources command, BiConsumer<Rollouts, Turn> publish, Turn turn) {
     if (command.resources().isEmpty()) {
       turn.reject(
           Reason.INVALID_ARGUMENT, "Expected to deploy at least one resource, but none given");
@@ -57,9 +62,35 @@ public final class Deployments {
           "Expected to deploy new resources, but execution listeners can listen to 'start' and 'end' only");
       return;
     }
-    long deploymentKey = turn.nextKey();
-    var versioning = new Versioning(deploymentKey, command.tenantId(), turn);
-    boolean unchanged = versioning.isUnchanged(files);
+    if (command.isStaged() && files.processes().isEmpty()) {
+      turn.reject(
+          Reason.INVALID_ARGUMENT,
+          "A staged deployment needs a process, because forms and decisions are released with it. Add the process that uses these files.");
+      return;
+    }
+    accept(command, files, publish, turn);
+  }
+
+  private static void accept(
+      DeployResources command, DeploymentFiles files, BiConsumer<Rollouts, Turn> publish, Turn turn) {
+    // The key is drawn once nothing can be rejected.
+    long deploymentKey = turn.lastKey() + 1;
+    var byDefault = new Versioning(deploymentKey, command.tenantId(), false, turn);
+    boolean isDefault = byDefault.isUnchanged(files);
+    boolean stages = command.isStaged() && !isDefault;
+    var versioning = stages ? new Versioning(deploymentKey, command.tenantId(), true, turn) : byDefault;
+    boolean unchanged = isDefault || (stages && versioning.isUnchanged(files));
+    Rollouts staged =
+        stages && !unchanged
+            ? Withholding.staging(files.processes(), deploymentKey, command.tenantId(), turn.state())
+            : null;
+    if (staged != null && staged.isTooLarge()) {
+      turn.reject(Withholding.TOO_MANY);
+      return;
+    }
+    turn.nextKey();
+    // Each partition must withhold the versions before it gets them.
+    if (staged != null) publish.accept(staged, turn);
     var processes =
         files.processes().stream()
             .map(file -> unchanged ? versioning.found(file) : versioning.deploy(file))
@@ -71,6 +102,7 @@ public final class Deployments {
     turn.append(
         new ResourcesDeployed(
             deploymentKey, processes, resources, command.tenantId(), turn.sender().username()));
+    updateRollouts(Withholding::afterDeployment, publish, turn);
     var answer =
         new Answer.ResourcesDeployed(
             deploymentKey,
@@ -81,6 +113,14 @@ public final class Deployments {
     // before them.
     Distributions.begin(
         deploymentKey, answer, Distributions.messages(deploymentKey, processes, resources), turn);
+  }
+
+  static void updateRollouts(
+      Function<State, Rollouts> update, BiConsumer<Rollouts, Turn> publish, Turn turn) {
+    Rollouts before = Rollouts.of(turn.state());
+    if (before.isEmpty()) return;
+    Rollouts next = update.apply(turn.state());
+    if (!next.equals(before)) publish.accept(next, turn);
   }
 
   static void add(ProcessDefinition definition, Turn turn) {

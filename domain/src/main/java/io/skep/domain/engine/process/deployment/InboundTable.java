@@ -1,5 +1,8 @@
 package io.skep.domain.engine.process.deployment;
 
+import io.skep.domain.engine.process.deployment.rollout.Rollouts;
+import io.skep.domain.engine.kernel.setting.SettingChanged;
+import java.util.function.ToLongFunction;
 import io.skep.domain.encoding.StateReader;
 import io.skep.domain.encoding.StateWriter;
 import io.skep.domain.engine.Tenants;
@@ -29,7 +32,7 @@ public final class InboundTable implements Journal.Undoable {
   /// Keys of deleted versions, by [#claimName].
   private final Map<String, Long> inherited = new TreeMap<>();
 
-  private final Versions versions;
+  private final ToLongFunction<String> latestKey;
   private final Journal journal;
   private long changes;
 
@@ -62,9 +65,10 @@ public final class InboundTable implements Journal.Undoable {
   /// @param versions by ascending key
   public record Listing(long fingerprint, List<InboundVersion> versions) {}
 
-  InboundTable(Journal journal, Versions versions) {
+  /// @param latestKey gives the key of the default version for a qualified process ID
+  InboundTable(Journal journal, ToLongFunction<String> latestKey) {
     this.journal = journal;
-    this.versions = versions;
+    this.latestKey = latestKey;
   }
 
   /// Grows whenever the [#listing] may have changed.
@@ -87,6 +91,11 @@ public final class InboundTable implements Journal.Undoable {
       journal.note(this, definition.key(), new EntryBefore(removed));
       if (keepsClaims) for (String context : removed.contexts()) passOn(removed, context);
     }
+  }
+
+  /// Follows promotions and rollbacks.
+  public void apply(SettingChanged<?> event) {
+    if (event.value() instanceof Rollouts && !byKey.isEmpty()) changes++;
   }
 
   private boolean load(ProcessDefinition definition) {
@@ -132,7 +141,7 @@ public final class InboundTable implements Journal.Undoable {
     // By ascending key, so the first version that names a context comes first.
     for (Entry entry : byKey.values()) {
       DeployedProcess process = entry.process();
-      boolean isLatest = versions.latest(entry.name()) == process.key();
+      boolean isLatest = latestKey.applyAsLong(entry.name()) == process.key();
       fingerprint =
           mix(mix(fingerprint, process.key()), 2L * entry.fileHash() + (isLatest ? 1 : 0));
       fingerprint = mix(fingerprint, entry.name().hashCode());

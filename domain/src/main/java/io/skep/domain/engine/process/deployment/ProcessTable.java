@@ -1,5 +1,7 @@
 package io.skep.domain.engine.process.deployment;
 
+import io.skep.domain.engine.process.deployment.rollout.Rollouts;
+import io.skep.domain.engine.kernel.setting.SettingTable;
 import io.skep.domain.encoding.StateReader;
 import io.skep.domain.encoding.StateWriter;
 import io.skep.domain.engine.Tenants;
@@ -37,18 +39,20 @@ public final class ProcessTable implements Journal.Undoable, IndexedTable {
 
   private final InboundTable inbound;
   private final Aggregates aggregates;
+  private final SettingTable settings;
   private final Journal journal;
   private ProcessReader reader;
 
   /// The index entries of all versions by key, until [#restored].
   private Map<Long, IndexedProcess> restoring = new HashMap<>();
 
-  public ProcessTable(Journal journal, Aggregates aggregates) {
+  public ProcessTable(Journal journal, Aggregates aggregates, SettingTable settings) {
+    this.settings = settings;
     this.journal = journal;
     this.aggregates = aggregates;
     rows = new Table<>(journal, aggregates);
     versions = new Versions(journal);
-    inbound = new InboundTable(journal, versions);
+    inbound = new InboundTable(journal, this::latestKey);
   }
 
   /// Those versions that have inbound connectors.
@@ -116,10 +120,33 @@ public final class ProcessTable implements Journal.Undoable, IndexedTable {
     return StoredProcess.read(Aggregate.layoutOf(in.readByte()), in);
   }
 
-  /// The newest version, or `null` if there is none.
+  /// The default version, which is the newest that is not withheld; `null` if there is none.
   public ProcessDefinition latest(String bpmnProcessId, String tenantId) {
-    long key = versions.latest(Tenants.qualify(bpmnProcessId, tenantId));
+    long key = latestKey(Tenants.qualify(bpmnProcessId, tenantId));
     return key == 0 ? null : ofInstance(key);
+  }
+
+  private long latestKey(String name) {
+    Rollouts rollouts = settings.get(Rollouts.SETTING);
+    if (rollouts.isEmpty()) return versions.newest(name);
+    Version latest = versions.latest(name, rollouts);
+    return latest == null ? 0 : latest.key();
+  }
+
+  /// The newest version, also if it is withheld; `null` if there is none.
+  public ProcessDefinition newest(String bpmnProcessId, String tenantId) {
+    long key = versions.newest(Tenants.qualify(bpmnProcessId, tenantId));
+    return key == 0 ? null : ofInstance(key);
+  }
+
+  private boolean isWithheld(Version version) {
+    return settings
+        .get(Rollouts.SETTING)
+        .withholds(version.id(), version.number(), version.deploymentKey());
+  }
+
+  Versions versions() {
+    return versions;
   }
 
   /// The definition, or `null` if there is none.
@@ -130,7 +157,7 @@ public final class ProcessTable implements Journal.Undoable, IndexedTable {
 
   /// The newest version with a tag, or `null` if there is none.
   public ProcessDefinition tagged(String bpmnProcessId, String tag, String tenantId) {
-    long key = versions.of(Tenants.qualify(bpmnProcessId, tenantId), Binding.taggedWith(tag), 0);
+    long key = versions.of(Tenants.qualify(bpmnProcessId, tenantId), Binding.taggedWith(tag), 0, this::isWithheld);
     return key == 0 ? null : ofInstance(key);
   }
 
@@ -139,7 +166,7 @@ public final class ProcessTable implements Journal.Undoable, IndexedTable {
   /// @param caller the element's process
   public ProcessDefinition bound(String bpmnProcessId, Binding binding, ProcessDefinition caller) {
     String name = Tenants.qualify(bpmnProcessId, caller.tenantId());
-    long key = versions.of(name, binding, caller.deploymentKey());
+    long key = versions.of(name, binding, caller.deploymentKey(), this::isWithheld);
     return key == 0 ? null : ofInstance(key);
   }
 
@@ -249,7 +276,8 @@ public final class ProcessTable implements Journal.Undoable, IndexedTable {
 
   /// Whether new instances are made of it: then it stays in memory while there is room.
   public boolean isLatest(long key) {
-    return versions.latest(nameOf(rows.get(key).definition.deployed())) == key;
+    if (latestKey(nameOf(rows.get(key).definition.deployed())) == key) return true;
+    return settings.get(Rollouts.SETTING).runningFor(key) != null;
   }
 
   @Override

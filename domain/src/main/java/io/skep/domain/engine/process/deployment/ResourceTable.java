@@ -1,5 +1,9 @@
 package io.skep.domain.engine.process.deployment;
 
+import io.skep.domain.engine.process.deployment.rollout.Rollouts;
+import io.skep.domain.engine.kernel.setting.SettingTable;
+import java.util.HashSet;
+import java.util.Set;
 import io.skep.domain.encoding.CorruptStateException;
 import io.skep.domain.encoding.Numbered;
 import io.skep.domain.encoding.StateReader;
@@ -37,9 +41,11 @@ public final class ResourceTable implements IndexedTable {
   private final Map<ResourceKind, Versions> versions = new EnumMap<>(ResourceKind.class);
   private final Versions decisionVersions;
   private final Aggregates aggregates;
+  private final SettingTable settings;
   private ProcessReader reader;
 
-  public ResourceTable(Journal journal, Aggregates aggregates) {
+  public ResourceTable(Journal journal, Aggregates aggregates, SettingTable settings) {
+    this.settings = settings;
     this.aggregates = aggregates;
     rows = new Table<>(journal, aggregates);
     decisions = new Table<>(journal, aggregates);
@@ -89,9 +95,51 @@ public final class ResourceTable implements IndexedTable {
     return row;
   }
 
-  /// The newest version, or `null` if there is none.
+  /// The newest version that is not withheld, or `null` if there is none.
   public DeployedResource latest(ResourceKind kind, String id, String tenantId) {
-    return get(versions.get(kind).latest(Tenants.qualify(id, tenantId)));
+    return get(find(versions.get(kind), Tenants.qualify(id, tenantId), Binding.LATEST, null));
+  }
+
+  /// The newest version, also if it is withheld; `null` if there is none.
+  DeployedResource newest(ResourceKind kind, String id, String tenantId) {
+    return get(versions.get(kind).newest(Tenants.qualify(id, tenantId)));
+  }
+
+  /// Whether a file has the newest version of each of its decisions.
+  ///
+  /// @param includesWithheld whether withheld versions count
+  boolean hasNewestDecisions(DeployedResource file, boolean includesWithheld) {
+    for (DeployedDecision decision : file.decisions()) {
+      String name = Tenants.qualify(decision.id(), file.tenantId());
+      long key =
+          includesWithheld
+              ? decisionVersions.newest(name)
+              : find(decisionVersions, name, Binding.LATEST, null);
+      if (key != decision.key()) return false;
+    }
+    return true;
+  }
+
+  /// The key of the version that a binding means, 0 if there is none. A file follows the processes
+  /// of its deployment.
+  ///
+  /// @param caller `null` for a client's request
+  private long find(Versions among, String name, Binding binding, ProcessDefinition caller) {
+    Rollouts rollouts = settings.get(Rollouts.SETTING);
+    long own = caller == null ? 0 : caller.deploymentKey();
+    long key =
+        among.of(name, binding, own, each -> rollouts.hidesFilesOf(each.deploymentKey(), caller));
+    // Other processes may rely on a file whose only version was rolled back.
+    return key != 0
+        ? key
+        : among.of(name, binding, own, each -> rollouts.isStaged(each.deploymentKey()));
+  }
+
+  /// The keys of the deployments that have a version here, as a new set.
+  Set<Long> deploymentKeys() {
+    var keys = new HashSet<Long>();
+    for (Versions each : versions.values()) each.forEach(one -> keys.add(one.deploymentKey()));
+    return keys;
   }
 
   /// One version, or `null` if there is none.
@@ -105,7 +153,7 @@ public final class ResourceTable implements IndexedTable {
   public DeployedResource bound(
       ResourceKind kind, String id, Binding binding, ProcessDefinition caller) {
     String name = Tenants.qualify(id, caller.tenantId());
-    return get(versions.get(kind).of(name, binding, caller.deploymentKey()));
+    return get(find(versions.get(kind), name, binding, caller));
   }
 
   /// The decision, or `null` if there is none.
@@ -126,9 +174,9 @@ public final class ResourceTable implements IndexedTable {
             .formatted(file.name(), requirements.version(), requirements.id()));
   }
 
-  /// The newest version of a decision, or `null` if there is none.
+  /// The newest version of a decision that is not withheld, or `null` if there is none.
   public DecisionDefinition latestDecision(String decisionId, String tenantId) {
-    return decision(decisionVersions.latest(Tenants.qualify(decisionId, tenantId)));
+    return decision(find(decisionVersions, Tenants.qualify(decisionId, tenantId), Binding.LATEST, null));
   }
 
   /// The version of a decision that an element refers to, or `null` if there is none.
@@ -137,7 +185,7 @@ public final class ResourceTable implements IndexedTable {
   public DecisionDefinition boundDecision(
       String decisionId, Binding binding, ProcessDefinition caller) {
     String name = Tenants.qualify(decisionId, caller.tenantId());
-    return decision(decisionVersions.of(name, binding, caller.deploymentKey()));
+    return decision(find(decisionVersions, name, binding, caller));
   }
 
   /// The next version number. Numbers of deleted versions are not reused.
@@ -216,7 +264,7 @@ public final class ResourceTable implements IndexedTable {
   /// is room.
   public boolean isLatest(long key) {
     DeployedResource resource = rows.get(key).resource;
-    return versions.get(resource.kind()).latest(nameOf(resource)) == key;
+    return find(versions.get(resource.kind()), nameOf(resource), Binding.LATEST, null) == key;
   }
 
   @Override

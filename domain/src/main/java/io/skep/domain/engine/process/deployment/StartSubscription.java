@@ -1,5 +1,8 @@
 package io.skep.domain.engine.process.deployment;
 
+import io.skep.domain.engine.process.deployment.rollout.EventStart;
+import io.skep.domain.engine.Turn;
+import io.skep.domain.json.JsonObject;
 import io.skep.domain.engine.process.element.event.SubscribedStartEvent;
 import io.skep.domain.engine.process.element.event.SubscribedStartEvent.Trigger;
 
@@ -20,6 +23,14 @@ public record StartSubscription(long key, ProcessDefinition definition, int star
   /// Of the message or signal; empty for a condition.
   public String name() {
     return event().name();
+  }
+
+  /// Where an instance starts for this subscription: here, or in the candidate of a rollout.
+  ///
+  /// @param businessId empty if the instance has none
+  public StartSubscription rolledOut(String businessId, JsonObject variables, Turn turn) {
+    EventStart start = new EventStart(definition, startEvent).rolledOut(businessId, variables, turn);
+    return new StartSubscription(key, start.definition(), start.event());
   }
 
   public String bpmnProcessId() {

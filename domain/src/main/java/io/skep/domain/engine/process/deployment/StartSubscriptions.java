@@ -1,5 +1,7 @@
 package io.skep.domain.engine.process.deployment;
 
+import io.skep.domain.engine.process.timer.StartTimerHandover;
+import java.util.function.Consumer;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.deployment.DeploymentEvent.StartSubscriptionClosed;
 import io.skep.domain.engine.process.deployment.DeploymentEvent.StartSubscriptionOpened;
@@ -7,7 +9,7 @@ import io.skep.domain.engine.process.timer.StartTimer;
 import io.skep.domain.engine.process.timer.StartTimers;
 import java.util.List;
 
-/// Which start events wait: those of the newest version of each process.
+/// Which start events wait: those of the default version of each process.
 record StartSubscriptions(
     String id, String tenantId, List<StartSubscription> subscriptions, List<StartTimer> timers) {
 
@@ -15,8 +17,10 @@ record StartSubscriptions(
   ///
   /// @param version any of the process
   static StartSubscriptions of(ProcessDefinition version, Turn turn) {
-    String id = version.bpmnProcessId();
-    String tenantId = version.tenantId();
+    return of(version.bpmnProcessId(), version.tenantId(), turn);
+  }
+
+  static StartSubscriptions of(String id, String tenantId, Turn turn) {
     return new StartSubscriptions(
         id,
         tenantId,
@@ -28,10 +32,21 @@ record StartSubscriptions(
   ///
   /// @param again whether it was the newest before
   void renew(boolean again, Turn turn) {
+    replace(latest -> StartTimers.renew(timers, latest, again, turn), turn);
+  }
+
+  /// Like [#renew], for a promotion or a rollback, which keeps the schedules of timers.
+  ///
+  /// @param former the version that was the default; `null` if there was none
+  void handOver(ProcessDefinition former, boolean again, Turn turn) {
+    replace(latest -> StartTimerHandover.handOver(timers, former, latest, again, turn), turn);
+  }
+
+  private void replace(Consumer<ProcessDefinition> replaceTimers, Turn turn) {
     for (StartSubscription subscription : subscriptions)
       turn.append(new StartSubscriptionClosed(subscription));
     ProcessDefinition latest = turn.state().processes().latest(id, tenantId);
-    StartTimers.renew(timers, latest, again, turn);
+    replaceTimers.accept(latest);
     if (latest == null) return;
     for (int start : latest.model().triggeredStarts()) {
       turn.append(

@@ -1,5 +1,6 @@
 package io.skep.domain.engine.process.deployment;
 
+import io.skep.domain.engine.process.deployment.rollout.Rollouts;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.deployment.DeploymentFiles.NewProcess;
@@ -11,23 +12,24 @@ import java.util.stream.LongStream;
 
 /// Assigns versions and keys to deployed resources, or finds the existing ones of unchanged files.
 ///
-/// A file is unchanged if the newest version has the same name and content, and no later version
+/// A file is unchanged if the default version has the same name and content, and no later version
 /// was deleted. If one file of a deployment has changed, all its files get a new version.
-record Versioning(long deploymentKey, String tenantId, Turn turn) {
+///
+/// @param includesWithheld whether files are compared with the newest versions instead, which a
+///   staged deployment does as well
+record Versioning(long deploymentKey, String tenantId, boolean includesWithheld, Turn turn) {
 
   boolean isUnchanged(DeploymentFiles files) {
     return files.processes().stream().allMatch(this::isUnchanged)
         && files.resources().stream().allMatch(this::isUnchanged)
-        && (!files.belongTogether() || cameTogether(files));
+        && (!(files.belongTogether() || includesWithheld) || cameTogether(files));
   }
 
   /// Whether the newest versions of all files come from the same deployment.
   private boolean cameTogether(DeploymentFiles files) {
     LongStream processes =
         files.processes().stream()
-            .map(
-                process ->
-                    turn.state().processes().latest(process.model().bpmnProcessId(), tenantId))
+            .map(this::latest)
             .mapToLong(ProcessDefinition::deploymentKey);
     LongStream resources =
         files.resources().stream().mapToLong(file -> latest(file).deploymentKey());
@@ -37,9 +39,10 @@ record Versioning(long deploymentKey, String tenantId, Turn turn) {
 
   private boolean isUnchanged(NewProcess process) {
     String id = process.model().bpmnProcessId();
-    ProcessDefinition latest = turn.state().processes().latest(id, tenantId);
+    ProcessTable processes = turn.state().processes();
+    ProcessDefinition latest = latest(process);
     return latest != null
-        && latest.version() == turn.state().processes().nextVersion(id, tenantId) - 1
+        && processes.version(id, processes.nextVersion(id, tenantId) - 1, tenantId) != null
         && isSame(latest.deployed().resource(), process.file())
         && (latest.deployed().namesSecrets() || !namesSecrets(process));
   }
@@ -55,10 +58,14 @@ record Versioning(long deploymentKey, String tenantId, Turn turn) {
 
   private boolean isUnchanged(NewResource resource) {
     DeployedResource latest = latest(resource);
-    int next = turn.state().resources().nextVersion(resource.kind(), resource.id(), tenantId);
+    ResourceTable resources = turn.state().resources();
+    int next = resources.nextVersion(resource.kind(), resource.id(), tenantId);
     return latest != null
-        && latest.version() == next - 1
-        && isSame(latest.resource(), resource.file());
+        && resources.version(resource.kind(), resource.id(), next - 1, tenantId) != null
+        && isSame(latest.resource(), resource.file())
+        && (includesWithheld || !Rollouts.of(turn.state()).withholdsPartOf(latest.deploymentKey()))
+        && (!turn.has(Feature.REDEPLOYED_DECISIONS)
+            || resources.hasNewestDecisions(latest, includesWithheld));
   }
 
   private static boolean isSame(Resource one, Resource other) {
@@ -66,15 +73,20 @@ record Versioning(long deploymentKey, String tenantId, Turn turn) {
   }
 
   private DeployedResource latest(NewResource resource) {
-    return turn.state().resources().latest(resource.kind(), resource.id(), tenantId);
+    ResourceTable resources = turn.state().resources();
+    return includesWithheld
+        ? resources.newest(resource.kind(), resource.id(), tenantId)
+        : resources.latest(resource.kind(), resource.id(), tenantId);
+  }
+
+  private ProcessDefinition latest(NewProcess process) {
+    ProcessTable processes = turn.state().processes();
+    String id = process.model().bpmnProcessId();
+    return includesWithheld ? processes.newest(id, tenantId) : processes.latest(id, tenantId);
   }
 
   DeployedProcess found(NewProcess process) {
-    return turn.state()
-        .processes()
-        .latest(process.model().bpmnProcessId(), tenantId)
-        .deployed()
-        .asDuplicate();
+    return latest(process).deployed().asDuplicate();
   }
 
   DeployedResource found(NewResource resource) {

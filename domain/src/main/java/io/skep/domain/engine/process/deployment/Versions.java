@@ -1,5 +1,10 @@
 package io.skep.domain.engine.process.deployment;
 
+import io.skep.domain.engine.process.deployment.rollout.Rollouts;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import io.skep.domain.encoding.StateReader;
 import io.skep.domain.encoding.StateWriter;
 import io.skep.domain.engine.kernel.store.Journal;
@@ -68,10 +73,35 @@ final class Versions implements Journal.Undoable {
     return Collections.unmodifiableSet(byId.keySet());
   }
 
-  /// The key of the newest version, 0 if there is none.
-  long latest(String id) {
+  /// The key of the newest version, withheld or not; 0 if there is none.
+  long newest(String id) {
     var versions = byId.get(id);
     return versions == null ? 0 : versions.lastEntry().getValue().key;
+  }
+
+  /// The default version of a process, `null` if there is none.
+  Version latest(String id, Rollouts rollouts) {
+    return newest(id, each -> !rollouts.withholds(id, each.number, each.deploymentKey));
+  }
+
+  /// The newest version that a test accepts, `null` if there is none.
+  Version newest(String id, Predicate<Version> test) {
+    var versions = byId.get(id);
+    if (versions == null) return null;
+    for (var at = versions.lastEntry(); at != null; at = versions.lowerEntry(at.getKey()))
+      if (test.test(at.getValue())) return at.getValue();
+    return null;
+  }
+
+  /// The versions with a higher number, ascending.
+  Collection<Version> above(String id, int number) {
+    var versions = byId.get(id);
+    return versions == null ? List.of() : versions.tailMap(number, false).values();
+  }
+
+  /// Visits all versions, in no certain order.
+  void forEach(Consumer<Version> visitor) {
+    byId.values().forEach(versions -> versions.values().forEach(visitor));
   }
 
   /// The key of a version, 0 if there is none.
@@ -84,19 +114,19 @@ final class Versions implements Journal.Undoable {
   /// The key of the version that an element refers to, 0 if there is none.
   ///
   /// @param deploymentKey of the element's process
-  long of(String id, Binding binding, long deploymentKey) {
-    var versions = byId.get(id);
-    if (versions == null) return 0;
-    for (Version version : versions.descendingMap().values()) {
-      boolean isMeant =
-          switch (binding.kind()) {
-            case LATEST -> true;
-            case DEPLOYMENT -> deploymentKey != 0 && version.deploymentKey == deploymentKey;
-            case VERSION_TAG -> version.tag.equals(binding.versionTag());
-          };
-      if (isMeant) return version.key;
-    }
-    return 0;
+  /// @param isWithheld such a version is not the latest, and has a tag only if no other has it
+  long of(String id, Binding binding, long deploymentKey, Predicate<Version> isWithheld) {
+    Predicate<Version> isMeant =
+        switch (binding.kind()) {
+          case LATEST -> isWithheld.negate();
+          case DEPLOYMENT -> each -> deploymentKey != 0 && each.deploymentKey == deploymentKey;
+          case VERSION_TAG -> each -> each.tag.equals(binding.versionTag());
+        };
+    Version found = newest(id, isMeant);
+    if (found == null) return 0;
+    if (binding.kind() != Binding.Kind.VERSION_TAG || !isWithheld.test(found)) return found.key;
+    Version released = newest(id, isMeant.and(isWithheld.negate()));
+    return released == null ? found.key : released.key;
   }
 
   /// The number that the next version gets.

@@ -111,6 +111,9 @@ final class Attachments implements Cloneable {
   /// The summary of a user task, as stored; `null` if it has none.
   byte[] taskSummary;
 
+  /// The rollout for which the next incident of a process instance counts; 0 if there is none.
+  long rolloutId;
+
   /// Its parts but for the first, in the order in which they came.
   private long[] partKeys = NO_KEYS;
 

@@ -155,6 +155,11 @@ public sealed interface ElementEvent extends Event {
   /// The home of its business id counts a process instance from now on.
   record BusinessIdCounted(long key) implements Internal {}
 
+  /// The next incident of a process instance counts for a rollout.
+  ///
+  /// @param rolloutId 0 once it has been counted
+  record RolloutMarked(long key, long rolloutId) implements Internal {}
+
   /// A process instance was created by a user or a client that has proved who it is.
   record StarterNamed(long key, String username) implements Internal {}
 

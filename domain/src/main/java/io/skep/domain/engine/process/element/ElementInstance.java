@@ -87,6 +87,8 @@ public final class ElementInstance extends Row implements Stored {
     if (notes != null && attachments.notes.isEmpty()) attach().notes = Note.listOf(notes);
     byte[] summary = fields.bytes(130, attachments.taskSummary);
     if (summary != null && attachments.taskSummary == null) attach().taskSummary = summary;
+    long rolloutId = fields.laterNumber(131, attachments.rolloutId);
+    if (rolloutId != attachments.rolloutId) attach().rolloutId = rolloutId;
   }
 
   /// What else it has, for reading.
@@ -332,6 +334,11 @@ public final class ElementInstance extends Row implements Stored {
   /// What its [#source] calls it; empty if that is not known.
   public String sourceId() {
     return attachments.sourceId == null ? "" : attachments.sourceId;
+  }
+
+  /// The rollout for which the next incident of this process instance counts; 0 if there is none.
+  public long rolloutId() {
+    return attachments.rolloutId;
   }
 
   /// The notes of this process instance and of its incidents and tasks, oldest first.

@@ -182,6 +182,7 @@ public final class ElementInstanceTable implements IndexedTable {
         Attachments holder = rows.edit(key).attach();
         holder.span = (holder.span == null ? OpenSpan.EMPTY : holder.span).and(note);
       }
+      case ElementEvent.RolloutMarked(long key, long id) -> rows.edit(key).attach().rolloutId = id;
       case ElementEvent.StarterNamed(long key, String username) ->
           rows.edit(key).attach().startedBy = username;
       case ElementEvent.SourceNamed(long key, String source, String id) -> {

@@ -1,5 +1,6 @@
 package io.skep.domain.engine.process.incident;
 
+import io.skep.domain.engine.process.deployment.rollout.RolloutCounting;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection.Reason;
@@ -76,6 +77,7 @@ public final class Incidents {
   /// Stops an element instance where it is.
   public static void raise(ElementInstance self, IncidentType type, String message, Turn turn) {
     turn.append(new IncidentCreated(turn.nextKey(), type, message, self.key(), 0, self.place()));
+    RolloutCounting.incidentRaised(self.processInstanceKey(), turn);
   }
 
   /// Stops a gateway none of whose flows can be taken.
@@ -93,6 +95,7 @@ public final class Incidents {
     turn.append(
         new IncidentCreated(
             turn.nextKey(), type, message, elementInstanceKey, job.key(), job.origin().place()));
+    RolloutCounting.incidentRaised(job.origin().place().processInstanceKey(), turn);
   }
 
   /// The incident is over, because it was resolved or because what it stopped has ended.

@@ -1,5 +1,7 @@
 package io.skep.domain.engine.process.instance;
 
+import io.skep.domain.engine.process.deployment.rollout.VersionChoice;
+import io.skep.domain.engine.process.deployment.Binding;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.camunda7.Camunda7Mappings;
@@ -43,7 +45,18 @@ public final class Calls {
     if (variables == null || !Subscriptions.open(self, turn)) return;
     Elements.activated(self, turn);
     if (!Camunda7Rules.applyTo(self, turn)) PassedVariables.count(self.key(), variables, turn);
-    Elements.call(self, called, variables, details, turn);
+    Elements.call(self, rolledOut(activity, called, details, variables, turn), variables, details, turn);
+  }
+
+  private static ProcessDefinition rolledOut(
+      CallActivity activity,
+      ProcessDefinition called,
+      InstanceDetails details,
+      JsonObject variables,
+      Turn turn) {
+    if (activity.binding().kind() != Binding.Kind.LATEST) return called;
+    ProcessDefinition candidate = VersionChoice.candidate(called, details.businessId(), variables, turn);
+    return candidate == null || candidate.model().root().startEvent() < 0 ? called : candidate;
   }
 
   /// The variables of the called instance, `null` if there is an incident.

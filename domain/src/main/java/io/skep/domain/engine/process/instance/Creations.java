@@ -1,5 +1,6 @@
 package io.skep.domain.engine.process.instance;
 
+import io.skep.domain.engine.process.deployment.rollout.VersionChoice;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection.Reason;
@@ -47,6 +48,7 @@ public final class Creations {
       if (!UniqueIds.admit(UniqueId.of(definition, details.businessId()), turn)) return;
       details = details.counted();
     }
+    definition = rolledOut(command, definition, turn);
     long key = announce(definition, command.variables(), details, turn);
     if (command.result() == null) {
       turn.answer(created(key, definition, details));
@@ -55,6 +57,21 @@ public final class Creations {
       turn.answerLater();
     }
     enter(key, definition, command.elementIds(), details, turn);
+  }
+
+  /// The version that a valid command starts: the one that was found, or the candidate of a
+  /// rollout if the command asks for the latest version and is valid for the candidate too.
+  public static ProcessDefinition rolledOut(
+      CreateProcessInstance command, ProcessDefinition found, Turn turn) {
+    if (!command.isOfLatest()) return found;
+    InstanceDetails details = command.details() == null ? InstanceDetails.NONE : command.details();
+    ProcessDefinition candidate =
+        VersionChoice.candidate(found, details.businessId(), command.variables(), turn);
+    if (candidate == null || problemOf(details, candidate) != null) return found;
+    for (String elementId : command.elementIds())
+      if (DirectActivations.problemOfStart(candidate, elementId, turn) != null) return found;
+    boolean canStart = !command.elementIds().isEmpty() || candidate.model().root().startEvent() >= 0;
+    return canStart ? candidate : found;
   }
 
   /// Finds the definition, and checks the details and the start instructions against it.
@@ -150,7 +167,15 @@ public final class Creations {
     ProcessTable processes = turn.state().processes();
     String id = command.bpmnProcessId();
     ProcessDefinition found;
-    if (!id.isEmpty()) {
+    if (!command.versionTag().isEmpty()) {
+      if (id.isEmpty() || command.version() >= 0) {
+        turn.reject(
+            Reason.INVALID_ARGUMENT,
+            "A version tag needs a process ID, and cannot be combined with a version or a key.");
+        return null;
+      }
+      found = processes.tagged(id, command.versionTag(), command.tenantId());
+    } else if (!id.isEmpty()) {
       boolean latest = command.version() < 0;
       found =
           latest
@@ -166,9 +191,13 @@ public final class Creations {
       return null;
     }
     if (found == null) {
+      boolean isStaged = command.isOfLatest() && processes.newest(id, command.tenantId()) != null;
       turn.reject(
           Reason.NOT_FOUND,
-          "Expected to find process definition with %s, but none found".formatted(wanted(command)));
+          "Expected to find process definition with %s, but none found%s"
+              .formatted(
+                  wanted(command),
+                  isStaged ? ". All its versions are staged or rolled back: promote one" : ""));
     }
     return found;
   }
@@ -176,6 +205,8 @@ public final class Creations {
   private static String wanted(CreateProcessInstance command) {
     String id = command.bpmnProcessId();
     if (id.isEmpty()) return "key '%d'".formatted(command.processDefinitionKey());
+    if (!command.versionTag().isEmpty())
+      return "process ID '%s' and version tag '%s'".formatted(id, command.versionTag());
     if (command.version() < 0) return "process ID '%s'".formatted(id);
     return "process ID '%s' and version '%d'".formatted(id, command.version());
   }

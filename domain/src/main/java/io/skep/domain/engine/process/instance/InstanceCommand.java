@@ -31,6 +31,7 @@ public sealed interface InstanceCommand extends Command
   ///   created
   /// @param elementIds where it begins, maybe several times at one; empty for its start event
   /// @param details `null` if it has none
+  /// @param versionTag selects the version in place of `version`; empty for none
   record CreateProcessInstance(
       String bpmnProcessId,
       int version,
@@ -39,10 +40,12 @@ public sealed interface InstanceCommand extends Command
       ResultRequest result,
       String tenantId,
       List<String> elementIds,
-      InstanceDetails details)
+      InstanceDetails details,
+      String versionTag)
       implements InstanceCommand, Reshaped {
     private static final CommandKind KIND = named("CREATE");
     private static final CommandKind WITH_RESULT = named("CREATE_WITH_AWAITING_RESULT");
+    private static final CommandKind TAGGED = KIND.needing(Feature.ROLLOUTS);
 
     private static CommandKind named(String intent) {
       return CommandKind.<CreateProcessInstance>to(
@@ -63,12 +66,24 @@ public sealed interface InstanceCommand extends Command
                       f.allowingOverwrite().filter(c.variables),
                       c.result,
                       c.tenantId,
-                      c.elementIds,
-                      c.details))
+                      c.elementIds, c.details, c.versionTag))
           .size(
               Adds.INSTANCES,
               c -> Footprint.of(c.variables()) + Footprint.ofActivations(c.elementIds()))
           .byPeople();
+    }
+
+    /// An instance that names no version tag.
+    public CreateProcessInstance(
+        String bpmnProcessId,
+        int version,
+        long processDefinitionKey,
+        JsonObject variables,
+        ResultRequest result,
+        String tenantId,
+        List<String> elementIds,
+        InstanceDetails details) {
+      this(bpmnProcessId, version, processDefinitionKey, variables, result, tenantId, elementIds, details, "");
     }
 
     /// An instance without details that begins at its start event.
@@ -98,24 +113,33 @@ public sealed interface InstanceCommand extends Command
           processDefinitionKey,
           variables,
           result,
-          tenantId,
-          elementIds,
-          details);
+          tenantId, elementIds, details, versionTag);
     }
 
-    /// Whether it has neither elements to begin at nor details.
+    /// The same for the version with a tag; the empty string for none.
+    public CreateProcessInstance tagged(String tag) {
+      return new CreateProcessInstance(bpmnProcessId, version, processDefinitionKey, variables, result, tenantId, elementIds, details, tag);
+    }
+
+    /// Whether it leaves the version to the default and a rollout.
+    public boolean isOfLatest() {
+      return version < 0 && !bpmnProcessId.isEmpty() && versionTag.isEmpty();
+    }
+
+    /// Whether it has no elements to begin at, no details and no version tag.
     public boolean isPlain() {
-      return details == null && elementIds.isEmpty();
+      return details == null && elementIds.isEmpty() && versionTag.isEmpty();
     }
 
     @Override
     public CommandKind kind() {
+      if (!versionTag.isEmpty()) return TAGGED;
       return isPlain() && result != null ? WITH_RESULT : KIND;
     }
 
     @Override
     public Object storedShape() {
-      if (isPlain()) return this;
+      if (isPlain() || !versionTag.isEmpty()) return this;
       CreateProcessInstance plain = with(List.of(), null);
       return details == null
           ? new CreateAtElements(plain, elementIds)

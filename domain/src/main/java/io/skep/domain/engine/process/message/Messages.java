@@ -147,9 +147,10 @@ public final class Messages {
   static long start(
       long key,
       MessageContent content,
-      StartSubscription subscription,
+      StartSubscription waiting,
       InstanceDetails details,
       Turn turn) {
+    StartSubscription subscription = waiting.rolledOut(details.businessId(), content.variables(), turn);
     long instanceKey = turn.nextKey();
     turn.append(new InstanceStarted(subscription.key(), subscription, key, content, instanceKey));
     TraceContext before = turn.continueTrace(content.trace());

@@ -83,8 +83,9 @@ public final class Signals {
 
   /// Processes start where the signal was broadcast, and nowhere else: one instance of each.
   private static void start(SignalBroadcast signal, Turn turn) {
-    for (StartSubscription subscription :
+    for (StartSubscription waiting :
         turn.state().startSubscriptions().of(Trigger.SIGNAL, signal.name(), signal.tenantId())) {
+      StartSubscription subscription = waiting.rolledOut("", signal.variables(), turn);
       Elements.enterProcess(
           turn.nextKey(),
           subscription.definition(),

@@ -1,5 +1,6 @@
 package io.skep.domain.engine.process.timer;
 
+import io.skep.domain.engine.process.deployment.rollout.EventStart;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.deployment.ProcessDefinition;
@@ -29,7 +30,7 @@ public final class StartTimers {
     if (latest == null || Routing.ofKey(latest.key()) != turn.state().partitionId()) return;
     for (Element element : latest.model().elements()) {
       if (!(element instanceof TimerStartEvent event)) continue;
-      Timer.Start start = set(event, turn);
+      Timer.Start start = set(event, latest, turn);
       if (start == null) continue;
       boolean isPast = start.interval().isEmpty() && start.dueAtMs() < turn.nowMs();
       boolean isSkipped = again && isPast;
@@ -47,7 +48,7 @@ public final class StartTimers {
       // A date that an operator has set stays.
       if (old.interval().isEmpty() || old.regularAtMs() != 0) continue;
       var event = (TimerStartEvent) timer.definition().model().element(old.element());
-      Timer.Start next = set(event, turn);
+      Timer.Start next = set(event, timer.definition(), turn);
       if (next != null && next.dueAtMs() < turn.nowMs())
         next = Timers.after(next, old.repetitions(), turn.nowMs(), turn);
       if (next == null || next.dueAtMs() >= old.dueAtMs()) continue;
@@ -59,9 +60,11 @@ public final class StartTimers {
 
   /// Computes the schedule of a start event, or returns `null` if that fails now. An expression
   /// that could not be evaluated at deployment was already rejected then.
-  private static Timer.Start set(TimerStartEvent event, Turn turn) {
+  static Timer.Start set(TimerStartEvent event, ProcessDefinition definition, Turn turn) {
     TimerDefinition timer = event.timer();
-    if (!(turn.evaluate(timer.expression(), 0) instanceof Evaluation.Value value)) return null;
+    Evaluation evaluation =
+        turn.evaluator().evaluateInTenant(timer.expression(), Turn.nothing(), definition.tenantId());
+    if (!(evaluation instanceof Evaluation.Value value)) return null;
     try {
       return Timers.set(
           event.index(), timer.kind(), Json.unquote(value.json()), turn.nowMs(), turn);
@@ -85,8 +88,9 @@ public final class StartTimers {
     if (timer == null) return 0;
     turn.append(new StartTimerTriggered(timer));
     long instanceKey = turn.nextKey();
-    Elements.enterProcess(
-        instanceKey, timer.definition(), timer.start().element(), Turn.nothing(), turn);
+    EventStart start =
+        new EventStart(timer.definition(), timer.start().element()).rolledOut("", Turn.nothing(), turn);
+    Elements.enterProcess(instanceKey, start.definition(), start.event(), Turn.nothing(), turn);
     Timer.Start next = Timers.next(timer.start(), turn.nowMs(), turn);
     if (next != null) create(timer.definition(), next, turn);
     return instanceKey;

@@ -1,5 +1,6 @@
 package io.skep.domain.engine.process.element.lifecycle;
 
+import io.skep.domain.engine.process.deployment.rollout.RolloutCounting;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.businessid.UniqueIds;
@@ -192,6 +193,7 @@ public final class Elements {
   public static void give(long processInstanceKey, InstanceDetails details, Turn turn) {
     if (details != InstanceDetails.NONE) turn.append(new DetailsGiven(processInstanceKey, details));
     if (turn.isTracing()) Traces.begin(processInstanceKey, turn);
+    RolloutCounting.started(processInstanceKey, turn);
   }
 
   /// Makes an instance of an element and does the first step.

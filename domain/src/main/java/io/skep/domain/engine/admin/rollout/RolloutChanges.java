@@ -1,0 +1,191 @@
+package io.skep.domain.engine.admin.rollout;
+
+import io.skep.domain.engine.Answer;
+import io.skep.domain.engine.Rejection;
+import io.skep.domain.engine.Rejection.Reason;
+import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.admin.setting.ClusterSettings;
+import io.skep.domain.engine.process.deployment.ProcessDefinition;
+import io.skep.domain.engine.process.deployment.ProcessTable;
+import io.skep.domain.engine.process.deployment.Withholding;
+import io.skep.domain.engine.process.deployment.rollout.ProcessRelease;
+import io.skep.domain.engine.process.deployment.rollout.ReleaseChoices;
+import io.skep.domain.engine.process.deployment.rollout.ReleaseChoices.Terms;
+import io.skep.domain.engine.process.deployment.rollout.Rollout;
+import io.skep.domain.engine.process.deployment.rollout.RolloutCommand;
+import io.skep.domain.engine.process.deployment.rollout.RolloutCommand.ChangeRelease;
+import io.skep.domain.engine.process.deployment.rollout.RolloutCommand.PromoteVersion;
+import io.skep.domain.engine.process.deployment.rollout.RolloutCommand.ReportRolloutFigures;
+import io.skep.domain.engine.process.deployment.rollout.RolloutCommand.RollBackToVersion;
+import io.skep.domain.engine.process.deployment.rollout.RolloutCommand.RollOutVersion;
+import io.skep.domain.engine.process.deployment.rollout.RolloutGuard;
+import io.skep.domain.engine.process.deployment.rollout.Rollouts;
+import java.util.ArrayList;
+import org.jspecify.annotations.Nullable;
+
+/// Decides the commands that roll out, promote and roll back a version, on partition 1.
+public final class RolloutChanges {
+  /// The most characters of a condition.
+  static final int MAX_CONDITION = 4_096;
+
+  /// The most rollouts that run at a time. Each new instance of one copies the list of their counts.
+  static final int MAX_RUNNING = 100;
+
+  private RolloutChanges() {}
+
+  public static void process(RolloutCommand command, Turn turn) {
+    switch (command) {
+      case ChangeRelease change -> {
+        Rejection rejection = decide(change, turn);
+        if (rejection != null) turn.reject(rejection);
+      }
+      case ReportRolloutFigures report -> GuardChecks.note(report, turn);
+    }
+  }
+
+  /// Distributes a value that a deployment or a deletion has caused, ahead of the next messages.
+  public static void publish(Rollouts value, Turn turn) {
+    ClusterSettings.publish(Rollouts.SETTING, value, turn);
+  }
+
+  /// The setting with a process's entry replaced.
+  static Rollouts with(ProcessRelease changed, Turn turn) {
+    Rollouts before = Rollouts.of(turn.state());
+    var processes = new ArrayList<>(before.processes());
+    processes.add(changed);
+    return new Rollouts(processes, before.deployments());
+  }
+
+  private static @Nullable Rejection decide(ChangeRelease command, Turn turn) {
+    String id = command.bpmnProcessId();
+    String tenantId = command.tenantId();
+    ProcessTable processes = turn.state().processes();
+    if (!turn.sender().sees(tenantId) || processes.newest(id, tenantId) == null)
+      return new Rejection(Reason.NOT_FOUND, "Process '%s' is not deployed.".formatted(id));
+    ProcessDefinition current = processes.latest(id, tenantId);
+    int currentVersion = current == null ? 0 : current.version();
+    if (command.expectedDefault() != 0 && command.expectedDefault() != currentVersion)
+      return conflict(
+          "Version %d is no longer the default of process '%s'. Check its versions, then try again."
+              .formatted(command.expectedDefault(), id));
+    int version = ReleaseChoices.versionOf(command, turn.state());
+    if (version == 0)
+      return conflict(
+          command instanceof RollBackToVersion
+              ? "Process '%s' has no rollout. Name the version to roll back to.".formatted(id)
+              : "Process '%s' has no new staged version. Stage a deployment, or name a version."
+                  .formatted(id));
+    ProcessDefinition target = processes.version(id, version, tenantId);
+    if (target == null)
+      return new Rejection(
+          Reason.NOT_FOUND, "Process '%s' has no version %d.".formatted(id, version));
+    ProcessRelease process = Rollouts.of(turn.state()).process(id, tenantId);
+    Rejection objection = objection(command, process, version, currentVersion);
+    if (objection != null) return objection;
+    return switch (command) {
+      case RollOutVersion rollOut -> rollOut(rollOut, process, current, target, turn);
+      case PromoteVersion _, RollBackToVersion _ ->
+          change(Withholding.defaulting(target, turn.state()), version < currentVersion, turn);
+    };
+  }
+
+  private static @Nullable Rejection objection(
+      ChangeRelease command, ProcessRelease process, int version, int currentVersion) {
+    String id = command.bpmnProcessId();
+    if (command instanceof RollBackToVersion)
+      return version <= currentVersion
+          ? null
+          : conflict(
+              "Version %d of process '%s' is newer than the default. Promote it instead."
+                  .formatted(version, id));
+    // A repeated promotion of the default changes nothing, unless it would end a rollout.
+    boolean isRepeat = command instanceof PromoteVersion && process.rollout() == null;
+    if (version < currentVersion || (version == currentVersion && !isRepeat))
+      return conflict(
+          "Version %d of process '%s' is not newer than the default, version %d. Roll back to it instead, or stage a deployment."
+              .formatted(version, id, currentVersion));
+    Rollout rollout = process.rollout();
+    Rollout.GuardStop stop = rollout == null || rollout.version() != version ? null : rollout.stop();
+    if (stop == null) return null;
+    // A script that raises the share step by step must not release the faulty version again.
+    return conflict(
+        "The guard has rolled back version %d of process '%s', because %d of %d instances had an incident. Confirm the rollback before you release this version again."
+            .formatted(version, id, stop.figures().withIncidents(), stop.figures().instances()));
+  }
+
+  private static @Nullable Rejection rollOut(
+      RollOutVersion command,
+      ProcessRelease process,
+      @Nullable ProcessDefinition current,
+      ProcessDefinition candidate,
+      Turn turn) {
+    if (current == null)
+      return conflict(
+          "Process '%s' has no default version for the other instances. Promote a version first."
+              .formatted(process.bpmnProcessId()));
+    Terms terms = ReleaseChoices.termsOf(command, turn.state());
+    String problem = problemOf(terms, turn);
+    if (problem != null) return new Rejection(Reason.INVALID_ARGUMENT, problem);
+    Rollout before = process.running();
+    if (before == null && runningCount(turn) >= MAX_RUNNING)
+      return conflict(
+          "%d rollouts are running, which is the limit. Promote or roll back one of them."
+              .formatted(MAX_RUNNING));
+    if (before != null && before.candidateKey() != candidate.key()) before = null;
+    var rollout =
+        new Rollout(
+            // The change draws the next key, so no later rollout gets the same ID.
+            before == null ? turn.lastKey() + 1 : before.id(),
+            candidate.version(),
+            candidate.key(),
+            current.key(),
+            terms.share(),
+            terms.condition(),
+            terms.guard(),
+            before == null ? turn.machineMs() : before.startedAtMs(),
+            turn.sender().audited(),
+            null);
+    Rejection rejection = change(with(process.with(rollout), turn), true, turn);
+    // A new or stricter guard applies to the instances so far.
+    if (rejection == null) GuardChecks.check(rollout.id(), turn);
+    return rejection;
+  }
+
+  private static long runningCount(Turn turn) {
+    return Rollouts.of(turn.state()).processes().stream()
+        .filter(each -> each.running() != null)
+        .count();
+  }
+
+  private static @Nullable String problemOf(Terms terms, Turn turn) {
+    if (terms.share() == RollOutVersion.KEEP_SHARE)
+      return "The rollout needs a share of the new instances. Give a share from 0 to 100 %.";
+    if (terms.share() < 0 || terms.share() > Rollout.ALL)
+      return "The share must be from 0 to 100 %.";
+    RolloutGuard guard = terms.guard();
+    if (guard != null && (guard.maxShare() < 0 || guard.maxShare() >= Rollout.ALL))
+      return "The guard's share of instances with incidents must be at least 0 and below 100 %.";
+    if (guard != null && guard.minInstances() < 1)
+      return "The guard's minimum number of instances must be 1 or more.";
+    if (terms.condition().length() > MAX_CONDITION)
+      return "The condition is longer than %d characters. Keep long lists in a cluster variable."
+          .formatted(MAX_CONDITION);
+    try {
+      if (!terms.condition().isEmpty()) turn.reader().readExpression(terms.condition());
+      return null;
+    } catch (IllegalArgumentException e) {
+      return "The condition is not a valid FEEL expression: " + e.getMessage();
+    }
+  }
+
+  /// @param mayGrow whether the size limit applies. It never prevents the end of a rollout
+  private static @Nullable Rejection change(Rollouts value, boolean mayGrow, Turn turn) {
+    if (mayGrow && value.isTooLarge()) return Withholding.TOO_MANY;
+    ClusterSettings.change(Rollouts.SETTING, value, new Answer.Done(-1), turn);
+    return null;
+  }
+
+  private static Rejection conflict(String message) {
+    return new Rejection(Reason.INVALID_STATE, message);
+  }
+}

@@ -1,0 +1,125 @@
+package io.skep.domain.engine.process.deployment;
+
+import io.skep.domain.engine.Rejection;
+import io.skep.domain.engine.State;
+import io.skep.domain.engine.process.deployment.DeploymentFiles.NewProcess;
+import io.skep.domain.engine.process.deployment.Versions.Version;
+import io.skep.domain.engine.process.deployment.rollout.ProcessRelease;
+import io.skep.domain.engine.process.deployment.rollout.Rollout;
+import io.skep.domain.engine.process.deployment.rollout.Rollouts;
+import io.skep.domain.engine.process.deployment.rollout.WithheldDeployment;
+import io.skep.domain.engine.process.deployment.rollout.WithheldVersion;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.NullMarked;
+
+/// Computes the next value of [Rollouts#SETTING] from the deployed versions. Changes nothing.
+@NullMarked
+public final class Withholding {
+  /// The answer to a change whose result [is too large][Rollouts#isTooLarge].
+  public static final Rejection TOO_MANY =
+      new Rejection(
+          Rejection.Reason.INVALID_STATE,
+          "Too many process versions are staged or rolled back. Delete those that you no longer need.");
+
+  private Withholding() {}
+
+  /// The value that withholds the versions which a deployment is about to create.
+  static Rollouts staging(
+      List<NewProcess> staged, long deploymentKey, String tenantId, State state) {
+    Rollouts before = Rollouts.of(state);
+    var processes = new ArrayList<>(before.processes());
+    for (NewProcess each : staged) {
+      String id = each.model().bpmnProcessId();
+      int version = state.processes().nextVersion(id, tenantId);
+      ProcessRelease process = before.process(id, tenantId);
+      var withheld = new ArrayList<>(process.withheld());
+      // After a forced recovery, the number may belong to a version that was lost.
+      withheld.removeIf(lost -> lost.version() >= version);
+      withheld.add(new WithheldVersion(version, deploymentKey, false));
+      processes.add(process.withholding(List.copyOf(withheld)));
+    }
+    var deployments = new ArrayList<>(before.deployments());
+    deployments.add(new WithheldDeployment(deploymentKey, false));
+    return new Rollouts(processes, deployments);
+  }
+
+  /// The value with which a version is the default, and its process has no rollout.
+  public static Rollouts defaulting(ProcessDefinition target, State state) {
+    Rollouts before = Rollouts.of(state);
+    ProcessRelease process = before.process(target.bpmnProcessId(), target.tenantId());
+    var withheld = new ArrayList<>(process.withheld());
+    withheld.removeIf(each -> each.version() == target.version());
+    var rolledBack = new HashSet<Long>();
+    for (Version later : state.processes().versions().above(process.name(), target.version())) {
+      if (process.find(later.number(), later.deploymentKey()) != null) continue;
+      withheld.add(new WithheldVersion(later.number(), later.deploymentKey(), true));
+      if (later.deploymentKey() != 0) rolledBack.add(later.deploymentKey());
+    }
+    withheld.sort(Comparator.comparingInt(WithheldVersion::version));
+    var processes = new ArrayList<>(before.processes());
+    processes.add(process.withholding(List.copyOf(withheld)).with(null));
+    var deployments = new ArrayList<>(before.deployments());
+    deployments.removeIf(each -> each.key() == target.deploymentKey());
+    if (!rolledBack.isEmpty()) {
+      rolledBack.removeAll(releasedDeployments(new Rollouts(processes, deployments), state));
+      for (long key : rolledBack) deployments.add(new WithheldDeployment(key, true));
+    }
+    return new Rollouts(processes, deployments);
+  }
+
+  /// The keys of the deployments that have a process version which is not withheld.
+  private static Set<Long> releasedDeployments(Rollouts rollouts, State state) {
+    var keys = new HashSet<Long>();
+    state
+        .processes()
+        .versions()
+        .forEach(
+            each -> {
+              if (!rollouts.withholds(each.id(), each.number(), each.deploymentKey()))
+                keys.add(each.deploymentKey());
+            });
+    return keys;
+  }
+
+  /// The value after a deployment: a rollout ends if its process has another default version.
+  static Rollouts afterDeployment(State state) {
+    Rollouts before = Rollouts.of(state);
+    return new Rollouts(
+        before.processes().stream().map(each -> withValidRollout(each, state)).toList(),
+        before.deployments());
+  }
+
+  /// The value after a deletion, without the entries that no longer refer to anything.
+  static Rollouts afterDeletion(State state) {
+    Rollouts before = Rollouts.of(state);
+    Versions versions = state.processes().versions();
+    var processes = new ArrayList<ProcessRelease>();
+    Set<Long> inUse = state.resources().deploymentKeys();
+    for (ProcessRelease process : before.processes()) {
+      List<WithheldVersion> left =
+          process.withheld().stream()
+              .filter(each -> versions.of(process.name(), each.version()) != 0)
+              .toList();
+      for (WithheldVersion each : left) inUse.add(each.deploymentKey());
+      processes.add(withValidRollout(process, state).withholding(left));
+    }
+    return new Rollouts(
+        processes, before.deployments().stream().filter(each -> inUse.contains(each.key())).toList());
+  }
+
+  private static ProcessRelease withValidRollout(ProcessRelease process, State state) {
+    Rollout rollout = process.rollout();
+    if (rollout == null) return process;
+    Versions versions = state.processes().versions();
+    Version current = versions.latest(process.name(), Rollouts.of(state));
+    boolean isValid =
+        current != null
+            && current.key() == rollout.defaultKey()
+            && versions.of(process.name(), rollout.version()) == rollout.candidateKey();
+    return isValid ? process : process.with(null);
+  }
+}

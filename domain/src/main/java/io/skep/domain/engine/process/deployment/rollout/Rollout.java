@@ -1,0 +1,54 @@
+package io.skep.domain.engine.process.deployment.rollout;
+
+import java.math.BigDecimal;
+import org.jspecify.annotations.Nullable;
+
+/// Gives a part of the new instances of a process to a withheld version, the candidate.
+///
+/// @param id a key of partition 1; it stays the same when the share, condition or guard changes
+/// @param version of the candidate
+/// @param candidateKey its process definition key
+/// @param defaultKey of the version that gets the other instances
+/// @param share of the instances that meet the condition, in hundredths of a percent, from 0 to
+///   [#ALL]
+/// @param condition a FEEL expression that begins with `=`; empty if there is none
+/// @param guard `null` if there is none
+/// @param startedAtMs epoch milliseconds, by the leader's clock
+/// @param audited the subjects that the audit log recorded at the last change
+/// @param stop `null` unless the guard has rolled the candidate back
+public record Rollout(
+    long id,
+    int version,
+    long candidateKey,
+    long defaultKey,
+    int share,
+    String condition,
+    @Nullable RolloutGuard guard,
+    long startedAtMs,
+    int audited,
+    @Nullable GuardStop stop) {
+  /// The share that means all instances.
+  public static final int ALL = 10_000;
+
+  /// When and why the guard has rolled back. It stays until somebody confirms the rollback or
+  /// releases another version.
+  ///
+  /// @param atMs epoch milliseconds, by the leader's clock
+  public record GuardStop(long atMs, RolloutFigures figures) {}
+
+  /// Whether the candidate gets instances.
+  public boolean isRunning() {
+    return stop == null;
+  }
+
+  /// A copy that the guard has stopped.
+  public Rollout stopped(GuardStop why) {
+    return new Rollout(
+        id, version, candidateKey, defaultKey, share, condition, guard, startedAtMs, audited, why);
+  }
+
+  /// A share as text, such as `2.5 %`.
+  public static String percent(int share) {
+    return BigDecimal.valueOf(share, 2).stripTrailingZeros().toPlainString() + " %";
+  }
+}

@@ -1,0 +1,120 @@
+package io.skep.domain.engine.process.deployment.rollout;
+
+import io.skep.domain.cluster.Destination;
+import io.skep.domain.cluster.Routing;
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.CommandKind;
+import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.kernel.audit.Act;
+import io.skep.domain.engine.kernel.audit.Subject;
+import io.skep.domain.engine.kernel.audit.Verb;
+import io.skep.domain.engine.kernel.permission.CommandPermits;
+import io.skep.domain.engine.process.audit.Context;
+import org.jspecify.annotations.Nullable;
+
+/// Commands that change which version of a process new instances get. Partition 1 decides them. It
+/// answers a client with [io.skep.domain.engine.Answer.Done] once all partitions have the result,
+/// or after five seconds if one is unreachable.
+public sealed interface RolloutCommand extends Command {
+
+  /// A client's command about one process.
+  sealed interface ChangeRelease extends RolloutCommand {
+    String tenantId();
+
+    String bpmnProcessId();
+
+    /// The version that it is about; 0 if the state determines it.
+    int version();
+
+    /// The default version that the sender has seen; 0 to accept any.
+    int expectedDefault();
+  }
+
+  /// Starts a rollout, or changes the running one of the same version.
+  ///
+  /// @param version 0 for the candidate of the rollout, or else the newest version if it is staged
+  /// @param share see [Rollout#share]; or [#KEEP_SHARE], which is 100 % for a new rollout with a
+  ///   condition
+  /// @param condition FEEL, with or without a leading `=`; empty for none
+  /// @param keepsCondition whether to ignore `condition`, and keep that of the running rollout
+  /// @param guard `null` for none
+  /// @param keepsGuard whether to ignore `guard`, and keep that of the running rollout
+  record RollOutVersion(
+      String tenantId,
+      String bpmnProcessId,
+      int version,
+      int expectedDefault,
+      int share,
+      String condition,
+      boolean keepsCondition,
+      @Nullable RolloutGuard guard,
+      boolean keepsGuard)
+      implements ChangeRelease {
+    public static final int KEEP_SHARE = -1;
+    private static final CommandKind KIND = ofClients("rollout");
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
+  /// Makes a version the default that is newer than the default, and ends the rollout.
+  ///
+  /// @param version 0 for the candidate of the rollout, or else the newest version if it is staged
+  record PromoteVersion(String tenantId, String bpmnProcessId, int version, int expectedDefault)
+      implements ChangeRelease {
+    private static final CommandKind KIND = ofClients("promotion");
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
+  /// Ends the rollout, also one that the guard has stopped, and withholds all later versions.
+  ///
+  /// @param version the default or an earlier one; 0 for the default, if there is a rollout
+  record RollBackToVersion(String tenantId, String bpmnProcessId, int version, int expectedDefault)
+      implements ChangeRelease {
+    private static final CommandKind KIND = ofClients("rollback");
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
+  /// Tells partition 1 the totals of one partition.
+  record ReportRolloutFigures(long rolloutId, int partitionId, RolloutFigures figures)
+      implements RolloutCommand {
+    private static final CommandKind KIND =
+        CommandKind.ofMembers().endingWork().needing(Feature.ROLLOUTS);
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
+  /// Whoever may deploy decides the default version anyway. These commands are accepted under
+  /// overload, which a faulty version may be causing.
+  private static CommandKind ofClients(String action) {
+    return CommandKind.<ChangeRelease>to(
+            null, null, _ -> new Destination.Fixed(Routing.DEPLOYMENT_PARTITION))
+        .permissionOnAll(CommandPermits.DEPLOY)
+        .auditedFromState(
+            (c, state) -> act(c, action + ReleaseChoices.describe(c, state)),
+            c -> act(c, action),
+            (c, _) -> new Context.OfSetting(c.tenantId(), c.bpmnProcessId()))
+        .runsWhileSuspended()
+        .sizeNotCounted()
+        .endingWork()
+        .byPeople()
+        .needing(Feature.ROLLOUTS);
+  }
+
+  private static Act act(ChangeRelease command, String description) {
+    return Act.on(Subject.RESOURCE, Verb.UPDATE, command.bpmnProcessId()).described(description);
+  }
+}

@@ -1,0 +1,83 @@
+package io.skep.domain.engine.process.deployment.rollout;
+
+import io.skep.domain.encoding.RecordForm;
+import io.skep.domain.engine.State;
+import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.kernel.setting.ClusterSetting;
+import io.skep.domain.engine.kernel.setting.SettingChanged;
+import io.skep.domain.engine.process.deployment.rollout.RolloutCommand.ReportRolloutFigures;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+
+/// What a partition has counted for the rollouts.
+///
+/// @param reports the latest one of each partition for each rollout; empty except on partition 1
+public record RolloutCounts(List<Tally> tallies, List<ReportRolloutFigures> reports) {
+  private static final RecordForm<RolloutCounts> FORM = RecordForm.of(RolloutCounts.class);
+
+  /// Stored like a cluster setting, but each partition has its own value.
+  public static final ClusterSetting<RolloutCounts> SETTING =
+      ClusterSetting.of(
+          "rollout-counts", new RolloutCounts(List.of(), List.of()), FORM::write, FORM::read);
+
+  /// The counts of one rollout on this partition.
+  ///
+  /// @param starts the instances of the default version and of the candidate together
+  public record Tally(long rolloutId, long starts, RolloutFigures figures) {}
+
+  /// The counts of a partition.
+  public static RolloutCounts of(State state) {
+    return state.settings().get(SETTING);
+  }
+
+  /// The figures of all partitions, as partition 1 knows them. Beyond 128 instances on a partition,
+  /// they can be up to 2 % behind.
+  public RolloutFigures total(long rolloutId) {
+    RolloutFigures sum = RolloutFigures.NONE;
+    for (ReportRolloutFigures report : reports)
+      if (report.rolloutId() == rolloutId) sum = sum.plus(report.figures());
+    return sum;
+  }
+
+  Tally tally(long rolloutId) {
+    for (Tally tally : tallies) if (tally.rolloutId == rolloutId) return tally;
+    return new Tally(rolloutId, 0, RolloutFigures.NONE);
+  }
+
+  void save(Tally changed, Turn turn) {
+    var all = new ArrayList<>(tallies);
+    all.removeIf(each -> each.rolloutId == changed.rolloutId);
+    all.add(changed);
+    new RolloutCounts(List.copyOf(all), reports).save(turn);
+  }
+
+  /// Stores a report in place of the partition's earlier one.
+  public void save(ReportRolloutFigures report, Turn turn) {
+    var all = new ArrayList<>(reports);
+    all.removeIf(
+        each ->
+            each.rolloutId() == report.rolloutId() && each.partitionId() == report.partitionId());
+    all.add(report);
+    new RolloutCounts(tallies, List.copyOf(all)).save(turn);
+  }
+
+  /// Deletes the counts of the rollouts that no longer run.
+  public static void dropEnded(Turn turn) {
+    var running = new HashSet<Long>();
+    for (ProcessRelease process : Rollouts.of(turn.state()).processes()) {
+      Rollout rollout = process.running();
+      if (rollout != null) running.add(rollout.id());
+    }
+    RolloutCounts before = of(turn.state());
+    var left =
+        new RolloutCounts(
+            before.tallies.stream().filter(each -> running.contains(each.rolloutId)).toList(),
+            before.reports.stream().filter(each -> running.contains(each.rolloutId())).toList());
+    if (!left.equals(before)) left.save(turn);
+  }
+
+  private void save(Turn turn) {
+    turn.append(new SettingChanged<>(-1, SETTING, this));
+  }
+}
