@@ -373,6 +373,102 @@ paths:
         '400': {$ref: '#/components/responses/Refused'}
         '503': {$ref: '#/components/responses/NotNow'}
         default: {$ref: '#/components/responses/Problem'}
+  /v2/rollouts:
+    get:
+      tags: [definitions]
+      operationId: listRollouts
+      summary: List the processes that have a rollout, or a staged or rolled-back version
+      description: >-
+        Skep extension. Needs no history. While some brokers run release 0.4, all requests for rollouts fail with the code
+        `UPGRADE_PENDING`.
+      parameters:
+        - {name: tenantId, in: query, description: Lists only this tenant. Defaults to all tenants of the caller., schema: {type: string}}
+      responses:
+        '200': {description: The processes., content: {application/json: {schema: {$ref: '#/components/schemas/RolloutStatusList'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/rollouts/{processDefinitionId}:
+    parameters:
+      - {name: processDefinitionId, in: path, required: true, schema: {type: string}}
+      - {name: tenantId, in: query, description: Required if multi-tenancy is enabled., schema: {type: string}}
+    get:
+      tags: [definitions]
+      operationId: getRollout
+      summary: Get the default version, the withheld versions and the rollout of a process
+      description: Skep extension. Works for every deployed process, and needs no history.
+      responses:
+        '200': {description: The status., content: {application/json: {schema: {$ref: '#/components/schemas/RolloutStatus'}}}}
+        '404': {$ref: '#/components/responses/Unknown'}
+        default: {$ref: '#/components/responses/Problem'}
+    patch:
+      tags: [definitions]
+      operationId: changeRollout
+      summary: Start or change the rollout of a staged version
+      description: >-
+        Skep extension. An absent property keeps its value, and null removes the condition or the guard. A rollout of another version
+        replaces the running one, and keeps none of its values. A version that the guard has rolled back gets status 409 until a
+        rollback confirms that.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/RolloutRequest'}}}}
+      responses:
+        '200': {description: 'The status after the change. All partitions have applied the change, or five seconds have passed.', content: {application/json: {schema: {$ref: '#/components/schemas/RolloutStatus'}}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '404': {$ref: '#/components/responses/Unknown'}
+        '409': {$ref: '#/components/responses/OtherState'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/rollouts/{processDefinitionId}/promotion:
+    parameters:
+      - {name: processDefinitionId, in: path, required: true, schema: {type: string}}
+      - {name: tenantId, in: query, description: Required if multi-tenancy is enabled., schema: {type: string}}
+    post:
+      tags: [definitions]
+      operationId: promoteVersion
+      summary: Make a newer version the default, and end the rollout
+      description: Skep extension. Running instances stay in their version.
+      requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/PromotionRequest'}}}}
+      responses:
+        '200': {description: 'The status after the change. All partitions have applied the change, or five seconds have passed.', content: {application/json: {schema: {$ref: '#/components/schemas/RolloutStatus'}}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '404': {$ref: '#/components/responses/Unknown'}
+        '409': {$ref: '#/components/responses/OtherState'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/rollouts/{processDefinitionId}/rollback:
+    parameters:
+      - {name: processDefinitionId, in: path, required: true, schema: {type: string}}
+      - {name: tenantId, in: query, description: Required if multi-tenancy is enabled., schema: {type: string}}
+    post:
+      tags: [definitions]
+      operationId: rollBackVersion
+      summary: End the rollout, or make an earlier version the default
+      description: Skep extension. Also confirms a rollback by the guard, which ends its alert. Running instances stay in their version.
+      requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/RollbackRequest'}}}}
+      responses:
+        '200': {description: 'The status after the change. All partitions have applied the change, or five seconds have passed.', content: {application/json: {schema: {$ref: '#/components/schemas/RolloutStatus'}}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '404': {$ref: '#/components/responses/Unknown'}
+        '409': {$ref: '#/components/responses/OtherState'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/rollouts/{processDefinitionId}/comparison:
+    parameters:
+      - {name: processDefinitionId, in: path, required: true, schema: {type: string}}
+      - {name: tenantId, in: query, description: Required if multi-tenancy is enabled., schema: {type: string}}
+    get:
+      tags: [definitions]
+      operationId: compareVersions
+      summary: Compare the incidents, outcomes and durations of two versions
+      description: >-
+        Skep extension. Needs the history. Counts the instances that started in the period, each for the version in which it started,
+        also after a migration. A share differs if the 95 % Wilson intervals of the versions do not overlap. The duration differs if
+        the 95 % intervals of the medians are more than 10 % apart. For outcomes and durations, that must hold however the running
+        instances end. A difference needs 10 instances in each version, and `NO_DIFFERENCE` needs 100.
+      parameters:
+        - {name: candidateVersion, in: query, description: 'Defaults to the version of the rollout, or else the newest version if it is withheld, or else the default version.', schema: {type: integer, format: int32, minimum: 1}}
+        - {name: baselineVersion, in: query, description: 'Defaults to the default version, or to the released version before it if the default is the candidate.', schema: {type: integer, format: int32, minimum: 1}}
+        - {name: since, in: query, description: 'The start of the period. Defaults to the start of the rollout, or else to the deployment of the newer version.', schema: {type: string, format: date-time}}
+      responses:
+        '200': {description: The comparison., content: {application/json: {schema: {$ref: '#/components/schemas/VersionComparison'}}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '404': {$ref: '#/components/responses/Unknown'}
+        '409': {$ref: '#/components/responses/OtherState'}
+        default: {$ref: '#/components/responses/Problem'}
   /v2/resources/{resourceKey}/deletion:
     parameters:
       - {name: resourceKey, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
@@ -3910,6 +4006,48 @@ components:
         tenantId: {type: [string, 'null']}
         kind: {type: string, enum: [JSON, SECRET_REFERENCE]}
         metadata: {type: object, additionalProperties: {type: [string, number]}}
+    ComparedEndEvent:
+      type: object
+      required: [elementId, instances]
+      properties:
+        elementId: {type: string}
+        instances: {type: integer, format: int64, description: How many instances have reached it.}
+    ComparedIncidentType:
+      type: object
+      required: [errorType, instances]
+      properties:
+        errorType: {type: string}
+        instances: {type: integer, format: int64, description: How many instances have had such an incident.}
+    ComparedMeasure:
+      type: object
+      required: [measure, elementId, label, baselineValue, candidateValue, verdict, text]
+      properties:
+        measure: {type: string, enum: [INCIDENTS, CANCELED, END_EVENT, DURATION]}
+        elementId: {type: [string, 'null'], description: The end event. Null for the other measures.}
+        label: {type: string, description: 'The name of the measure for people, such as `Instances with incidents`.'}
+        baselineValue: {type: [integer, 'null'], format: int64, description: 'A number of instances. For `DURATION`, the median in milliseconds, or null if no instance has completed.'}
+        candidateValue: {type: [integer, 'null'], format: int64}
+        verdict: {type: string, enum: [TOO_FEW, UNFINISHED, NO_DIFFERENCE, BETTER, WORSE, DIFFERENT], description: 'How the candidate compares. `TOO_FEW` and `UNFINISHED` mean that there are too few instances, or too many running ones, to tell. `DIFFERENT` is for end events, where more is neither better nor worse.'}
+        text: {type: string, description: The verdict as a short sentence.}
+    ComparedVersion:
+      type: object
+      description: The instances that started in one version during the period.
+      required: [version, processDefinitionKey, versionTag, instances, running, completed, canceled, migrated, withIncidents, incidentTypes, endEvents, medianMs, p95Ms, maxMs]
+      properties:
+        version: {type: integer, format: int32}
+        processDefinitionKey: {$ref: '#/components/schemas/Key'}
+        versionTag: {type: [string, 'null']}
+        instances: {type: integer, format: int64, description: 'The sum of running, completed and canceled.'}
+        running: {type: integer, format: int64}
+        completed: {type: integer, format: int64}
+        canceled: {type: integer, format: int64}
+        migrated: {type: integer, format: int64, description: How many were migrated later. The other figures include them.}
+        withIncidents: {type: integer, format: int64, description: 'How many have had an incident, resolved or not. For a root instance, the incidents of called instances count too.'}
+        incidentTypes: {type: array, description: Sorted by type., items: {$ref: '#/components/schemas/ComparedIncidentType'}}
+        endEvents: {type: array, description: 'The end events that were reached, also in subprocesses, sorted by ID.', items: {$ref: '#/components/schemas/ComparedEndEvent'}}
+        medianMs: {type: [integer, 'null'], format: int64, description: 'Of the completed instances, rounded down by up to 2.5 %. Null if there are none.'}
+        p95Ms: {type: [integer, 'null'], format: int64}
+        maxMs: {type: [integer, 'null'], format: int64}
     Comparison:
       description: A value to match exactly, or an object of operators that must all match.
       oneOf: [{type: [string, number, boolean]}, {type: object, properties: {$eq: {}, $neq: {}, $exists: {type: boolean}, $gt: {}, $gte: {}, $lt: {}, $lte: {}, $in: {type: array, items: {}}, $notIn: {type: array, items: {}}, $like: {type: string, description: 'The wildcard * matches any characters, and ? matches one character'}, $containsIgnoreCase: {type: string, maxLength: 1000, description: 'The text contains this one, ignoring the case of each Unicode letter. There are no wildcards. A variable is searched as JSON, including the names in its objects'}, $inIgnoreCase: {type: array, items: {}, description: 'Like $in for texts, ignoring case. No index helps'}}}]
@@ -4019,6 +4157,7 @@ components:
         processDefinitionId: {type: string, description: The BPMN process ID. Set either this or processDefinitionKey}
         processDefinitionKey: {$ref: '#/components/schemas/Key', description: The key of a specific process version}
         processDefinitionVersion: {type: integer, format: int32, description: 'The version, used with processDefinitionId. Defaults to the latest version'}
+        processDefinitionVersionTag: {type: string, description: 'Skep extension. Selects the newest version with this version tag, and a staged or rolled-back one only if no other has the tag. Needs processDefinitionId, and excludes processDefinitionVersion.'}
         variables: {type: object, additionalProperties: true}
         tenantId: {type: string}
         awaitCompletion: {type: boolean, description: Whether to wait until the instance completes and return its variables}
@@ -4119,6 +4258,7 @@ components:
       properties:
         resources: {type: array, items: {type: string, format: binary}, description: 'The files to deploy. The file extension determines the type: .bpmn, .dmn, .form or any other'}
         tenantId: {type: string}
+        staged: {type: boolean, description: 'Skep extension. True creates versions that get no instances until they are rolled out or promoted. The files must include a process.'}
     Deployed:
       type: object
       description: The result of deploying one file. Exactly one of the fields has a value.
@@ -4186,6 +4326,7 @@ components:
         deployments: {type: array, items: {$ref: '#/components/schemas/Deployed'}}
         warnings: {type: array, description: 'Unknown FEEL functions and wrong parameters; ignored settings; uncaught errors and escalations; forms, processes and decisions that are not deployed; connectors that no runtime handles; and webhooks that cannot work. Absent if there are no warnings.', items: {$ref: '#/components/schemas/DeploymentWarning'}}
         unchangedKeys: {type: array, description: 'The keys in `deployments` that got no new version, because their file is unchanged. Absent if there are none.', items: {$ref: '#/components/schemas/Key'}}
+        isStaged: {type: boolean, description: 'Present only if the request was `staged`. False if nothing was staged, because the files equal the default versions.'}
     DeploymentWarning:
       type: object
       required: [processDefinitionId, elementId, message]
@@ -5657,6 +5798,11 @@ components:
       properties:
         items: {type: array, items: {$ref: '#/components/schemas/ProcessStatistics'}}
         page: {$ref: '#/components/schemas/FoundPage'}
+    PromotionRequest:
+      type: object
+      properties:
+        version: {type: integer, format: int32, minimum: 1, description: 'Defaults to the version of the running rollout, or else the newest version if it is staged.'}
+        expectedDefaultVersion: {type: integer, format: int32, minimum: 1, description: 'The request changes nothing, and gets 409, if another version is the default.'}
     PublishMessageRequest:
       type: object
       required: [name]
@@ -5875,6 +6021,76 @@ components:
       properties:
         items: {type: array, items: {$ref: '#/components/schemas/Role'}}
         page: {$ref: '#/components/schemas/FoundPage'}
+    RollbackRequest:
+      type: object
+      properties:
+        version: {type: integer, format: int32, minimum: 1, description: 'The version that is the default afterwards. All later versions are withheld. Required if there is no rollout. Otherwise, the default version stays.'}
+        expectedDefaultVersion: {type: integer, format: int32, minimum: 1, description: 'The request changes nothing, and gets 409, if another version is the default.'}
+    Rollout:
+      type: object
+      required: [state, version, processDefinitionKey, versionTag, percent, condition, guard, startDate, instances, withIncidents, guardStop]
+      properties:
+        state: {type: string, enum: [RUNNING, STOPPED_BY_GUARD], description: 'After the guard has stopped it, the version gets no more instances. The rollout stays until a rollback confirms that, or another version is released.'}
+        version: {type: integer, format: int32}
+        processDefinitionKey: {$ref: '#/components/schemas/Key'}
+        versionTag: {type: [string, 'null']}
+        percent: {type: number, description: The share of the new instances that meet the condition.}
+        condition: {type: [string, 'null'], description: A FEEL expression with a leading equals sign.}
+        guard: {oneOf: [{$ref: '#/components/schemas/RolloutGuard'}, {type: 'null'}]}
+        startDate: {type: string, format: date-time}
+        instances: {type: integer, format: int64, description: 'How many instances have started in the version, up to a stop by the guard. Beyond 128 on a partition, the count can be 2 % behind.'}
+        withIncidents: {type: integer, format: int64, description: 'How many of them have had an incident, also in a called instance, resolved or not.'}
+        guardStop: {oneOf: [{$ref: '#/components/schemas/RolloutGuardStop'}, {type: 'null'}]}
+    RolloutGuard:
+      type: object
+      description: Rolls the version back when too many of its instances have had an incident. It migrates no instances.
+      required: [maxIncidentPercent, minInstances]
+      properties:
+        maxIncidentPercent: {type: number}
+        minInstances: {type: integer, format: int32}
+    RolloutGuardRequest:
+      type: object
+      description: Replaces the whole guard. The new guard also applies to the instances so far.
+      required: [maxIncidentPercent]
+      properties:
+        maxIncidentPercent: {type: number, minimum: 0, maximum: 99.99, description: 'The guard rolls back when a higher share of the instances has had an incident. At most two decimals.'}
+        minInstances: {type: integer, format: int32, minimum: 1, default: 20, description: How many instances the version must have before the limit applies.}
+    RolloutGuardStop:
+      type: object
+      required: [date, message]
+      properties:
+        date: {type: string, format: date-time}
+        message: {type: string, description: 'The reason with its figures, for people.'}
+    RolloutRequest:
+      type: object
+      properties:
+        version: {type: integer, format: int32, minimum: 1, description: 'Defaults to the version of the running rollout, or else the newest version if it is staged.'}
+        expectedDefaultVersion: {type: integer, format: int32, minimum: 1, description: 'The request changes nothing, and gets 409, if another version is the default.'}
+        percent: {type: number, minimum: 0, maximum: 100, description: 'The share of the new instances that meet the condition, with at most two decimals. Required to start a rollout without a condition, and to remove the condition. A new rollout with a condition defaults to 100.'}
+        condition: {type: [string, 'null'], minLength: 1, maxLength: 4095, description: 'A FEEL expression over the start variables, the cluster variables and `camunda.processInstance.businessId`. An instance for which it is not true gets the default version.'}
+        guard: {oneOf: [{$ref: '#/components/schemas/RolloutGuardRequest'}, {type: 'null'}]}
+    RolloutStatus:
+      type: object
+      required: [processDefinitionId, tenantId, defaultVersion, withheldVersions, rollout, warnings]
+      properties:
+        processDefinitionId: {type: string}
+        tenantId: {type: string}
+        defaultVersion: {oneOf: [{$ref: '#/components/schemas/RolloutVersion'}, {type: 'null'}], description: 'The version that new instances get, apart from the rollout. Null if all versions are withheld.'}
+        withheldVersions: {type: array, description: 'The staged and rolled-back versions, newest first. They include the version of the rollout.', items: {$ref: '#/components/schemas/WithheldVersion'}}
+        rollout: {oneOf: [{$ref: '#/components/schemas/Rollout'}, {type: 'null'}]}
+        warnings: {type: array, items: {type: string}, description: 'Sentences for people, such as about start events that take no part in the rollout.'}
+    RolloutStatusList:
+      type: object
+      required: [items]
+      properties:
+        items: {type: array, description: Sorted by process ID and tenant., items: {$ref: '#/components/schemas/RolloutStatus'}}
+    RolloutVersion:
+      type: object
+      required: [version, processDefinitionKey, versionTag]
+      properties:
+        version: {type: integer, format: int32}
+        processDefinitionKey: {$ref: '#/components/schemas/Key'}
+        versionTag: {type: [string, 'null']}
     RunningInstance:
       type: object
       description: A root instance and its called instances. The manual page instance-format.md describes all fields.
@@ -6395,6 +6611,19 @@ components:
       properties:
         userTaskKeys: {type: array, maxItems: 100, items: {type: string}}
         names: {type: array, maxItems: 10, items: {type: string}}
+    VersionComparison:
+      type: object
+      required: [processDefinitionId, tenantId, since, baseline, candidate, measures, verdict, summary, warnings]
+      properties:
+        processDefinitionId: {type: string}
+        tenantId: {type: string}
+        since: {type: string, format: date-time}
+        baseline: {$ref: '#/components/schemas/ComparedVersion'}
+        candidate: {$ref: '#/components/schemas/ComparedVersion'}
+        measures: {type: array, description: 'Incidents, cancellations, each end event and the duration, in this order.', items: {$ref: '#/components/schemas/ComparedMeasure'}}
+        verdict: {type: string, enum: [TOO_FEW, UNFINISHED, NO_DIFFERENCE, BETTER, WORSE, DIFFERENT], description: 'The first of `WORSE`, `DIFFERENT`, `TOO_FEW`, `UNFINISHED`, `BETTER` and `NO_DIFFERENCE` that any measure has.'}
+        summary: {type: string, description: The verdict as a sentence.}
+        warnings: {type: array, items: {type: string}, description: 'Sentences about what may distort the figures, such as running or migrated instances, a condition, or a gap in the history.'}
     VersionFigures:
       type: object
       description: The TimeFigures of one version.
@@ -6502,6 +6731,14 @@ components:
       properties:
         isEnabled: {type: boolean, description: 'Whether this gateway serves webhooks. If not, there are no items.'}
         items: {type: array, items: {$ref: '#/components/schemas/Webhook'}}
+    WithheldVersion:
+      type: object
+      required: [version, processDefinitionKey, versionTag, state]
+      properties:
+        version: {type: integer, format: int32}
+        processDefinitionKey: {$ref: '#/components/schemas/Key'}
+        versionTag: {type: [string, 'null']}
+        state: {type: string, enum: [STAGED, ROLLED_BACK], description: '`ROLLED_BACK` if it has been the default. A version whose rollout was ended is `STAGED` again.'}
     Workers:
       type: object
       required: [minutes, isComplete, items]
