@@ -5,8 +5,8 @@ import java.io.InputStream;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/// Measures how long tests wait for a broker in a new JVM. `docs/develop/testing.md` explains how
-/// to run it.
+/// Measures how long tests wait for a broker in a new JVM. `docs/internals/benchmarks.md` explains
+/// how to run it.
 final class StartTime {
   private StartTime() {}
 
