@@ -43,7 +43,8 @@ final class DeploymentRecordMapper {
           start("CREATED", subscription);
       case DeploymentEvent.StartSubscriptionClosed(var subscription) ->
           start("DELETED", subscription);
-      case DeploymentEvent.DistributionStarted _,
+      case DeploymentEvent.FilesWithheld _,
+          DeploymentEvent.DistributionStarted _,
           DeploymentEvent.DistributionAcknowledged _,
           DeploymentEvent.DistributionEnded _ ->
           null;

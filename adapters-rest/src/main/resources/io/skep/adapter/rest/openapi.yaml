@@ -7273,6 +7273,7 @@ components:
         state: {$ref: '#/components/schemas/Comparison'}
         isLatestVersion: {$ref: '#/components/schemas/Comparison'}
         tenantId: {$ref: '#/components/schemas/Comparison'}
+        isWithheld: {$ref: '#/components/schemas/Comparison'}
         $or: {type: array, items: {$ref: '#/components/schemas/ProcessDefinitionFilter'}}
     MessageSubscription:
       type: object
@@ -7663,6 +7664,7 @@ components:
         deploymentTime: {$ref: '#/components/schemas/Comparison'}
         deployedBy: {$ref: '#/components/schemas/Comparison'}
         tenantId: {$ref: '#/components/schemas/Comparison'}
+        isWithheld: {$ref: '#/components/schemas/Comparison'}
         $or: {type: array, items: {$ref: '#/components/schemas/DeployedFileFilter'}}
     SequenceFlow:
       type: object

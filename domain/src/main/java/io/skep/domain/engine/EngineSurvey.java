@@ -2,6 +2,7 @@ package io.skep.domain.engine;
 
 import io.skep.domain.engine.admin.clustervariable.ClusterVariable;
 import io.skep.domain.engine.admin.clustervariable.ClusterVariableEvent;
+import io.skep.domain.engine.kernel.setting.SettingChanged;
 import io.skep.domain.engine.kernel.store.Aggregate;
 import io.skep.domain.engine.operation.batch.BatchEvent;
 import io.skep.domain.engine.operation.batch.RunningBatch;
@@ -10,6 +11,7 @@ import io.skep.domain.engine.process.condition.ConditionSubscription;
 import io.skep.domain.engine.process.deployment.DeployedDecision;
 import io.skep.domain.engine.process.deployment.DeployedResource;
 import io.skep.domain.engine.process.deployment.DeploymentEvent;
+import io.skep.domain.engine.process.deployment.rollout.Rollouts;
 import io.skep.domain.engine.process.element.ElementEvent;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.InstanceDetails;
@@ -77,6 +79,8 @@ public final class EngineSurvey {
       keys = state.aggregates().sortedKeys();
       for (ClusterVariable variable : state.clusterVariables().all())
         events.accept(new ClusterVariableEvent.ClusterVariableSet(variable.key(), variable));
+      Rollouts rollouts = Rollouts.of(state);
+      if (!rollouts.isEmpty()) events.accept(new SettingChanged<>(-1, Rollouts.SETTING, rollouts));
       timerKeys = state.startTimers().keys();
       for (RunningBatch batch : state.batches().all())
         events.accept(new BatchEvent.BatchFound(batch.key(), batch));

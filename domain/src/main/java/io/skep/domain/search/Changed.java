@@ -24,6 +24,7 @@ import io.skep.domain.engine.process.compensation.CompensationEvent;
 import io.skep.domain.engine.process.condition.ConditionEvent;
 import io.skep.domain.engine.process.decision.DecisionEvent.DecisionEvaluated;
 import io.skep.domain.engine.process.deployment.DeploymentEvent;
+import io.skep.domain.engine.process.deployment.rollout.Rollouts;
 import io.skep.domain.engine.process.element.ElementEvent;
 import io.skep.domain.engine.process.element.Place;
 import io.skep.domain.engine.process.incident.IncidentEvent;
@@ -83,6 +84,9 @@ public record Changed(Entity entity, long processInstanceKey, @Nullable String t
           new Changed(Entity.DEPLOYED_FILE, 0, resource.tenantId());
       case DeploymentEvent.VersionDeleted(var resource) ->
           new Changed(Entity.DEPLOYED_FILE, 0, resource.tenantId());
+      // A promotion or a rollback changes the latest version.
+      case SettingChanged<?> setting when setting.value() instanceof Rollouts ->
+          new Changed(Entity.PROCESS_DEFINITION, 0, null);
       case InstanceEvent.BusinessIdAssigned assigned ->
           in(Entity.PROCESS_INSTANCE, assigned.place());
       // The people who work on a task follow its notes, and may not be able to read the instance.
@@ -114,6 +118,7 @@ public record Changed(Entity entity, long processInstanceKey, @Nullable String t
           ElementEvent.Escalated _,
           DeploymentEvent.ResourcesDeployed _,
           DeploymentEvent.ResourceDeleted _,
+          DeploymentEvent.FilesWithheld _,
           DeploymentEvent.StartSubscriptionOpened _,
           DeploymentEvent.StartSubscriptionClosed _,
           DeploymentEvent.DistributionStarted _,

@@ -29,5 +29,8 @@ public final class DecisionDefinitionFields {
       FIELDS.integer("decisionRequirementsVersion", FILTER, SORT, SHOW);
   public static final TypedField<String> TENANT_ID = FIELDS.text("tenantId", FILTER, SORT, SHOW);
 
+  /// Whether its deployment is staged or rolled back.
+  public static final TypedField<Boolean> IS_WITHHELD = FIELDS.flag("isWithheld");
+
   private DecisionDefinitionFields() {}
 }

@@ -25,5 +25,8 @@ public final class DecisionRequirementsFields {
 
   public static final DeploymentFields DEPLOYMENT = DeploymentFields.addTo(FIELDS);
 
+  /// Absent in a row of an earlier release, until a process of its deployment is rolled back.
+  public static final TypedField<Long> DEPLOYMENT_KEY = FIELDS.key("deploymentKey");
+
   private DecisionRequirementsFields() {}
 }

@@ -41,6 +41,9 @@ public final class DeployedFileFields {
   private static final TypedField<String> TEXT = FIELDS.text("text", DETAIL);
   private static final TypedField<String> BYTES = FIELDS.text("bytes", DETAIL);
 
+  /// Whether it is staged or rolled back. Other files than processes follow their deployment.
+  public static final TypedField<Boolean> IS_WITHHELD = FIELDS.flag("isWithheld", FILTER);
+
   private DeployedFileFields() {}
 
   /// The file as it was deployed.

@@ -149,7 +149,7 @@ public enum Entity {
   /// A published message, on the partition of its correlation key. Without its variables.
   MESSAGE("messages", MessageFields.MESSAGE_KEY, Place.ONE_PARTITION, MessageFields.FIELDS),
 
-  /// A start event that waits for messages: one of the newest version of a process.
+  /// A start event that waits for messages: one of the default version of a process.
   MESSAGE_START(
       "message-start-events",
       MessageStartFields.SUBSCRIPTION_KEY,

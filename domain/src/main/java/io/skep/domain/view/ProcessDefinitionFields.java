@@ -28,8 +28,11 @@ public final class ProcessDefinitionFields {
       FIELDS.flag("hasStartForm", FILTER, SHOW);
   public static final ChoiceField<ProcessDefinitionState> STATE =
       FIELDS.choice("state", ProcessDefinitionState.class, FILTER, SHOW);
+
+  /// Whether it is the default version: the newest that is neither deleted nor withheld.
   public static final TypedField<Boolean> IS_LATEST_VERSION =
       FIELDS.flag("isLatestVersion", FILTER);
+
   public static final TypedField<String> TENANT_ID = FIELDS.text("tenantId", FILTER, SORT, SHOW);
   public static final TypedField<String> START_FORM_ID = FIELDS.text("startFormId");
   public static final TypedField<String> XML = FIELDS.text("xml", DETAIL);
@@ -42,6 +45,12 @@ public final class ProcessDefinitionFields {
 
   /// The [EventPropertyFields] of its elements, as an object by their ids.
   public static final TypedField<String> EVENT_PROPERTIES = FIELDS.json("eventProperties", DETAIL);
+
+  /// Whether it is staged or rolled back.
+  public static final TypedField<Boolean> IS_WITHHELD = FIELDS.flag("isWithheld", FILTER);
+
+  /// Absent in a row of an earlier release, unless the version is withheld.
+  public static final TypedField<Long> DEPLOYMENT_KEY = FIELDS.key("deploymentKey");
 
   private ProcessDefinitionFields() {}
 }

@@ -31,6 +31,7 @@ class ValueFieldsTest {
           "tasks.summaryError",
           // Names from the model.
           "tasks.summaryVariables",
+          "forms.withheldProcessIds",
           "element-instances.taskSummaryVariables",
           "tasks.businessId",
           "jobs.businessId",

@@ -41,6 +41,7 @@ record DefinitionItems(Batch batch, ProcessReader reader) {
           batch.remove(Entity.DECISION_DEFINITION, decision.key());
       case DeploymentEvent.VersionDeployed(DeployedResource resource) -> deployed(resource);
       case DeploymentEvent.VersionDeleted(DeployedResource resource) -> deleted(resource);
+      case DeploymentEvent.FilesWithheld files -> setDeploymentKey(files);
       case DeploymentEvent.ResourcesDeployed _,
           DeploymentEvent.ResourceDeleted _,
           DeploymentEvent.StartSubscriptionOpened _,
@@ -72,6 +73,7 @@ record DefinitionItems(Batch batch, ProcessReader reader) {
         .set(ProcessDefinitionFields.START_FORM_ID, startFormId)
         .set(ProcessDefinitionFields.STATE, ProcessDefinitionState.ACTIVE)
         .set(ProcessDefinitionFields.TENANT_ID, definition.tenantId())
+        .set(ProcessDefinitionFields.DEPLOYMENT_KEY, definition.deploymentKey())
         .set(ProcessDefinitionFields.HAS_EVENT_PROPERTIES, eventProperties != null)
         .set(ProcessDefinitionFields.EVENT_PROPERTIES, eventProperties)
         .set(ProcessDefinitionFields.XML, xml);
@@ -101,6 +103,7 @@ record DefinitionItems(Batch batch, ProcessReader reader) {
               .set(DecisionRequirementsFields.VERSION, resource.version())
               .set(DecisionRequirementsFields.RESOURCE_NAME, resource.resource().name())
               .set(DecisionRequirementsFields.TENANT_ID, resource.tenantId())
+              .set(DecisionRequirementsFields.DEPLOYMENT_KEY, resource.deploymentKey())
               .set(DecisionRequirementsFields.XML, XmlText.of(resource.resource().content()));
       case FORM ->
           batch
@@ -109,6 +112,7 @@ record DefinitionItems(Batch batch, ProcessReader reader) {
               .set(FormFields.VERSION, resource.version())
               .set(FormFields.RESOURCE_NAME, resource.resource().name())
               .set(FormFields.TENANT_ID, resource.tenantId())
+              .set(FormFields.DEPLOYMENT_KEY, resource.deploymentKey())
               // Clients parse the schema as JSON, which allows no byte order mark.
               .set(
                   FormFields.SCHEMA, content.startsWith("\uFEFF") ? content.substring(1) : content);
@@ -124,6 +128,17 @@ record DefinitionItems(Batch batch, ProcessReader reader) {
               .set(ResourceFields.TENANT_ID, resource.tenantId())
               .set(ResourceFields.DEPLOYMENT_KEY, resource.deploymentKey())
               .set(ResourceFields.CONTENT, content);
+    }
+  }
+
+  /// Completes the rows of earlier releases. Each key has a row in one of the tables.
+  private void setDeploymentKey(DeploymentEvent.FilesWithheld files) {
+    for (long key : files.fileKeys()) {
+      batch
+          .change(Entity.DECISION_REQUIREMENTS, key)
+          .set(DecisionRequirementsFields.DEPLOYMENT_KEY, files.key());
+      batch.change(Entity.FORM, key).set(FormFields.DEPLOYMENT_KEY, files.key());
+      batch.change(Entity.RESOURCE, key).set(ResourceFields.DEPLOYMENT_KEY, files.key());
     }
   }
 

@@ -33,6 +33,7 @@ import io.skep.domain.engine.process.compensation.CompensationEvent;
 import io.skep.domain.engine.process.condition.ConditionEvent;
 import io.skep.domain.engine.process.decision.DecisionEvent;
 import io.skep.domain.engine.process.deployment.DeploymentEvent;
+import io.skep.domain.engine.process.deployment.rollout.Rollouts;
 import io.skep.domain.engine.process.element.ElementEvent;
 import io.skep.domain.engine.process.incident.IncidentEvent;
 import io.skep.domain.engine.process.instance.InstanceEvent;
@@ -233,6 +234,9 @@ public final class Indexer {
         deployments.apply(e, timeMs);
         messages.apply(e);
       }
+      case SettingChanged<?> e -> {
+        if (e.value() instanceof Rollouts rollouts) batch.withhold(rollouts);
+      }
       case PurgeEvent _ -> {
         batch.purge();
         batch.delete(Removal.Kind.ENDED_BY, timeMs);
@@ -275,7 +279,6 @@ public final class Indexer {
           StartPauseChanged _,
           OutboxEvent _,
           ClockEvent _,
-          SettingChanged<?> _,
           JobTypeEvent _,
           QuotaEvent _,
           BusinessIdEvent _,

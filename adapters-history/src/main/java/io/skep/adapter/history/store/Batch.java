@@ -3,6 +3,7 @@ package io.skep.adapter.history.store;
 import static java.util.Objects.requireNonNull;
 
 import io.skep.domain.engine.admin.history.Expiry;
+import io.skep.domain.engine.process.deployment.rollout.Rollouts;
 import io.skep.domain.view.Entity;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -29,6 +30,7 @@ public final class Batch {
   private final List<Expired> expiries = new ArrayList<>();
   private final List<Closing> closings = new ArrayList<>();
   private boolean isScrubbed;
+  private @Nullable Rollouts rollouts;
   private long adoptedAtMs;
   private long longChars;
   private String lastLong = "";
@@ -117,6 +119,17 @@ public final class Batch {
   public void erase(Entity entity, long id) {
     remove(entity, id);
     isErasing = true;
+  }
+
+  /// Records the new value of the setting with the withheld versions. It counts as one item.
+  public void withhold(Rollouts value) {
+    if (rollouts == null) size++;
+    rollouts = value;
+  }
+
+  /// The last value that [#withhold] got in this batch, or `null` if it got none.
+  @Nullable Rollouts rollouts() {
+    return rollouts;
   }
 
   /// Records an expiry, whose rows are deleted when the batch is written.
@@ -246,6 +259,7 @@ public final class Batch {
     expiries.clear();
     closings.clear();
     isScrubbed = false;
+    rollouts = null;
     adoptedAtMs = 0;
     longChars = 0;
     lastLong = "";

@@ -7,6 +7,7 @@ import io.skep.adapter.history.store.sum.ItemSums;
 import io.skep.adapter.history.store.value.LargeValues;
 import io.skep.adapter.history.store.value.SharedColumn;
 import io.skep.adapter.history.store.value.SharedTexts;
+import io.skep.domain.engine.process.deployment.rollout.Rollouts;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.VariableFields;
 import java.sql.Connection;
@@ -91,6 +92,8 @@ public final class BatchWriter {
   /// Writes all that has changed, within the transaction that is open.
   public void write(Batch batch) throws SQLException {
     if (batch.takePurge()) purge();
+    Rollouts rollouts = batch.rollouts();
+    if (rollouts != null) WithheldVersions.write(rollouts, connection);
     sums.around(batch, () -> writeParts(batch));
   }
 
@@ -170,6 +173,7 @@ public final class BatchWriter {
       ItemSums.clear(statement);
       SegmentCatalog.clear(statement);
       BlockTable.clear(statement);
+      WithheldVersions.clear(statement);
       for (Entity entity : Entity.values())
         if (!Table.of(entity).isView()) statement.execute("DELETE FROM " + Table.of(entity).name());
     }

@@ -4,17 +4,14 @@ import io.skep.adapter.history.store.value.SharedColumn;
 import io.skep.domain.view.AuditLogFields;
 import io.skep.domain.view.CauseFields;
 import io.skep.domain.view.CorrelatedMessageSubscriptionFields;
-import io.skep.domain.view.DecisionDefinitionFields;
 import io.skep.domain.view.DecisionInstanceFields;
 import io.skep.domain.view.ElementInstanceFields;
 import io.skep.domain.view.Entity;
-import io.skep.domain.view.FormFields;
 import io.skep.domain.view.IncidentFields;
 import io.skep.domain.view.JobFields;
 import io.skep.domain.view.MessageFields;
 import io.skep.domain.view.MessageStartFields;
 import io.skep.domain.view.MessageSubscriptionFields;
-import io.skep.domain.view.ProcessDefinitionFields;
 import io.skep.domain.view.ProcessInstanceFields;
 import io.skep.domain.view.SequenceFlowFields;
 import io.skep.domain.view.TaskEntryFields;
@@ -30,7 +27,6 @@ import io.skep.domain.view.note.NoteFields;
 import io.skep.domain.view.value.MessageState;
 import io.skep.domain.view.value.MessageSubscriptionState;
 import io.skep.domain.view.value.MessageSubscriptionType;
-import io.skep.domain.view.value.ProcessDefinitionState;
 import io.skep.domain.view.value.ProcessInstanceState;
 import io.skep.domain.view.value.UserTaskState;
 import java.util.EnumSet;
@@ -169,12 +165,7 @@ public final class FieldSource {
     all.put(JobFields.IS_LEASED, "coalesce(@.isLeased, false)");
     all.put(JobFields.CUSTOM_HEADERS, "coalesce(@.customHeaders, '{}')");
     all.put(UserTaskFields.CUSTOM_HEADERS, "coalesce(@.customHeaders, '{}')");
-    String isActive = "state = " + ProcessDefinitionState.ACTIVE.number();
-    all.put(
-        ProcessDefinitionFields.IS_LATEST_VERSION,
-        "(@.%s AND %s)".formatted(isActive, isLatest("processDefinitionId", " AND o." + isActive)));
-    all.put(DecisionDefinitionFields.IS_LATEST_VERSION, isLatest("decisionDefinitionId", ""));
-    all.put(FormFields.IS_LATEST_VERSION, isLatest("formId", ""));
+    LatestVersions.addTo(all);
     all.put(
         AuditLogFields.ROOT_PROCESS_INSTANCE_KEY,
         "coalesce(@.rootProcessInstanceKey, @.processInstanceKey)");
@@ -240,11 +231,6 @@ public final class FieldSource {
 
   private static String ofInstance(String expression) {
     return "(SELECT " + expression + " FROM process_instance o WHERE o.id = @.processInstanceKey)";
-  }
-
-  private static String isLatest(String id, String andOther) {
-    return "(NOT EXISTS(SELECT 1 FROM @table o WHERE o.%s = @.%s AND o.tenantId = @.tenantId AND o.version > @.version%s))"
-        .formatted(id, id, andOther);
   }
 
   static boolean hasPlace(Entity entity) {

@@ -43,6 +43,7 @@ public final class RunningItems {
               "DELETE FROM %s WHERE processInstanceKey IN %s".formatted(table.name(), running));
       }
       for (Entity entity : DEPLOYED) statement.execute("DELETE FROM " + Table.of(entity).name());
+      WithheldVersions.clear(statement);
       new SharedTexts(connection).releaseAll();
       removeTimersAndMessages(connection);
       statement.execute("DELETE FROM process_instance WHERE endDate IS NULL");

@@ -148,6 +148,7 @@ public final class Schema {
       new SharedTexts(connection).createTable();
       Removals.createTable(statement);
       Coverage.createTable(statement);
+      WithheldVersions.createTables(statement);
       BlockTable.createTables(statement);
       SegmentCatalog.createTables(statement);
       for (var view : VIEWS.entrySet()) prepareView(view.getKey(), view.getValue(), statement);

@@ -6,7 +6,7 @@ import io.skep.domain.view.field.Choice;
 public enum MessageSubscriptionType implements Choice {
   /// An element of a running instance.
   PROCESS_EVENT(0),
-  /// A start event of the newest version of a process.
+  /// A start event of the default version of a process.
   START_EVENT(1);
 
   private final int number;

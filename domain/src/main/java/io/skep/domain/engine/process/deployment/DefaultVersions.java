@@ -23,6 +23,10 @@ public final class DefaultVersions {
     for (ProcessRelease each : now.processes()) processes.put(each.name(), each);
     for (ProcessRelease each : before.processes()) processes.put(each.name(), each);
     for (ProcessRelease each : processes.values()) follow(each, before, now, turn);
+    turn.state()
+        .resources()
+        .keysByDeployment(key -> now.withholdsPartOf(key) && !before.withholdsPartOf(key))
+        .forEach((key, files) -> turn.append(new DeploymentEvent.FilesWithheld(key, files)));
     RolloutCounts.dropEnded(turn);
   }
 

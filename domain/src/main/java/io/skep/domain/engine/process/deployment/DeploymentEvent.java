@@ -70,6 +70,13 @@ public sealed interface DeploymentEvent extends Event {
     }
   }
 
+  /// A deployment, or a process version in it, has been rolled back. Changes no state: it names the
+  /// deployment's files for a history that has indexed them before release 0.5.
+  ///
+  /// @param key of the deployment
+  /// @param fileKeys of its decision requirements, forms and other files, ascending
+  record FilesWithheld(long key, List<Long> fileKeys) implements DeploymentEvent {}
+
   /// @param key of the deletion
   record ResourceDeleted(long key, long resourceKey, String tenantId) implements DeploymentEvent {}
 

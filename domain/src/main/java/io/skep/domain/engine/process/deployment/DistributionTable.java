@@ -60,6 +60,7 @@ public final class DistributionTable {
           DecisionDeleted _,
           ResourcesDeployed _,
           ResourceDeleted _,
+          FilesWithheld _,
           StartSubscriptionOpened _,
           StartSubscriptionClosed _ -> {}
     }

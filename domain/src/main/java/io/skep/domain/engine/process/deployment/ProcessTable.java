@@ -219,6 +219,7 @@ public final class ProcessTable implements Journal.Undoable, IndexedTable {
           DecisionDeleted _,
           ResourcesDeployed _,
           ResourceDeleted _,
+          FilesWithheld _,
           StartSubscriptionOpened _,
           StartSubscriptionClosed _,
           DistributionStarted _,

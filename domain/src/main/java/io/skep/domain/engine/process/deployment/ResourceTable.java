@@ -2,7 +2,10 @@ package io.skep.domain.engine.process.deployment;
 
 import io.skep.domain.engine.process.deployment.rollout.Rollouts;
 import io.skep.domain.engine.kernel.setting.SettingTable;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import io.skep.domain.encoding.CorruptStateException;
 import io.skep.domain.encoding.Numbered;
@@ -25,7 +28,9 @@ import io.skep.domain.expression.DecisionModel;
 import io.skep.domain.expression.ProcessReader;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.LongConsumer;
+import java.util.function.LongPredicate;
 
 /// All versions of deployed files that are not processes: decisions, forms and other files. Only
 /// [io.skep.domain.engine.State#apply] calls apply.
@@ -139,6 +144,20 @@ public final class ResourceTable implements IndexedTable {
   Set<Long> deploymentKeys() {
     var keys = new HashSet<Long>();
     for (Versions each : versions.values()) each.forEach(one -> keys.add(one.deploymentKey()));
+    return keys;
+  }
+
+  /// The keys of the versions here, by the keys of the deployments that a test accepts. Both are
+  /// ascending.
+  Map<Long, List<Long>> keysByDeployment(LongPredicate isWanted) {
+    var keys = new TreeMap<Long, List<Long>>();
+    for (Versions ofKind : versions.values())
+      ofKind.forEach(
+          each -> {
+            if (isWanted.test(each.deploymentKey()))
+              keys.computeIfAbsent(each.deploymentKey(), _ -> new ArrayList<>()).add(each.key());
+          });
+    keys.values().forEach(Collections::sort);
     return keys;
   }
 

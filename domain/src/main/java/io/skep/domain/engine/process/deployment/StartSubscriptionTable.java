@@ -76,6 +76,7 @@ public final class StartSubscriptionTable implements Journal.Undoable {
           DecisionDeleted _,
           ResourcesDeployed _,
           ResourceDeleted _,
+          FilesWithheld _,
           DistributionStarted _,
           DistributionAcknowledged _,
           DistributionEnded _ -> {}
