@@ -92,6 +92,15 @@ export const ROUTES = new Map<string, Route>([
     { title: 'Replay', load: () => import('../pages/replay/ReplayPage'), needs: [needs.REPLAY], under: 'processes' },
   ],
   [
+    'rollout',
+    {
+      title: 'Rollout',
+      load: () => import('../pages/rollout/RolloutPage'),
+      needs: [needs.READ_PROCESS],
+      under: 'processes',
+    },
+  ],
+  [
     'tasks',
     {
       title: 'Tasks',

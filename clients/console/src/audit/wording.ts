@@ -31,6 +31,18 @@ const PAUSABLE = new Map([
 const pausedThing = ({ operationType, entityDescription }: AuditLog) =>
   ['SUSPEND', 'RESUME'].includes(operationType) ? PAUSABLE.get(entityDescription ?? '') : undefined;
 
+/** The changes of a process's default version, by the first word of their description. */
+const RELEASES = new Map([
+  ['rollout', 'Roll out process'],
+  ['promotion', 'Promote process'],
+  ['rollback', 'Roll back process'],
+]);
+
+const release = ({ entityType, operationType, entityDescription }: AuditLog) =>
+  entityType === 'RESOURCE' && operationType === 'UPDATE'
+    ? RELEASES.get(entityDescription?.split(/[: ]/)[0] ?? '')
+    : undefined;
+
 const thing = (type: string) => THINGS[type] ?? words(type).toLowerCase();
 
 /** An action that Camunda's API has no type for is named at the start of the description. */
@@ -46,6 +58,8 @@ export function action(entry: AuditLog, isErasure = false) {
   if (isErasure && operationType === 'DELETE') return `Erase ${thing(entityType)}`;
   const paused = pausedThing(entry);
   if (paused) return `${operationType === 'SUSPEND' ? 'Pause' : 'Resume'} ${paused}`;
+  const released = release(entry);
+  if (released) return released;
   if (label === 'restart') return 'Restart instance';
   if (label === 'sign-in') return 'Sign in';
   if (label) return label.charAt(0).toUpperCase() + label.slice(1);
@@ -64,7 +78,7 @@ export function details(entry: AuditLog, isErasure = false) {
   if (own) return [entityType === 'AUTHORIZATION' && entityKey, own.rest].filter(Boolean).join(' · ');
   if (pausedThing(entry)) return entityKey;
   const isClusterVariable = entityType === 'VARIABLE' && entityDescription === 'cluster variable';
-  const hasId = isClusterVariable || (entry.category === 'ADMIN' && entityType !== 'AUTHORIZATION');
+  const hasId = isClusterVariable || release(entry) || (entry.category === 'ADMIN' && entityType !== 'AUTHORIZATION');
   const related = relatedEntityType && (relations()[entityType] ?? thing(relatedEntityType));
   const parts = [
     hasId && entityKey,

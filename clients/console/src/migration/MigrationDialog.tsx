@@ -7,6 +7,7 @@ import { useLive } from '../app/live';
 import { nameIn } from '../diagram/model';
 import { useModel } from '../diagram/models';
 import { LazyDifference } from '../difference/LazyDifference';
+import { marked, markOf, useRollouts } from '../rollout/statuses';
 import { Button } from '../ui/Button';
 import { Dialog } from '../ui/Dialog';
 import { Empty, Loading } from '../ui/Empty';
@@ -25,6 +26,10 @@ export interface MigrationDialogProps {
   /** Or many, as a batch selects them. The dialogue then only gives the plan to `onPlan`. */
   filter?: object;
   onPlan?: (plan: MigrationPlan) => unknown;
+  /** The target that is selected at first. */
+  proposedKey?: string;
+  /** Whether a plan for many instances needs a dry run before it is given to `onPlan`. */
+  needsDryRun?: boolean;
   onClose?: () => void;
 }
 
@@ -54,17 +59,21 @@ async function readCounts({ definitionKey, instanceKey, filter }: MigrationDialo
 }
 
 export function MigrationDialog(props: MigrationDialogProps) {
-  const { definitionKey, instanceKey, filter, onPlan, onClose } = props;
+  const { definitionKey, instanceKey, filter, onPlan, proposedKey = '', needsDryRun, onClose } = props;
   const calm = { concerns: () => false, quiet: true };
   const versions = useLive((signal) => readVersions(definitionKey, signal), [definitionKey], calm);
   const counts = useLive((signal) => readCounts(props, signal), [definitionKey], calm).data;
-  const [targetKey, setTargetKey] = useState('');
+  const [targetKey, setTargetKey] = useState(proposedKey);
   const [chosen, setChosen] = useState<ReadonlyMap<string, string>>(new Map());
   const [triedPlan, setTriedPlan] = useState('');
   const [isCompared, setCompared] = useState(false);
 
   const { source, others = [] } = versions.data ?? {};
-  const target = others.find((one) => one.processDefinitionKey === targetKey) ?? others[0];
+  const rollouts = useRollouts();
+  const isDefault = (one: ProcessDefinition) =>
+    one.processDefinitionId === source?.processDefinitionId &&
+    markOf(rollouts, one.processDefinitionKey)?.isWithheld === false;
+  const target = others.find((one) => one.processDefinitionKey === targetKey) ?? others.find(isDefault) ?? others[0];
   const from = useModel(source?.processDefinitionKey, source?.processDefinitionId);
   const into = useModel(target?.processDefinitionKey, target?.processDefinitionId);
   const targets = from && into && targetsOf(from, into, chosen);
@@ -77,7 +86,7 @@ export function MigrationDialog(props: MigrationDialogProps) {
       wide={!isLonely}
       title="Migrate to another version"
       confirm={isLonely ? undefined : instanceKey ? 'Migrate' : 'Continue'}
-      disabled={!plan}
+      disabled={!plan || (needsDryRun && triedPlan !== JSON.stringify(plan) && 'Start the dry run first.')}
       done={instanceKey && 'Instance migrated'}
       onConfirm={() => (instanceKey ? post(`process-instances/${instanceKey}/migration`, plan) : onPlan?.(plan!))}
       onClose={onClose}
@@ -97,7 +106,7 @@ export function MigrationDialog(props: MigrationDialogProps) {
           >
             {others.map((one) => (
               <option key={one.processDefinitionKey} value={one.processDefinitionKey}>
-                {titleOf(one)}
+                {marked(titleOf(one), rollouts, one.processDefinitionKey)}
               </option>
             ))}
           </select>

@@ -7,6 +7,7 @@ import { useLive } from '../app/live';
 import { READ_PROCESS } from '../app/needs';
 import { may, user } from '../app/user';
 import { t } from '../i18n/strings';
+import { marked, useRollouts } from '../rollout/statuses';
 import { Choice } from './Choice';
 
 const MOST_PROCESSES = 10_000;
@@ -20,7 +21,7 @@ export interface ProcessChoiceProps {
   /** The rows of the list. Their processes are offered too, because the user may be unable to read the deployed ones. */
   rows?: Omit<Process, 'name'>[];
   /** Of the chosen process, if the list can be filtered by version. */
-  versions?: { version: number; versionTag?: string | null }[];
+  versions?: Pick<ProcessDefinition, 'version' | 'versionTag' | 'processDefinitionKey' | 'tenantId'>[];
   /** The tenant that the page uses if the address has none. By default, it uses all. */
   tenant?: string;
   /** The filters that belong to one process or version, as `{element: null}`. */
@@ -56,6 +57,14 @@ export function ProcessChoice({ processes, rows = [], versions, tenant, resets }
   const tenants = [...new Set([...user().tenants, ...all.flatMap((one) => one.tenantId ?? [])])].sort();
   const tags = new Map(versions?.map((one) => [one.version, one.versionTag]));
   const isOfTenant = ({ tenantId }: Process) => !tenantId || tenantId === (query.get('tenant') || tenantId);
+  const rollouts = useRollouts(tags.size > 1);
+  const byNumber = Map.groupBy(versions?.filter((one) => one.tenantId === (query.get('tenant') || one.tenantId)) ?? [], (one) => one.version);
+  function versionOption([number, tag]: [number, string | null]): Option {
+    // A number that several tenants have gets no mark.
+    const [only, other] = byNumber.get(number) ?? [];
+    const key = other ? undefined : only?.processDefinitionKey;
+    return [String(number), marked(t.filters.versionName(number, tag), rollouts, key)];
+  }
   const ofProcess = { version: null, ...resets };
   return (
     <>
@@ -71,7 +80,7 @@ export function ProcessChoice({ processes, rows = [], versions, tenant, resets }
           label={t.filters.version}
           options={[
             ['', t.filters.allVersions],
-            ...[...tags].map(([number, tag]): Option => [String(number), t.filters.versionName(number, tag)]),
+            ...[...tags].map(versionOption),
           ]}
           resets={resets}
         />

@@ -23,6 +23,8 @@ export interface DialogProps extends Marked {
   onClose?: () => void;
   /** The label of the button that confirms. Without it there is only Close. */
   confirm?: string;
+  /** The label of the button that declines, where “Cancel” would suggest that it undoes something. */
+  decline?: string;
   /** The dialogue closes afterwards, unless this gives `false` or throws: the error is then shown in it. */
   onConfirm?: (form: HTMLFormElement) => unknown;
   /** What to say when it has worked. */
@@ -38,6 +40,7 @@ export function Dialog({
   children,
   onClose,
   confirm,
+  decline,
   onConfirm,
   done = '',
   disabled,
@@ -109,7 +112,7 @@ export function Dialog({
           {confirm ? (
             <Button kind="plain" onClick={cancel}>
               {/* Two buttons that both start with “Cancel” would be easy to confuse. */}
-              {confirm.startsWith(t.common.cancel) ? t.common.close : t.common.cancel}
+              {decline ?? (confirm.startsWith(t.common.cancel) ? t.common.close : t.common.cancel)}
             </Button>
           ) : (
             <Button data-at={at} kind="plain" onClick={cancel}>

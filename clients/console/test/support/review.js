@@ -4,6 +4,7 @@ import { basename, join } from 'node:path';
 import { deploy } from './broker.js';
 import { pricing } from './decisions.js';
 import { fillWithDemo } from './demo.js';
+import { CLAIM } from './models.js';
 
 const INSTANCES_EACH = 3;
 const OF_CLAIMS = 'process=travel-claim&period=1h';
@@ -47,6 +48,11 @@ export async function fillForReview(broker, folder) {
   await broker.api('PUT', 'job-types/check-policy/pause');
   await broker.api('PUT', 'job-types/pay/limit', { maxActive: 5 });
   await broker.api('PUT', 'paused-processes/order');
+  const staged = new FormData();
+  staged.append('staged', 'true');
+  staged.append('resources', new Blob([CLAIM.replace('Pay out', 'Transfer')]), 'travel-claim.bpmn');
+  await post('deployments', staged);
+  await broker.api('PATCH', 'rollouts/travel-claim', { percent: 5, guard: { maxIncidentPercent: 10 } });
 }
 
 async function stepThrough(page) {
@@ -117,6 +123,7 @@ export async function viewsOf(path, route, broker) {
     decision: async () => ({ '': `/${(await first('decision-instances')).decisionEvaluationInstanceKey}` }),
     'decision-definition': async () => ({ '': `/${(await first('decision-definitions')).decisionDefinitionKey}` }),
     replay: () => ({ '': '' }),
+    rollout: () => ({ '': '/travel-claim' }),
     workers: () => ({ '': '', type: '?type=pay' }),
     analysis: () => ({ '': '', process: `?${OF_CLAIMS}&heat=waiting&group=covered` }),
   };

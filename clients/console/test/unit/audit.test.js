@@ -24,6 +24,15 @@ test('should not take a refused request for a label', () => {
   assert.deepEqual(shown(other('AUTHORIZATION', '', 'GET /v2/cluster')), ['Other request', 'GET /v2/cluster']);
 });
 
+test('should name a change of the default version, with its process', () => {
+  const entry = (entityDescription) =>
+    shown({ operationType: 'UPDATE', entityType: 'RESOURCE', entityDescription, entityKey: 'order' });
+
+  assert.deepEqual(entry('promotion: version 2'), ['Promote process', 'order · promotion: version 2']);
+  assert.equal(entry('rollout: version 2 to 5 %, no guard')[0], 'Roll out process');
+  assert.equal(entry('rollback by the guard: 3 of 20 instances')[0], 'Roll back process');
+});
+
 test('should name the pause of jobs and start timers as the buttons do', () => {
   const entry = (operationType, entityType, entityDescription) =>
     shown({ operationType, entityType, entityDescription, entityKey: 'order', category: 'DEPLOYED_RESOURCES' });

@@ -47,7 +47,7 @@ function Changes({
               value={version.resourceKey === chosenKey ? chosenKey : ''}
               onChange={(event) => onChoose(event.currentTarget.value)}
             >
-              <option value="">The latest version</option>
+              <option value="">The newest version</option>
               {versions?.map((one) => (
                 <option key={one.resourceKey} value={one.resourceKey}>
                   {[titleOf(one), when(one.deploymentTime)].filter(Boolean).join(', ')}

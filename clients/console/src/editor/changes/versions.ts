@@ -6,6 +6,7 @@ import { useLive } from '../../app/live';
 import { parseModel } from '../../difference/xml';
 import { contentOf, versionsOf } from '../../pages/editor/deployed';
 import { kindOf } from '../../pages/editor/file';
+import { marked, useRollouts } from '../../rollout/statuses';
 import type { Editing, TextFile } from '../editing';
 
 const MOST_VERSIONS = 100;
@@ -79,7 +80,8 @@ export function useVersions({ kind, draft, tenantId }: Editing, chosenKey = '') 
     quiet: true,
     concerns: () => false,
   });
-  const titleOf = ({ resourceId, version }: DeployedFile) =>
-    ids.length > 1 ? `${resourceId}, version ${version}` : `Version ${version}`;
+  const rollouts = useRollouts(kind === 'bpmn');
+  const titleOf = ({ resourceId, resourceKey, version }: DeployedFile) =>
+    marked(ids.length > 1 ? `${resourceId}, version ${version}` : `Version ${version}`, rollouts, resourceKey);
   return { versions: versions.data, version, titleOf, text: content.data, error: versions.error ?? content.error };
 }

@@ -3,6 +3,7 @@ import type { Durations, ProcessDefinition, TimeFigures } from '../../api/types'
 import { changed, go, useAddress } from '../../app/address';
 import { nameIn } from '../../diagram/model';
 import { useModel } from '../../diagram/models';
+import { marked, useRollouts } from '../../rollout/statuses';
 import { Empty, Loading } from '../../ui/Empty';
 import { count } from '../../ui/format';
 import { Table } from '../../ui/Table';
@@ -36,6 +37,7 @@ export function Comparison({ versions }: { versions: ProcessDefinition[] }) {
 function Compared(props: { versions: ProcessDefinition[]; first: ProcessDefinition; second: ProcessDefinition }) {
   const address = useAddress();
   const measure = useMeasure();
+  const rollouts = useRollouts();
   const [a, b] = [useSide('a', props.first), useSide('b', props.second)];
   const most = hottest([...(a.data?.elements ?? []), ...(b.data?.elements ?? [])], measure);
   return (
@@ -54,9 +56,9 @@ function Compared(props: { versions: ProcessDefinition[]; first: ProcessDefiniti
                 value={definition.version}
                 onChange={(event) => go(changed(address, { [part]: event.currentTarget.value }))}
               >
-                {props.versions.map(({ version }) => (
+                {props.versions.map(({ version, processDefinitionKey }) => (
                   <option key={version} value={version}>
-                    Version {version}
+                    {marked(`Version ${version}`, rollouts, processDefinitionKey)}
                   </option>
                 ))}
               </select>

@@ -1,12 +1,14 @@
 // The instances of each version.
 import type { VersionFigures } from '../../api/types';
 import { changed, useAddress } from '../../app/address';
+import { marked, useRollouts } from '../../rollout/statuses';
 import { Section } from '../../ui/Page';
 import { Table } from '../../ui/Table';
 import { COLUMNS, FigureCells } from './figures';
 
 export function Versions({ versions }: { versions: VersionFigures[] }) {
   const address = useAddress();
+  const rollouts = useRollouts();
   return (
     <Section title="Instances by version">
       <Table label="Versions">
@@ -27,7 +29,9 @@ export function Versions({ versions }: { versions: VersionFigures[] }) {
                 {one.version === null ? (
                   'A deleted version'
                 ) : (
-                  <a href={changed(address, { version: one.version })}>Version {one.version}</a>
+                  <a href={changed(address, { version: one.version })}>
+                    {marked(`Version ${one.version}`, rollouts, one.processDefinitionKey)}
+                  </a>
                 )}
               </td>
               <FigureCells figures={one} />

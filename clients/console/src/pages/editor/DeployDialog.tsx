@@ -1,26 +1,31 @@
 // Deploys a draft, and other drafts with it, after it has said which versions they follow.
 import { useState } from 'preact/hooks';
 import { call, explain } from '../../api/client';
-import type { Deployment } from '../../api/types';
+import type { Deployment, RolloutStatus } from '../../api/types';
 import { go, to } from '../../app/address';
 import { notify } from '../../app/notice';
 import { user } from '../../app/user';
 import { LazyDifference } from '../../difference/LazyDifference';
 import { useDelayed } from '../../editor/useDelayed';
+import { markOf, useRollouts } from '../../rollout/statuses';
 import { Dialog, show } from '../../ui/Dialog';
 import { Loading } from '../../ui/Empty';
 import { Field } from '../../ui/Field';
 import { when } from '../../ui/format';
 import { outcome } from '../processes/DeployArea';
 import { DeploymentWarnings } from '../processes/DeploymentWarnings';
+import { openRollout, RolloutLinks, StageChoice, stagedProcesses } from '../processes/staging';
 import { mayRead, type Succession, successionsOf } from './deployed';
 import { discardDraft, findDraft } from './drafts';
 import { bytesOf, idsOf, isChanged, linkOfVersion, type ModelFile } from './file';
 
-function describe(file: ModelFile, { id, state, latest, otherFile }: Succession) {
+function describe(file: ModelFile, { id, state, latest, otherFile }: Succession, rollouts: RolloutStatus[]) {
   if (state === 'unknown') return `You are not permitted to see whether ${id} has a newer version.`;
   if (!latest) return `This will be the first version of ${id}.`;
-  const fact = `The latest version of ${id} is ${latest.version}${otherFile ? ` in ${otherFile}` : ''}`;
+  const mark = markOf(rollouts, latest.resourceKey);
+  const fact = mark?.isWithheld
+    ? `The newest version of ${id} is ${latest.version} (${mark.label.toLowerCase()})`
+    : `The latest version of ${id} is ${latest.version}${otherFile ? ` in ${otherFile}` : ''}`;
   if (state === 'current') return `${fact}.`;
   const by = latest.deployedBy ? ` by ${latest.deployedBy}` : '';
   const deployed = latest.deploymentTime ? `, deployed${by} at ${when(latest.deploymentTime)}` : '';
@@ -43,21 +48,25 @@ function linkAfter(file: ModelFile, { deployments }: Deployment) {
   return key && mayRead(file.kind, id) ? linkOfVersion(file.kind, key) : to('editor');
 }
 
-async function deploy(files: ModelFile[]) {
+async function deploy(files: ModelFile[], isStaged: boolean) {
   const [first] = files as [ModelFile];
   const body = new FormData();
   for (const file of files) body.append('resources', new Blob([bytesOf(file)]), file.name);
   body.append('tenantId', first.tenantId);
+  if (isStaged) body.append('staged', 'true');
   const deployment = await call<Deployment>('POST', 'deployments', { body });
   // Another tab may have changed a draft meanwhile.
   const finished = files.filter(({ id, text }) => (findDraft(id)?.text ?? text) === text);
   if (finished.includes(first)) go(linkAfter(first, deployment), true);
   for (const { id } of finished) discardDraft(id);
-  if (!deployment.warnings?.length) return notify(outcome(files, deployment));
+  const hasWarnings = Boolean(deployment.warnings?.length);
+  if (openRollout(deployment) || !(hasWarnings || stagedProcesses(deployment).length))
+    return notify(outcome(files, deployment));
   show(
-    <Dialog title="Deployed with warnings" wide>
+    <Dialog title={`${deployment.isStaged ? 'Staged' : 'Deployed'}${hasWarnings ? ' with warnings' : ''}`} wide={hasWarnings}>
       <p class="user-text">{outcome(files, deployment)}</p>
       <DeploymentWarnings deployment={deployment} />
+      <RolloutLinks deployment={deployment} />
     </Dialog>,
   );
 }
@@ -67,6 +76,9 @@ export function DeployDialog({ files }: { files: ModelFile[] }) {
   const [first, ...others] = files as [ModelFile, ...ModelFile[]];
   const [chosen, setChosen] = useState([first]);
   const [known, setKnown] = useState<Map<ModelFile, Succession[]>>();
+  const [isStaged, setStaged] = useState(false);
+  const processes = chosen.filter((file) => file.kind === 'bpmn');
+  const rollouts = useRollouts(processes.length > 0);
   async function look() {
     const now = new Map(await Promise.all(files.map(async (file) => [file, await successionsOf(file)] as const)));
     setKnown(now);
@@ -78,17 +90,22 @@ export function DeployDialog({ files }: { files: ModelFile[] }) {
     const now = await look();
     if (chosen.some((file) => latestKeys(now.get(file)) !== latestKeys(known?.get(file))))
       throw new Error('The deployed versions have just changed. Review them, and deploy again.');
-    await deploy(chosen);
+    await deploy(chosen, isStaged);
   }
 
   const compared = known?.get(first)?.find((one) => one.latestText);
   const lossOf = (file: ModelFile) => isChanged(file) && file.loss;
   const isRisky = chosen.some((file) => lossOf(file) || known?.get(file)?.some((one) => one.state === 'outdated'));
+  const ended = rollouts.filter(
+    ({ processDefinitionId: id, tenantId, rollout }) =>
+      !isStaged && rollout && tenantId === first.tenantId && processes.some((file) => idsOf(file).includes(id)),
+  );
+  const verb = isStaged ? 'Stage' : 'Deploy';
   const facts = (file: ModelFile) => (
     <>
       {known?.get(file)?.map((one, at) => (
         <p key={at} class={`user-text ${one.state === 'outdated' ? 'problem' : 'quiet'}`}>
-          {describe(file, one)}
+          {describe(file, one, rollouts)}
         </p>
       ))}
       {lossOf(file) && <p class="problem user-text">{file.loss}</p>}
@@ -97,7 +114,7 @@ export function DeployDialog({ files }: { files: ModelFile[] }) {
   return (
     <Dialog
       title={`Deploy ${first.name}${user().tenants.length > 1 ? ` to tenant ${first.tenantId}` : ''}`}
-      confirm={isRisky ? 'Deploy anyway' : 'Deploy'}
+      confirm={isRisky ? `${verb} anyway` : verb}
       danger={isRisky}
       wide={!!compared}
       disabled={!known}
@@ -131,6 +148,13 @@ export function DeployDialog({ files }: { files: ModelFile[] }) {
           ))}
         </fieldset>
       )}
+      {(isStaged || processes.length > 0) && <StageChoice isStaged={isStaged} onChange={setStaged} />}
+      {ended.map(({ processDefinitionId: id, rollout }) => (
+        <p key={id} class="problem user-text">
+          Unless you stage it, a new version of {id} gets all new instances, and ends the rollout of version{' '}
+          {rollout?.version}.
+        </p>
+      ))}
     </Dialog>
   );
 }

@@ -6,6 +6,7 @@ import { CREATE_INSTANCE, DEPLOY, READ_PROCESS } from '../../app/needs';
 import { notify } from '../../app/notice';
 import { useStore } from '../../app/store';
 import { lacks } from '../../app/user';
+import { readRollouts } from '../../rollout/statuses';
 import { Button } from '../../ui/Button';
 import { download } from '../../ui/csv';
 import { Dialog, show } from '../../ui/Dialog';
@@ -25,13 +26,19 @@ import type { OpenFile } from './Workspace';
 
 const CONFLICT = 'The file was changed outside the editor. Choose first which version to keep.';
 
+/** The newest version may be staged or rolled back. Brokers of release 0.4 have no such versions, and do not answer. */
+async function defaultKeyOf(file: ModelFile, id: string) {
+  const statuses = await readRollouts().catch(() => []);
+  const status = statuses.find((one) => one.processDefinitionId === id && one.tenantId === file.tenantId);
+  return status?.defaultVersion?.processDefinitionKey ?? (await latestOf(file, id))?.resourceKey;
+}
+
 /** Starts the file's first executable process. */
 async function start(file: ModelFile) {
   const ids = idsOf(file);
   const [resourceId] = ids;
   if (!resourceId) throw new Error('This file has no executable process.');
-  const resourceKey =
-    file.version && ids.length === 1 ? file.version.key : (await latestOf(file, resourceId))?.resourceKey;
+  const resourceKey = file.version && ids.length === 1 ? file.version.key : await defaultKeyOf(file, resourceId);
   if (!resourceKey) throw new Error(`The process ${resourceId} is not deployed.`);
   await startInstance({ resourceKey, resourceId });
 }

@@ -8,6 +8,7 @@ import { useLive } from '../../app/live';
 import { zone } from '../../app/preferences';
 import { type Counts, Diagram } from '../../diagram/Diagram';
 import { useModel } from '../../diagram/models';
+import { marked, markOf, rolloutLink, useRollouts } from '../../rollout/statuses';
 import { without } from '../../search/query';
 import { count } from '../../ui/format';
 import { tenantInLink } from '../../ui/TenantChoice';
@@ -58,7 +59,7 @@ async function readCounts(versions: ProcessDefinition[], listed: Filter, signal:
 }
 
 export interface ListDiagramProps {
-  /** Those that the list is about, the newest first. That one is drawn. */
+  /** Those that the list is about, the newest first. The newest that is not withheld is drawn. */
   versions: ProcessDefinition[];
   filter: Filter;
   /** To count and to draw take long, and must not hold up the first rows. */
@@ -69,7 +70,8 @@ export function ListDiagram({ versions, filter, isAfterRows }: ListDiagramProps)
   const [isDue, setIsDue] = useState(false);
   useEffect(() => void (isAfterRows && setIsDue(true)), [isAfterRows]);
   const address = useAddress();
-  const drawn = versions[0]!;
+  const rollouts = useRollouts();
+  const drawn = versions.find((one) => !markOf(rollouts, one.processDefinitionKey)?.isWithheld) ?? versions[0]!;
   const model = useModel(isDue ? drawn.processDefinitionKey : null, drawn.processDefinitionId);
   const { data } = useLive(
     async (signal) => (isDue ? readCounts(versions, instanceFilter(address.query), signal) : undefined),
@@ -98,7 +100,7 @@ export function ListDiagram({ versions, filter, isAfterRows }: ListDiagramProps)
   return (
     <section class="card list-diagram" aria-label="Diagram">
       <div class="card-head">
-        <h2>{versionName(drawn)}</h2>
+        <h2>{marked(versionName(drawn), rollouts, drawn.processDefinitionKey)}</h2>
         <span class="quiet">
           {!data ? 'Counting…' : `Counts cover ${filter.state ? '' : 'running instances in '}${which}`}
           {elsewhere > 0 && `; ${count(elsewhere)} more at elements that this version does not have`}
@@ -112,6 +114,9 @@ export function ListDiagram({ versions, filter, isAfterRows }: ListDiagramProps)
           })}
         >
           Durations
+        </a>
+        <a class="button plain" href={rolloutLink(drawn)}>
+          Rollout
         </a>
       </div>
       <Diagram

@@ -1,11 +1,14 @@
 // Takes many instances to another version.
-import { MigrationDialog } from '../../migration/MigrationDialog';
+import { MigrationDialog, type MigrationDialogProps } from '../../migration/MigrationDialog';
 import { show } from '../../ui/Dialog';
 import { askForMany, type Selected } from './batch';
 import { within } from './filters';
 import { withOneVersion } from './one-version';
 
-export const askToMigrate = (selected: Selected) =>
+export const askToMigrate = (
+  selected: Selected,
+  options: Pick<MigrationDialogProps, 'proposedKey' | 'needsDryRun'> = {},
+) =>
   withOneVersion(selected.filter, ({ processDefinitionKey }) => {
     const only = { processDefinitionKey };
     const ask = (migrationPlan: object) =>
@@ -16,5 +19,6 @@ export const askToMigrate = (selected: Selected) =>
         only,
         more: { migrationPlan },
       });
-    show(<MigrationDialog definitionKey={processDefinitionKey} filter={within(selected.filter, only)} onPlan={ask} />);
+    const filter = within(selected.filter, only);
+    show(<MigrationDialog definitionKey={processDefinitionKey} filter={filter} onPlan={ask} {...options} />);
   });

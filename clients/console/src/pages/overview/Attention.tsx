@@ -1,4 +1,5 @@
 // Everything that is paused, limited, stuck or without a worker. None of it raises an incident.
+import type { RolloutStatus } from '../../api/types';
 import { OfTenant } from '../../ui/Exact';
 import { counted } from '../../ui/format';
 import { Section } from '../../ui/Page';
@@ -13,8 +14,8 @@ const shown = (findings: Finding[]): Finding[] =>
     ? [...findings.slice(0, MOST_SHOWN), { name: `and ${counted(findings.length - MOST_SHOWN, 'other')}` }]
     : findings;
 
-export function Attention() {
-  const kinds = useFindings();
+export function Attention({ rollouts }: { rollouts: RolloutStatus[] }) {
+  const kinds = useFindings(rollouts);
   if (!kinds.some((kind) => kind.findings.length)) return null;
   return (
     <Section title="Needs attention">

@@ -1,9 +1,11 @@
 // Reads what needs attention, as far as the user may open the page where it is resolved.
 import { get, search, unlessForbidden } from '../../api/client';
-import type { BatchOperation, Cluster, JobTypeSetting, Task, Webhooks, Workers } from '../../api/types';
+import type { BatchOperation, Cluster, JobTypeSetting, RolloutStatus, Task, Webhooks, Workers } from '../../api/types';
 import { to } from '../../app/address';
 import { mayOpen } from '../../app/entrance';
 import { useLive } from '../../app/live';
+import { rolloutLink } from '../../rollout/statuses';
+import { describeShare } from '../../rollout/terms';
 import { batchName } from '../../ui/BatchLine';
 import { count, counted } from '../../ui/format';
 import { troublesOf } from '../cluster/troubles';
@@ -42,9 +44,20 @@ const usePolled = <T>(page: string, read: (signal: AbortSignal) => Promise<T>) =
   }).data;
 
 /** Faults come first. */
-export function useFindings(): Kind[] {
+export function useFindings(rollouts: RolloutStatus[]): Kind[] {
   const kinds = [...useCluster(), ...useJobs(), ...useWebhooks(), ...useTasks(), ...useProcesses(), ...useOperations()];
-  return kinds.sort((a, b) => Number(!a.isFault) - Number(!b.isFault));
+  return [...kinds, rollingOut(rollouts)].sort((a, b) => Number(!a.isFault) - Number(!b.isFault));
+}
+
+/** A rollout waits for a decision. One that its guard has stopped is shown above all findings. */
+function rollingOut(statuses: RolloutStatus[]): Kind {
+  const findings = statuses.flatMap((status) => {
+    const { processDefinitionId: name, tenantId, rollout } = status;
+    if (rollout?.state !== 'RUNNING') return [];
+    const detail = `Version ${rollout.version} gets ${describeShare(rollout)}`;
+    return [{ name, href: rolloutLink(status), tenantId, detail }];
+  });
+  return { state: 'Rolling out', all: to('processes'), findings };
 }
 
 const waiting = (jobs: number) => counted(jobs, 'job is waiting', 'jobs are waiting');

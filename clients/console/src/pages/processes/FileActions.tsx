@@ -8,6 +8,7 @@ import { notify } from '../../app/notice';
 import { lacks, may } from '../../app/user';
 import { modelOf } from '../../diagram/models';
 import { embeddedStartForm } from '../../form/embedded';
+import { rolloutLink } from '../../rollout/statuses';
 import { Button } from '../../ui/Button';
 import { download } from '../../ui/csv';
 import { Dialog, show } from '../../ui/Dialog';
@@ -102,7 +103,7 @@ function Deletion({ file }: { file: DeployedFile }) {
   );
 }
 
-export function FileActions({ file }: { file: DeployedFile }) {
+export function FileActions({ file, isOther }: { file: DeployedFile; isOther?: boolean }) {
   const doing = (action: (file: DeployedFile) => Promise<void>) => () =>
     action(file).catch((error) => notify(explain(error), true));
   const edited = EDITED[file.kind];
@@ -114,6 +115,11 @@ export function FileActions({ file }: { file: DeployedFile }) {
         : undefined;
   return (
     <div class="file-actions">
+      {file.kind === 'PROCESS' && !isOther && !isDeleted(file) && !unseen && (
+        <a class="button plain" href={rolloutLink({ processDefinitionId: file.resourceId, tenantId: file.tenantId })}>
+          Rollout
+        </a>
+      )}
       {file.kind !== 'OTHER' && (
         <Button kind="plain" disabled={unseen} onClick={doing(look)}>
           {file.kind === 'PROCESS' ? 'Diagram' : 'Show'}

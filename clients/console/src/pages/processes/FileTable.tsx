@@ -1,7 +1,8 @@
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
-import type { DeployedFile } from '../../api/types';
+import type { DeployedFile, RolloutStatus } from '../../api/types';
 import { to } from '../../app/address';
+import { markOf, rolloutLink } from '../../rollout/statuses';
 import { Button } from '../../ui/Button';
 import { counted } from '../../ui/format';
 import { PageLink } from '../../ui/PageLink';
@@ -13,7 +14,7 @@ import { isDeleted, nameOf, type Versions } from './files';
 import { usePauses } from './Pauses';
 
 /** A row for the current version of each, and on demand for its others. */
-export function FileTable({ what, all }: { what: string; all: Versions[] }) {
+export function FileTable({ what, all, rollouts }: { what: string; all: Versions[]; rollouts: RolloutStatus[] }) {
   const pausesOf = usePauses();
   return (
     <Table label="Deployed files" class="list files">
@@ -30,31 +31,61 @@ export function FileTable({ what, all }: { what: string; all: Versions[] }) {
       </thead>
       <tbody>
         {all.map((one) => (
-          <Rows key={one.id} versions={one} pauses={pausesOf(one.current)} />
+          <Rows key={one.id} versions={one} pauses={pausesOf(one.current)} rollouts={rollouts} />
         ))}
       </tbody>
     </Table>
   );
 }
 
-function Rows({ versions: { current, others }, pauses }: { versions: Versions; pauses: ComponentChildren }) {
+interface RowsProps {
+  versions: Versions;
+  pauses: ComponentChildren;
+  rollouts: RolloutStatus[];
+}
+
+function Rows({ versions: { current, others }, pauses, rollouts }: RowsProps) {
   const [isOpen, setIsOpen] = useState(false);
   return (
     <>
-      <Row file={current}>
+      <Row file={current} rollouts={rollouts}>
         {pauses}
         {others.length > 0 && (
           <Button kind="plain" class="other-versions" aria-expanded={isOpen} onClick={() => setIsOpen(!isOpen)}>
             {counted(others.length, 'other version')}
           </Button>
         )}
+        <Pending file={current} rollouts={rollouts} />
       </Row>
-      {isOpen && others.map((one) => <Row key={one.resourceKey} file={one} isOther />)}
+      {isOpen && others.map((one) => <Row key={one.resourceKey} file={one} rollouts={rollouts} isOther />)}
     </>
   );
 }
 
-function Row({ file, isOther, children }: { file: DeployedFile; isOther?: boolean; children?: ComponentChildren }) {
+interface RowProps {
+  file: DeployedFile;
+  rollouts: RolloutStatus[];
+  isOther?: boolean;
+  children?: ComponentChildren;
+}
+
+/** The version that is being rolled out, or else a withheld one that is newer than this default version. */
+function Pending({ file, rollouts }: RowProps) {
+  const status = rollouts.find((one) => one.defaultVersion?.processDefinitionKey === file.resourceKey);
+  const pending = status?.rollout ?? status?.withheldVersions.find((one) => one.version > file.version);
+  const mark = markOf(rollouts, pending?.processDefinitionKey);
+  if (!status || !pending || !mark) return null;
+  return (
+    <div class="pending-version">
+      <a class={`state ${mark.kind}`} href={rolloutLink(status)}>
+        Version {pending.version} {mark.label.toLowerCase()}
+      </a>
+    </div>
+  );
+}
+
+function Row({ file, rollouts, isOther, children }: RowProps) {
+  const mark = markOf(rollouts, file.resourceKey);
   const tenant = file.tenantId === DEFAULT_TENANT ? null : file.tenantId;
   const instances = to('instances', { process: file.resourceId, tenant, version: isOther ? file.version : null });
   return (
@@ -72,6 +103,7 @@ function Row({ file, isOther, children }: { file: DeployedFile; isOther?: boolea
         <span class="phone-only">Version </span>
         {file.version}
         {file.versionTag && ` (${file.versionTag})`}{' '}
+        {mark && <span class={`state ${mark.kind}`}>{mark.label}</span>}
         {isDeleted(file) && (
           <span class="state canceled">
             {file.state === 'DRAINING' ? 'Deleted, instances still running' : 'Deleted'}
@@ -84,7 +116,7 @@ function Row({ file, isOther, children }: { file: DeployedFile; isOther?: boolea
         <Time iso={file.deploymentTime} /> {file.deployedBy && <span class="quiet">by {file.deployedBy}</span>}
       </td>
       <td>
-        <FileActions file={file} />
+        <FileActions file={file} isOther={isOther} />
       </td>
     </tr>
   );

@@ -5,6 +5,7 @@ import { about } from '../../api/changes';
 import { to, useAddress } from '../../app/address';
 import { mayOpen } from '../../app/entrance';
 import { useLive } from '../../app/live';
+import { markOf, useRollouts } from '../../rollout/statuses';
 import { Empty, Loading } from '../../ui/Empty';
 import { count } from '../../ui/format';
 import { PageHead } from '../../ui/Page';
@@ -29,7 +30,9 @@ export default function ProcessesPage() {
     concerns: about('process-definitions', 'deployed-files'),
     everyMs: 10_000,
   });
-  const found = versionsOf(files ?? []).filter(({ current }) =>
+  const rollouts = useRollouts();
+  const all = versionsOf(files ?? [], (file) => markOf(rollouts, file.resourceKey)?.isWithheld ?? false);
+  const found = all.filter(({ current }) =>
     `${nameOf(current)} ${current.resourceId} ${current.resourceName}`
       .toLowerCase()
       .includes(sought.trim().toLowerCase()),
@@ -78,7 +81,7 @@ export default function ProcessesPage() {
       {!files ? (
         !error && <Loading />
       ) : shown.length ? (
-        <FileTable what={view.what} all={shown} />
+        <FileTable what={view.what} all={shown} rollouts={rollouts} />
       ) : (
         <Empty
           title={

@@ -9,7 +9,7 @@ export type Kind = DeployedFile['kind'];
 
 export interface Versions {
   id: string;
-  /** The newest that is not deleted, if there is one. */
+  /** The newest that is neither deleted nor withheld, if there is one. */
   current: DeployedFile;
   /** The newest first. */
   others: DeployedFile[];
@@ -47,7 +47,7 @@ export const nameOf = (file: DeployedFile) => file.name || file.resourceId;
 export const isDeleted = (file: DeployedFile) => file.state !== 'ACTIVE';
 
 /** By name, those that are deleted last. `files` have the newest first. */
-export function versionsOf(files: DeployedFile[]): Versions[] {
+export function versionsOf(files: DeployedFile[], isWithheld: (file: DeployedFile) => boolean): Versions[] {
   const groups = new Map<string, DeployedFile[]>();
   for (const file of files) {
     const id = JSON.stringify([file.kind, file.resourceId, file.tenantId]);
@@ -55,7 +55,8 @@ export function versionsOf(files: DeployedFile[]): Versions[] {
   }
   return [...groups]
     .map(([id, all]) => {
-      const current = all.find((one) => !isDeleted(one)) ?? all[0]!;
+      const kept = all.filter((one) => !isDeleted(one));
+      const current = kept.find((one) => !isWithheld(one)) ?? kept[0] ?? all[0]!;
       return { id, current, others: all.filter((one) => one !== current) };
     })
     .sort(

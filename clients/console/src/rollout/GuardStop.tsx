@@ -1,0 +1,21 @@
+import './rollout.css';
+import type { ComponentChildren } from 'preact';
+import type { RolloutStatus } from '../api/types';
+import { OfTenant } from '../ui/Exact';
+import { Time } from '../ui/Time';
+
+/** Says that the guard has rolled a version back, and why; nothing otherwise. The `children` are its actions. */
+export function GuardStop({ status, children }: { status: RolloutStatus; children: ComponentChildren }) {
+  const stop = status.rollout?.guardStop;
+  if (!stop) return null;
+  return (
+    <div class="problem guard-stop" role="alert">
+      <div class="user-text">
+        <strong>The rollout of {status.processDefinitionId} was stopped</strong>
+        <OfTenant id={status.tenantId} /> at <Time iso={stop.date} />
+        <p>{stop.message}</p>
+      </div>
+      {children}
+    </div>
+  );
+}

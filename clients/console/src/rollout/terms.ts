@@ -1,0 +1,12 @@
+// The terms of a rollout, in words.
+import type { Rollout, RolloutGuard } from '../api/types';
+import { count, counted } from '../ui/format';
+
+export const percent = (value: number) => `${count(value)} %`;
+
+/** Such as `5 % of the new instances`. */
+export const describeShare = ({ percent: share, condition }: Rollout) =>
+  `${percent(share)} of the new instances${condition ? ` that meet the condition ${condition}` : ''}`;
+
+export const describeGuard = ({ maxIncidentPercent, minInstances }: RolloutGuard) =>
+  `rolls back above ${percent(maxIncidentPercent)} with incidents, after ${counted(minInstances, 'instance')}`;
