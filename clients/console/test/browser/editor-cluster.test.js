@@ -152,6 +152,20 @@ test('should compare a process for a user who may not read its file', async () =
   await (await showPanel(page, 'Changes')).getByText('Version 1 and the draft. The files are identical.').waitFor();
 });
 
+test('should say which permission a run needs', async () => {
+  for (const [name, content, label] of [
+    ['sum.bpmn', script('summing', '1'), 'Start'],
+    ['pricing.dmn', pricing(), 'Evaluate'],
+  ]) {
+    const page = await skep.edit(name, content, { user: 'paul' });
+
+    const control = button(await showPanel(page, 'Run'), label);
+
+    assert.equal(await control.isDisabled(), true);
+    assert.match(await control.getAttribute('title'), /EVALUATE on EXPRESSION/);
+  }
+});
+
 test('should not count the errors of other drafts', async () => {
   const page = await skep.edit('broken.bpmn', script('broken', '1 +'), { user: 'ada' });
   await page.getByRole('tab', { name: 'Problems 1' }).waitFor();

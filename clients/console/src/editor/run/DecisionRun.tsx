@@ -2,7 +2,9 @@
 import { useMemo, useState } from 'preact/hooks';
 import { explain, post } from '../../api/client';
 import type { DraftEvaluation } from '../../api/types';
+import { REPLAY } from '../../app/needs';
 import { notify } from '../../app/notice';
+import { lacks } from '../../app/user';
 import type { Variables } from '../../form/values';
 import { readModel } from '../../pages/decisions/model';
 import { sampleFor } from '../../pages/decisions/sample';
@@ -69,7 +71,7 @@ export function DecisionRun({ editing, isShown }: PanelProps) {
           </select>
         </Field>
         <div class="actions">
-          <Button kind="primary" type="submit">
+          <Button kind="primary" type="submit" disabled={lacks(REPLAY)}>
             Evaluate
           </Button>
         </div>

@@ -1,5 +1,7 @@
 // How a run begins: its start event and variables.
+import { REPLAY } from '../../app/needs';
 import { notify } from '../../app/notice';
+import { lacks } from '../../app/user';
 import { explain } from '../../api/client';
 import type { Variables } from '../../form/values';
 import { Button } from '../../ui/Button';
@@ -67,10 +69,14 @@ export function StartForm({ editing, starts, start, variables, onChoose, onStart
           called.
         </p>
         <div class="actions">
-          <Button kind="primary" onClick={() => withTyped(onStart)}>
+          <Button kind="primary" disabled={lacks(REPLAY)} onClick={() => withTyped(onStart)}>
             Start
           </Button>
-          {start.form && <Button onClick={() => withTyped(openForm)}>Open start form</Button>}
+          {start.form && (
+            <Button disabled={lacks(REPLAY)} onClick={() => withTyped(openForm)}>
+              Open start form
+            </Button>
+          )}
         </div>
       </div>
     </form>
