@@ -60,7 +60,8 @@ export class Filling {
     signal.throwIfAborted();
     const masking = new Masking(schema, options.variables, options.masks);
     const additionalModules = [ownFields(hosts), entryFields, ...(masking.isEmpty ? [] : [maskedFields(masking)])];
-    const settings = { container, debounce: 50, additionalModules };
+    // With a delay, a text field that is left before the delay has passed validates its former value.
+    const settings = { container, debounce: false, additionalModules };
     const form = new Form({ ...settings, properties: { readOnly: options.readOnly } });
     signal.addEventListener('abort', () => form.destroy());
     const variables = masking.withoutMasked(options.variables);
@@ -124,7 +125,7 @@ export class Filling {
   /** What to send, or null if a field is invalid. Picked files go to `store`, for `tenantId` if it is given. */
   async submit(tenantId?: string, store: Store = upload): Promise<Submission | null> {
     const focused = document.activeElement;
-    // A field hands on what was typed last when it is left.
+    // A number or date field shows its error when it is left.
     if (focused instanceof HTMLElement && focused.matches('input, textarea') && this.#container.contains(focused))
       focused.blur();
     await this.#rest();

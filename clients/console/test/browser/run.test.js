@@ -13,7 +13,7 @@ const form = (id, ...components) => JSON.stringify({ id, type: 'default', schema
 const AMOUNT = form('amount', { id: 'a', type: 'number', key: 'amount', label: 'Amount' });
 const REVIEW = form(
   'review',
-  { id: 'a', type: 'text', text: 'The amount is {{amount}}. {{remark}}' },
+  { id: 'a', type: 'text', text: 'The amount is {{amount}}' },
   { id: 'b', type: 'textfield', key: 'remark', label: 'Remark', validate: { required: true } },
   { id: 'c', type: 'filepicker', key: 'offer', label: 'Offer' },
 );
@@ -133,8 +133,6 @@ describe('in skep dev', () => {
     await step(panel, 'Review order', 'Open form');
     await dialog.getByText('The amount is 250').waitFor();
     await dialog.getByLabel('Remark').fill('No: "fine"');
-    // form-js validates the former value if the field is left before it has reported the new one.
-    await dialog.getByText('The amount is 250. No').waitFor();
     await dialog
       .locator('input[type=file]')
       .setInputFiles({ name: 'offer.txt', mimeType: 'text/plain', buffer: Buffer.from('x') });
@@ -234,6 +232,24 @@ describe('on a cluster', () => {
     );
     await (await showPanel(page, 'Tests')).getByText('run skep dev in the folder of your models').waitFor();
     await expectMarked(page, 'active', []);
+  });
+
+  test('should accept a required field that is left right after typing', async () => {
+    const page = await skep.edit('order.bpmn', ORDER);
+    await step(await start(page, '{"amount": 500}'), 'Review order', 'Open form');
+
+    const isInvalid = await page.getByLabel('Remark').evaluate(async (input) => {
+      const nextTask = () => new Promise((resolve) => setTimeout(resolve));
+      input.focus();
+      input.value = 'Fine';
+      input.dispatchEvent(new Event('input', { bubbles: true }));
+      await nextTask();
+      input.blur();
+      await nextTask();
+      return input.closest('.fjs-has-errors') !== null;
+    });
+
+    assert.equal(isInvalid, false);
   });
 
   test('should evaluate a decision', async () => {
