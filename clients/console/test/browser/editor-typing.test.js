@@ -50,6 +50,17 @@ test('should keep what was typed just before the page is left', async () => {
   await draftWith(page, 'name="Pay out now"');
 });
 
+test('should not call a file saved while a label has typed text', async () => {
+  const page = await editCopy('labelled');
+  await hasStatus(page, 'Saved and deployed');
+
+  await typeInLabel(page, 'Later');
+
+  await page.locator('.editor-status').getByText('Unsaved changes').waitFor();
+  await page.keyboard.press('Escape');
+  await hasStatus(page, 'Saved and deployed');
+});
+
 test('should ask before a reload while a label is being typed', async () => {
   const page = await editCopy('reloaded');
   await typeInLabel(page, 'Later');

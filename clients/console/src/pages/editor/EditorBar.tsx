@@ -22,6 +22,7 @@ import { listing } from './folder';
 import { NewFile } from './NewFile';
 import { isInConflict } from './Notices';
 import { entryOf, Status } from './Status';
+import { hasTypedLabel } from './typing';
 import type { OpenFile } from './Workspace';
 
 const CONFLICT = 'The file was changed outside the editor. Choose first which version to keep.';
@@ -70,6 +71,7 @@ export function EditorBar({ open, files, others }: { open: OpenFile; files: Mode
   const { file, fault, current } = open;
   const { run, busy } = useCommand();
   const isStoring = useStore(unstored).get(file.id) === 'pending';
+  const isTyping = useStore(hasTypedLabel);
   useStore(listing);
 
   async function save() {
@@ -148,8 +150,8 @@ export function EditorBar({ open, files, others }: { open: OpenFile; files: Mode
         </>
       }
     >
-      <span class="editor-status" role="status" aria-busy={isStoring}>
-        <Status file={file} />
+      <span class="editor-status" role="status" aria-busy={isStoring || isTyping}>
+        <Status file={file} isTyping={isTyping} />
       </span>
     </PageHead>
   );

@@ -14,18 +14,18 @@ const OF_FOLDER: Record<Entry['status'], [string, StateKind]> = {
 /** The folder's own version of the file. */
 export const entryOf = (file: ModelFile) => file.folder && listing.get()?.models.find((one) => one.name === file.name);
 
-function statusOf(file: ModelFile): [string, StateKind] {
+function statusOf(file: ModelFile, hasChanges: boolean): [string, StateKind] {
   const entry = entryOf(file);
-  if (file.folder) return entry && !isChanged(file) ? OF_FOLDER[entry.status] : ['Unsaved changes', 'running'];
+  if (file.folder) return entry && !hasChanges ? OF_FOLDER[entry.status] : ['Unsaved changes', 'running'];
   if (!file.version) return ['Draft', 'running'];
-  return isChanged(file)
+  return hasChanges
     ? [`Draft based on version ${file.version.number}`, 'running']
     : [`Version ${file.version.number}`, 'ended'];
 }
 
-export function Status({ file }: { file: ModelFile }) {
+export function Status({ file, isTyping = false }: { file: ModelFile; isTyping?: boolean }) {
   useStore(listing);
-  const [text, kind] = statusOf(file);
+  const [text, kind] = statusOf(file, isTyping || isChanged(file));
   return <span class={`state ${kind}`}>{text}</span>;
 }
 

@@ -1,10 +1,13 @@
 // Text that is in a field of an editor, but not yet in the draft.
+import { store } from '../../app/store';
 
 /** Text fields report their value this long after the last key, at the latest. */
 const TYPING_MS = 400;
 
 /** The large editor of a property is outside the editor's element. */
 const FIELDS = '.editor-main, .bio-properties-panel-popup';
+
+const LABEL = '.djs-direct-editing-parent';
 
 let typedAt = -Infinity;
 
@@ -19,7 +22,22 @@ for (const type of ['input', 'keydown', 'paste', 'cut']) document.addEventListen
 const remainingMs = () => Math.max(0, typedAt + TYPING_MS - performance.now());
 
 /** A label on a diagram reports its text only when it is closed. */
-export const isTyping = () => remainingMs() > 0 || !!document.querySelector('.djs-direct-editing-parent');
+export const isTyping = () => remainingMs() > 0 || !!document.querySelector(LABEL);
+
+/** Whether a label has text that is not yet in the draft. */
+export const hasTypedLabel = store(false);
+
+document.addEventListener('input', ({ target }) => {
+  const label = target instanceof Element && target.closest(LABEL);
+  if (!label || hasTypedLabel.get()) return;
+  hasTypedLabel.set(true);
+  // The editors have no common event for a closed label, and write the draft a moment after it.
+  const timer = setInterval(() => {
+    if (label.isConnected) return;
+    clearInterval(timer);
+    hasTypedLabel.set(false);
+  }, TYPING_MS);
+}, true);
 
 /** Resolves when the draft has all that was typed. Most fields report at once, because they lose the focus. */
 export function finishTyping() {
