@@ -53,8 +53,7 @@ public record CommandLine(Task task, Role role, List<Path> configFiles, List<Str
         version, completion  Shows the version, or prints a completion script for bash and zsh
         help [NOUN] [VERB]   Shows the verbs of a noun, or the options of a command, like --help or -h
 
-      Options:
-        --config FILE        Configuration of a server. Clients take --address URL and --json instead
+      Servers take their configuration with --config FILE. Clients take --address URL and --json.
       """;
 
   private static final String RESTORE_HELP =

@@ -58,6 +58,23 @@ public final class CommandNames {
                   "Shows the number of instances and incidents over time")
               .formerly("throughput"),
           command(
+              "process list-rollouts",
+              "rollout.ListRollouts",
+              "Lists rollouts, and staged and rolled-back versions"),
+          command(
+              "process show-rollout",
+              "rollout.ShowRollout",
+              "Shows the rollout of a process, and compares two versions"),
+          command(
+              "process set-rollout",
+              "rollout.SetRollout",
+              "Gives a staged version a share of the new instances"),
+          command("process promote", "rollout.Promote", "Makes a newer version the default"),
+          command(
+              "process rollback",
+              "rollout.Rollback",
+              "Ends a rollout, or makes an earlier version the default"),
+          command(
                   "decision list",
                   "definition.Decisions",
                   "Lists decision evaluations with their matched rules, newest first")

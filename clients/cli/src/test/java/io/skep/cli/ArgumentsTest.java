@@ -63,6 +63,19 @@ class ArgumentsTest {
           import --from skep x --index-prefix z  | with --from elasticsearch
           export 1 --process p                   | not both
           export --state completed               | running instances
+          start a --version-tag=                 | Add a value for --version-tag
+          start a --version-tag b --process-version 1 | not both
+          process set-rollout a --version 2      | Add one of --percent
+          process set-rollout a --percent 101    | is not a percentage
+          process set-rollout a --guard 0.125    | at most two decimals
+          process set-rollout a --condition=     | Add a value for --condition
+          process set-rollout a --no-condition   | Add --percent
+          process set-rollout a --min-instances 5 | Add --guard
+          process set-rollout a --guard 1 --no-guard | not both
+          process set-rollout a --condition b --no-condition | not both
+          process show-rollout a --since monday  | option '--since': 'monday' is not a time
+          process promote a --and-migrate        | Add --yes to confirm the migration
+          process rollback a --dry-run           | Add --and-migrate
           """)
   void shouldSayWhatIsWrong(String line, String message) {
     String error = errorOf(line);

@@ -57,6 +57,8 @@ final class Grammar {
           "retry",
           "restart",
           "migrate",
+          "promote",
+          "rollback",
           "modify",
           "erase",
           "import",

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.api.Json;
 import io.skep.api.Search;
 import io.skep.api.model.ChangePreview;
-import io.skep.api.model.CreatedBatchOperation;
 import io.skep.api.model.FoundPage;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Keyboard;
@@ -182,12 +181,9 @@ public final class Confirmation implements Keyboard.User {
   ///
   /// @return its key if it was followed and succeeded, else `null`
   private @Nullable String follow(JsonNode begun, Server server, Output output) {
-    String key = new CreatedBatchOperation(begun).batchOperationKey();
-    output.progress(
-        "Started operation %s. It continues in the background: see 'skep operation show %s'"
-            .formatted(key, key));
+    var operation = Operation.started(begun, server, output);
     if (detach) output.tookJson(begun);
-    else new Operation(key, server, output).follow();
-    return detach ? null : key;
+    else operation.follow();
+    return detach ? null : operation.key();
   }
 }

@@ -66,6 +66,12 @@ public final class DryRunReport {
 
   static void ofBatch(BatchDryRun answer, Output output) {
     ofMatches(answer.matches(), answer.selectedCount(), output);
+    ofEffects(answer, output);
+    output.say("Nothing was changed.");
+  }
+
+  /// Prints the effects and rejections of a batch, without its instances.
+  public static void ofEffects(BatchDryRun answer, Output output) {
     output.say(
         "Of %s instances, %s would be changed. Of these, %s would complete, %s would terminate and %s would get an incident.",
         answer.selectedCount(),
@@ -87,7 +93,6 @@ public final class DryRunReport {
           refusal.count(), some(refusal), Table.whole(refusal.message()));
     if (answer.refusals().stream().anyMatch(refusal -> MappingHint.appliesTo(refusal.message())))
       output.warn(MappingHint.TEXT);
-    output.say("Nothing was changed.");
   }
 
   private static String some(BatchRefusal refusal) {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.api.Search;
 import io.skep.api.model.BatchOperation;
 import io.skep.api.model.BatchOperationItemPage;
+import io.skep.api.model.CreatedBatchOperation;
 import io.skep.cli.argument.TimeArguments;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
@@ -32,6 +33,21 @@ public final class Operation {
     this.output = output;
   }
 
+  /// Reports that an operation has begun, and returns it.
+  ///
+  /// @param begun the response to the request that began it
+  public static Operation started(JsonNode begun, Server server, Output output) {
+    String key = new CreatedBatchOperation(begun).batchOperationKey();
+    output.progress(
+        "Started operation %s. It continues in the background: see 'skep operation show %s'"
+            .formatted(key, key));
+    return new Operation(key, server, output);
+  }
+
+  String key() {
+    return key;
+  }
+
   BatchOperation read() {
     return new BatchOperation(server.get("/batch-operations/" + key));
   }
@@ -40,8 +56,15 @@ public final class Operation {
   ///
   /// @throws Problem unless it succeeded for all items
   void follow() {
+    follow(output::tookJson);
+  }
+
+  /// As [#follow()], for a command whose result has more than this operation.
+  ///
+  /// @param json gets the result in place of the output, if that is JSON
+  public void follow(Consumer<JsonNode> json) {
     BatchOperation batch = awaitEnd(output::progress);
-    show(batch);
+    show(batch, json);
     if (batch.operationsTotalCount() == 0 && batch.state().equals("COMPLETED"))
       output.none("The operation had no matching items");
     requireSuccess(batch, "");
@@ -101,6 +124,10 @@ public final class Operation {
 
   /// Shows it with the first of its items that have failed.
   void show(BatchOperation batch) {
+    show(batch, output::tookJson);
+  }
+
+  private void show(BatchOperation batch, Consumer<JsonNode> json) {
     long failed = batch.operationsFailedCount();
     var items =
         new Search("batch-operation-items")
@@ -108,7 +135,7 @@ public final class Operation {
             .where("state", "FAILED");
     if (output.isJson()) {
       ObjectNode all = batch.json().deepCopy();
-      output.tookJson(
+      json.accept(
           all.<JsonNode>set("failedItems", failed == 0 ? all.arrayNode() : items.all(server)));
       return;
     }

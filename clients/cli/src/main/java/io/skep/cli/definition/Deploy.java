@@ -10,6 +10,7 @@ import io.skep.cli.connection.ChangingServer;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
 import io.skep.cli.output.Table;
+import io.skep.cli.rollout.Staging;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
@@ -33,6 +35,12 @@ public final class Deploy implements Runnable {
       description = "Files, or directories with .bpmn, .dmn and .form files")
   private List<Path> files;
 
+  @Option(
+      names = "--staged",
+      description =
+          "Create versions that get no instances until you roll them out or promote them; see 'skep process set-rollout'")
+  private boolean isStaged;
+
   @Mixin private Tenant tenant;
   @Mixin private ChangingServer server;
   @Mixin private Output output;
@@ -41,6 +49,7 @@ public final class Deploy implements Runnable {
   public void run() {
     var upload = new Multipart();
     upload.text("tenantId", tenant.id());
+    if (isStaged) upload.text("staged", "true");
     List<Path> all = all();
     for (Path file : all) {
       try {
@@ -49,10 +58,16 @@ public final class Deploy implements Runnable {
         throw new Problem.Misuse("Cannot read '%s': %s".formatted(file, ClientException.reason(e)));
       }
     }
+    var staging = new Staging(server, output);
+    if (isStaged) staging.requireSupport();
     var answer = send(upload, all);
-    if (output.tookJson(answer)) return;
+    if (!output.tookJson(answer)) print(answer);
+    if (isStaged) staging.report(answer);
+  }
+
+  private void print(Deployment answer) {
     var table = new Table("DEPLOYED", "VERSION", "KEY", "");
-    for (var one : answer.deployments()) addRow(table, one, answer.unchangedKeys());
+    for (var one : answer.deployments()) addRow(table, one, answer);
     output.table(table);
     for (var warning : answer.warnings())
       output.warn(
@@ -77,14 +92,16 @@ public final class Deploy implements Runnable {
     }
   }
 
-  private static void addRow(Table table, Deployed one, List<String> unchanged) {
+  private static void addRow(Table table, Deployed one, Deployment answer) {
+    List<String> unchanged = answer.unchangedKeys();
+    String mark = answer.isStaged() ? "staged" : "";
     var process = one.processDefinition();
     var decision = one.decisionDefinition();
     var form = one.form();
     var file = one.resource();
     Row row =
         (id, version, key) ->
-            table.row(id, version, key, unchanged.contains(key) ? "unchanged" : "");
+            table.row(id, version, key, unchanged.contains(key) ? "unchanged" : mark);
     if (one.hasProcessDefinition())
       row.add(
           process.processDefinitionId(),

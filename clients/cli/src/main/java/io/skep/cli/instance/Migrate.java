@@ -1,8 +1,6 @@
 package io.skep.cli.instance;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.skep.api.Json;
 import io.skep.api.ProblemCode;
 import io.skep.api.Search;
 import io.skep.api.model.ProcessDefinition;
@@ -16,8 +14,6 @@ import io.skep.cli.output.Problem;
 import io.skep.cli.output.Table;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -68,11 +64,12 @@ public final class Migrate implements Runnable {
             : new Model(new ProcessInstance(server.get("/process-instances/" + change.key())));
     ProcessDefinition target =
         definition(toProcess == null ? source.id() : toProcess, toVersion, source.tenant());
-    Set<String> inTarget = elementsOf(new Model(target));
-    for (String id : elementsOf(source))
-      if (inTarget.contains(id) && !mappings.containsValue(id)) mappings.putIfAbsent(id, id);
-
-    ObjectNode plan = plan(target, mappings);
+    ObjectNode plan =
+        MigrationPlan.of(
+            new MigrationPlan.Version(source.key(), source.id()),
+            new MigrationPlan.Version(target.processDefinitionKey(), target.processDefinitionId()),
+            mappings,
+            server);
     String how =
         " to %s, version %s"
             .formatted(Table.printable(target.processDefinitionId()), target.version());
@@ -103,10 +100,6 @@ public final class Migrate implements Runnable {
             .formatted(version == null ? "" : "version " + version + " of ", id));
   }
 
-  private Set<String> elementsOf(Model model) {
-    return MappableElements.of(server, model.key(), model.id());
-  }
-
   /// A version of a process.
   private record Model(String key, String id, String tenant) {
     Model(ProcessDefinition version) {
@@ -116,17 +109,5 @@ public final class Migrate implements Runnable {
     Model(ProcessInstance instance) {
       this(instance.processDefinitionKey(), instance.processDefinitionId(), instance.tenantId());
     }
-  }
-
-  private static ObjectNode plan(ProcessDefinition target, Map<String, String> mappings) {
-    ObjectNode plan = Json.object();
-    plan.put("targetProcessDefinitionKey", target.processDefinitionKey());
-    ArrayNode instructions = plan.putArray("mappingInstructions");
-    mappings.forEach(
-        (from, to) -> {
-          if (!to.isEmpty())
-            instructions.addObject().put("sourceElementId", from).put("targetElementId", to);
-        });
-    return plan;
   }
 }

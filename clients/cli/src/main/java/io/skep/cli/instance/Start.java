@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.api.Json;
 import io.skep.api.Search;
 import io.skep.api.model.CreatedProcessInstance;
+import io.skep.cli.argument.InstanceFilter;
 import io.skep.cli.argument.Tenant;
 import io.skep.cli.argument.TimeSpans;
 import io.skep.cli.argument.Values;
@@ -39,8 +40,15 @@ public final class Start implements Runnable {
   @Option(
       names = "--process-version",
       paramLabel = "N",
-      description = "Process version (default: the latest)")
+      description = "Process version (default: the default version, or that of a rollout)")
   private int version = -1;
+
+  @Option(
+      names = "--version-tag",
+      paramLabel = "TAG",
+      description =
+          "Use the newest version with this version tag; a staged or rolled-back one only if no other has it")
+  private @Nullable String versionTag;
 
   @Option(
       names = "--wait",
@@ -74,9 +82,13 @@ public final class Start implements Runnable {
   public void run() {
     if (version < 1 && version != -1)
       throw new Problem.Misuse("Use a version of 1 or higher, not " + version);
+    if (version > 0 && versionTag != null)
+      throw new Problem.Misuse("Use either --process-version or --version-tag, not both");
     var body = Json.object();
     body.put("processDefinitionId", process);
     if (version > 0) body.put("processDefinitionVersion", version);
+    if (versionTag != null)
+      body.put("processDefinitionVersionTag", InstanceFilter.filled("--version-tag", versionTag));
     body.put("tenantId", tenant.id());
     body.set("variables", variables.read());
     if (businessId != null && businessId.isBlank())

@@ -21,8 +21,12 @@ public interface Keyboard {
   ///
   /// @throws Problem unless the answer is yes
   default void confirm(String question) {
-    if (!ask(Controls.shown(question) + "? [y/N] ").strip().matches("(?i)y|yes"))
-      throw new Problem("Nothing was changed");
+    if (!agrees(question)) throw new Problem("Nothing was changed");
+  }
+
+  /// Asks a question, which has no question mark yet, and returns whether the answer is yes.
+  default boolean agrees(String question) {
+    return ask(Controls.shown(question) + "? [y/N] ").strip().matches("(?i)y|yes");
   }
 
   /// Returns the keyboard of this process.

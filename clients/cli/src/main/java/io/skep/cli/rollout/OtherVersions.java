@@ -1,0 +1,79 @@
+package io.skep.cli.rollout;
+
+import static java.util.stream.Collectors.joining;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.api.Json;
+import io.skep.api.model.VersionStatistics;
+import io.skep.api.model.VersionStatisticsPage;
+import io.skep.cli.batch.Operation;
+import io.skep.cli.connection.Server;
+import io.skep.cli.output.Output;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/// The versions that a promotion or rollback leaves, and that still have running instances.
+///
+/// @param target the new default version
+/// @param versions newest first
+record OtherVersions(
+    ProcessName process, Direction direction, int target, List<VersionStatistics> versions) {
+  private static final String PATH = "/process-definitions/statistics/process-instances-by-version";
+  private static final int PAGE = 1_000;
+
+  static OtherVersions read(ProcessName process, Direction direction, int target, Server server) {
+    var all = new ArrayList<VersionStatistics>();
+    ObjectNode body = Json.object().set("filter", process.filter());
+    List<VersionStatistics> page;
+    do {
+      body.putObject("page").put("from", all.size()).put("limit", PAGE);
+      page = new VersionStatisticsPage(server.post(PATH, body)).items();
+      all.addAll(page);
+    } while (page.size() == PAGE);
+    all.removeIf(each -> !direction.leaves(each.processDefinitionVersion(), target));
+    all.sort(Comparator.comparingInt(VersionStatistics::processDefinitionVersion).reversed());
+    return new OtherVersions(process, direction, target, List.copyOf(all));
+  }
+
+  /// Prints how many instances run in each version, and the commands that migrate them.
+  void offerMigration(Output output) {
+    if (versions.isEmpty()) {
+      output.progress(
+          "No instances are running in %s versions"
+              .formatted(direction == Direction.PROMOTION ? "earlier" : "later"));
+      return;
+    }
+    for (VersionStatistics each : versions) output.progress(describe(each));
+    output.progress("To migrate them (add --dry-run for a preview):");
+    output.progress(migrateCommands());
+    adviseRetry(output);
+  }
+
+  static String describe(VersionStatistics version) {
+    long withIncidents = version.activeInstancesWithIncidentCount();
+    long running = withIncidents + version.activeInstancesWithoutIncidentCount();
+    return "Version %d has %s%s"
+        .formatted(
+            version.processDefinitionVersion(),
+            Operation.counted(running, "running instance"),
+            withIncidents == 0 ? "" : ", %,d with incidents".formatted(withIncidents));
+  }
+
+  /// One indented line for each version.
+  String migrateCommands() {
+    return versions.stream()
+        .map(
+            each ->
+                "--version %d --to-version %d".formatted(each.processDefinitionVersion(), target))
+        .map(options -> "  " + process.command("instance migrate --process", options))
+        .collect(joining("\n"));
+  }
+
+  /// Names the command that retries the incidents, if the instances had any.
+  void adviseRetry(Output output) {
+    if (versions.stream().allMatch(each -> each.activeInstancesWithIncidentCount() == 0)) return;
+    output.progress("Migrated instances keep their incidents. To retry them:");
+    output.progress("  " + process.command("incident retry --process", "--version " + target));
+  }
+}
