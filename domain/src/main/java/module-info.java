@@ -41,6 +41,7 @@ module io.skep.domain {
   exports io.skep.domain.engine.process.condition;
   exports io.skep.domain.engine.process.decision;
   exports io.skep.domain.engine.process.deployment;
+  exports io.skep.domain.engine.process.deployment.rollout;
   exports io.skep.domain.engine.process.element;
   exports io.skep.domain.engine.process.element.adhoc;
   exports io.skep.domain.engine.process.element.container;

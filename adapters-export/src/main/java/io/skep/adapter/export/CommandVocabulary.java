@@ -139,14 +139,17 @@ final class CommandVocabulary {
     }
   }
 
-  /// What only the engine keeps of an instance, and the business id of a message that has none.
+  /// What only the engine keeps of an instance, and an empty business ID or version tag.
   private static boolean isLeftOut(Object record, Component component) {
     if (record instanceof InstanceDetails)
       return component.name.equals("assignedAfterKey") || component.name.equals("isCounted");
     // Like any note, the reason is personal data that an erasure could not reach in an exporter.
     if (record instanceof CancelProcessInstance) return component.name.equals("reason");
     if (record instanceof EventDelivery && component.name.equals("slot")) return true;
-    return component.name.equals("businessId") && component.valueIn(record).equals("");
+    boolean isOptional =
+        component.name.equals("businessId")
+            || (record instanceof CreateProcessInstance && component.name.equals("versionTag"));
+    return isOptional && component.valueIn(record).equals("");
   }
 
   /// The protocol's milliseconds do not say so.

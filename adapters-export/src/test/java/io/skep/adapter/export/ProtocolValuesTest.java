@@ -2,6 +2,7 @@ package io.skep.adapter.export;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.camunda.zeebe.protocol.record.intent.ProcessInstanceIntent;
@@ -145,6 +146,15 @@ class ProtocolValuesTest {
     assertEquals("order", value.getBpmnProcessId());
     assertEquals("first", value.getStartInstructions().getFirst().getElementId());
     assertEquals("last", value.getRuntimeInstructions().getFirst().getAfterElementId());
+  }
+
+  @Test
+  void shouldWriteAVersionTagOnlyIfACreationHasOne() {
+    var create = new CreateProcessInstance("order", -1, -1, JsonObject.empty(), null, "t");
+
+    for (var untagged : List.of(create, create.with(List.of("first"), null)))
+      assertFalse(exported(untagged).toJson().contains("versionTag"));
+    assertTrue(exported(create.tagged("v2")).toJson().contains("\"versionTag\":\"v2\""));
   }
 
   @Test

@@ -45,6 +45,7 @@ import io.skep.domain.engine.operation.modification.ModificationCommand.ModifyPr
 import io.skep.domain.engine.process.decision.DecisionCommand.EvaluateDecision;
 import io.skep.domain.engine.process.deployment.DeploymentCommand.DeleteResource;
 import io.skep.domain.engine.process.deployment.DeploymentCommand.DeployResources;
+import io.skep.domain.engine.process.deployment.rollout.RolloutCommand.PromoteVersion;
 import io.skep.domain.engine.process.incident.IncidentCommand.ResolveIncident;
 import io.skep.domain.engine.process.instance.InstanceCommand.CancelProcessInstance;
 import io.skep.domain.engine.process.instance.SuspensionCommand.ResumeProcessInstance;
@@ -327,6 +328,21 @@ class AuditLogTest {
             "RESOURCE DELETE rules.dmn",
             "DECISION DELETE pick"),
         told("entityDescription"));
+  }
+
+  @Test
+  void shouldLogThatADeploymentIsStagedAndItsPromotion() {
+    // given
+    var file = engine.file("a.bpmn", ModelBuilder.process("a").start("start").build());
+
+    // when
+    ada(new DeployResources(List.of(file), TENANT, true));
+    ada(new PromoteVersion(TENANT, "a", 0, 0));
+
+    // then
+    assertEquals(
+        List.of("RESOURCE CREATE a.bpmn (staged) a", "RESOURCE UPDATE promotion: version 1 a"),
+        told("entityDescription", "processDefinitionId"));
   }
 
   @Test

@@ -7,12 +7,16 @@ import io.skep.domain.engine.process.element.model.ProcessModel;
 import io.skep.domain.expression.Expression;
 import io.skep.domain.expression.FakeExpression;
 import io.skep.domain.expression.ProcessReader;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
 /// Files that hold models: their content is a number by which the models are found.
 public final class FakeResources implements ProcessReader {
+  /// A file that every instance of this class reads as the process `sample`.
+  static final Resource SAMPLE = new Resource("sample.bpmn", "sample".getBytes(UTF_8));
+
   private final Map<String, Reading> byContent = new LinkedHashMap<>();
 
   /// A file that differs from all others.
@@ -45,9 +49,11 @@ public final class FakeResources implements ProcessReader {
     return new Resource(name, "gibberish".getBytes(UTF_8));
   }
 
-  /// `=steps N` takes that many steps, and gives N.
+  /// `=steps N` takes that many steps, and gives N. `=variable NAME` gives that variable.
   @Override
   public Expression readExpression(String text) {
+    if (text.startsWith("=variable "))
+      return FakeExpression.variable(text.substring("=variable ".length()));
     if (!text.startsWith("=steps ")) return ProcessReader.super.readExpression(text);
     long steps = Long.parseLong(text.substring("=steps ".length()));
     return FakeExpression.of(
@@ -60,6 +66,9 @@ public final class FakeResources implements ProcessReader {
 
   @Override
   public Reading read(String resourceName, byte[] content) {
+    if (Arrays.equals(content, SAMPLE.content()))
+      return new Readable(
+          List.of(ModelBuilder.process("sample").start("start").build()), List.of(), 1);
     return byContent.getOrDefault(new String(content, UTF_8), new Unreadable("no model"));
   }
 }

@@ -21,6 +21,7 @@ import io.skep.domain.engine.process.usertask.listener.GlobalListener;
 import io.skep.domain.engine.process.usertask.listener.GlobalListenerCommand.CreateGlobalListener;
 import io.skep.domain.engine.process.usertask.listener.ListenerSource;
 import io.skep.domain.engine.process.usertask.listener.TaskStep;
+import io.skep.domain.engine.process.deployment.DeploymentCommand.DeployResources;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -63,6 +64,12 @@ public record SettingSample(
               "group-names", new ConfigureGroupNames(false), Reach.CLUSTER, Purge.KEEPS, null),
           new SettingSample(
               "identity", new BackupCommand.IdentifyCluster(), Reach.ADDED, Purge.KEEPS, null),
+          new SettingSample(
+              "rollouts",
+              new DeployResources(List.of(FakeResources.SAMPLE), TENANT, true),
+              Reach.CLUSTER,
+              Purge.RESETS,
+              need(ResourceType.RESOURCE, PermissionType.CREATE, "*")),
           new SettingSample(
               "slots", new SlotCommand.MoveSlots(2), Reach.CLUSTER, Purge.KEEPS, null));
 

@@ -40,10 +40,15 @@ record AuditItems(Batch batch) {
     switch (event.context()) {
       case Context.None _ -> setUnknown(row, attempt);
       case Context.InInstance in -> setInstance(row, act, in);
-      case Context.OfProcess(DeployedProcess process, long deploymentKey) ->
-          setProcess(row, process)
-              .set(AuditLogFields.DEPLOYMENT_KEY, deploymentKey)
-              .set(AuditLogFields.ENTITY_DESCRIPTION, process.resource().name());
+      case Context.OfProcess(DeployedProcess process, long deploymentKey) -> {
+        // A deployment's entry has a description only if it is staged.
+        boolean isStaged = act.verb() == Verb.CREATE && !act.description().isEmpty();
+        setProcess(row, process)
+            .set(AuditLogFields.DEPLOYMENT_KEY, deploymentKey)
+            .set(
+                AuditLogFields.ENTITY_DESCRIPTION,
+                process.resource().name() + (isStaged ? " (" + act.description() + ")" : ""));
+      }
       case Context.OfSetting(String tenantId, String processId) -> {
         row.set(AuditLogFields.TENANT_ID, tenantId);
         if (!processId.isEmpty()) row.set(AuditLogFields.PROCESS_DEFINITION_ID, processId);

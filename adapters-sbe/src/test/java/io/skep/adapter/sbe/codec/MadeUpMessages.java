@@ -14,6 +14,7 @@ import io.skep.domain.engine.kernel.outbox.OutboxCommand.ReceiveMessages;
 import io.skep.domain.engine.kernel.permission.OnlyProcesses;
 import io.skep.domain.engine.operation.batch.BatchWork;
 import io.skep.domain.engine.process.deployment.DeployedProcess;
+import io.skep.domain.engine.process.deployment.DeploymentCommand.DeployResources;
 import io.skep.domain.engine.process.evaluation.EvaluationCommand.EvaluateExpression;
 import io.skep.domain.engine.process.incident.IncidentCommand.ResolveIncident;
 import io.skep.domain.engine.process.instance.InstanceCommand.CancelProcessInstance;
@@ -175,6 +176,8 @@ public final class MadeUpMessages {
     if (kind == ResolveIncident.class) components = Arrays.copyOf(components, 1);
     // With a reason it goes by name: PinnedMessagesTest has it.
     if (kind == CancelProcessInstance.class) components = Arrays.copyOf(components, 1);
+    // A staged one goes by name: PinnedMessagesTest has it.
+    if (kind == DeployResources.class) components = Arrays.copyOf(components, 2);
     // With a code it has a later version: RejectionCodecTest has it.
     if (kind == Rejection.class) components = Arrays.copyOf(components, 2);
     // Limited ones go by name: NamedCodecTest has them.

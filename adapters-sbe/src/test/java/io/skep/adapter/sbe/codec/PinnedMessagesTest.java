@@ -14,6 +14,8 @@ import io.skep.domain.engine.Answer.JobsActivated;
 import io.skep.domain.engine.Answer.ResourcesDeployed;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.operation.batch.BatchCommand.CreateBatch;
+import io.skep.domain.engine.process.deployment.DeploymentCommand.DeployResources;
+import io.skep.domain.engine.process.deployment.Resource;
 import io.skep.domain.engine.process.instance.InstanceCommand.CancelProcessInstance;
 import io.skep.domain.engine.process.instance.InstanceCommand.CreateProcessInstance;
 import io.skep.domain.engine.process.job.JobCommand.Activation;
@@ -354,6 +356,27 @@ class PinnedMessagesTest {
 
     assertPinned("CancelProcessInstance@reason", bytes);
     assertEquals(cancel, codec.decode(bytes));
+  }
+
+  @Test
+  void shouldWriteAndReadAStagedDeploymentAsEver() {
+    var stage = new DeployResources(List.of(new Resource("a", new byte[] {1})), "t", true);
+
+    byte[] bytes = codec.encode(stage);
+
+    assertPinned("DeployResources@staged", bytes);
+    assertEquals(describe(stage), describe(codec.decode(bytes)));
+  }
+
+  @Test
+  void shouldWriteAndReadACreationWithAVersionTagAsEver() {
+    var variables = JsonObject.parse("{\"v\":4}".getBytes(UTF_8));
+    var create = new CreateProcessInstance("p", -1, 0, variables, null, "t").tagged("v");
+
+    byte[] bytes = codec.encode(create);
+
+    assertPinned("CreateProcessInstance@tag", bytes);
+    assertEquals(create, codec.decode(bytes));
   }
 
   /// Members of release 0.4 exchange backups without their clusters.

@@ -64,7 +64,11 @@ public final class Recoveries {
       case ReportRecovery report -> {
         if (report.recoveryId() == mark.id()) collect(report, mark, turn);
       }
-      case AdoptSetting(SettingValue setting) -> SettingRepairs.adopt(setting, turn);
+      case AdoptSetting(SettingValue setting) -> {
+        if (!isCoordinator(turn)) SettingRepairs.adopt(setting, turn);
+        else if (mark.stage() == Stage.EXCHANGING)
+          SettingRepairs.withholdLost(setting, mark.keysUpTo(), turn);
+      }
       case BeginRepair(long id) -> {
         if (id == mark.id()) beginRepair(mark, turn);
       }
@@ -128,7 +132,7 @@ public final class Recoveries {
   private static void report(RecoveryMark mark, Turn turn) {
     State state = turn.state();
     // Otherwise a staged version would be the default there until the settings are chosen.
-    if (!Rollouts.of(state).isEmpty() && requireNonNull(mark.peer(COORDINATOR)).surplus() > 0)
+    if (!Rollouts.of(state).isEmpty())
       Mail.send(COORDINATOR, new AdoptSetting(SettingValue.in(state, Rollouts.SETTING)), turn);
     DefinitionRepairs.send(
         DefinitionRepairs.keys(mark.keysUpTo(), Long.MAX_VALUE, Integer.MAX_VALUE, state),

@@ -50,7 +50,8 @@ public sealed interface RecoveryCommand extends Command {
   record ReportRecovery(long recoveryId, int partitionId, long surplus, List<SettingValue> settings)
       implements RecoveryCommand {}
 
-  /// From partition 1: the value that a setting has from now on.
+  /// From partition 1: the value that a setting has from now on. To partition 1: the sender's
+  /// withheld versions, ahead of the definitions that partition 1 has lost.
   record AdoptSetting(SettingValue setting) implements RecoveryCommand {}
 
   /// From partition 1: all partitions have the same definitions and settings.

@@ -8,6 +8,8 @@ import io.skep.domain.engine.admin.setting.SettingCommand;
 import io.skep.domain.engine.kernel.setting.ClusterSetting;
 import io.skep.domain.engine.kernel.setting.SettingRecovery;
 import io.skep.domain.engine.kernel.setting.SettingRecovery.Source;
+import io.skep.domain.engine.process.deployment.Withholding;
+import io.skep.domain.engine.process.deployment.rollout.Rollouts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -51,6 +53,14 @@ final class SettingRepairs {
     BiConsumer<T, Turn> adoption = setting.recovery().adoption();
     if (adoption != null) adoption.accept(value.as(setting), turn);
     else turn.then(new SettingCommand.DistributeSetting(value.id(), value.value()));
+  }
+
+  /// Has partition 1 withhold those of its lost versions that another partition withholds. The
+  /// partitions report in any order, so none of their values replaces its own yet.
+  static void withholdLost(SettingValue reported, long keysUpTo, Turn turn) {
+    Rollouts own = Rollouts.of(turn.state());
+    Rollouts next = Withholding.withLost(own, reported.as(Rollouts.SETTING), keysUpTo);
+    if (!next.equals(own)) adopt(SettingValue.of(Rollouts.SETTING, next), turn);
   }
 
   /// Whether a command is about a setting whose value a recovery may still replace.

@@ -27,7 +27,9 @@ final class GuardChecks {
 
   static void note(ReportRolloutFigures report, Turn turn) {
     if (processOf(report.rolloutId(), turn) == null) return;
-    RolloutCounts.of(turn.state()).save(report, turn);
+    // The partition's own report may have waited in the backlog, and its tally is always current.
+    if (report.partitionId() != turn.state().partitionId())
+      RolloutCounts.of(turn.state()).with(report).save(turn);
     check(report.rolloutId(), turn);
   }
 
@@ -40,7 +42,8 @@ final class GuardChecks {
     if (!guard.isExceededBy(figures)) return;
     Rollout stopped = rollout.stopped(new Rollout.GuardStop(turn.machineMs(), figures));
     RolloutChanges.publish(RolloutChanges.with(process.with(stopped), turn), turn);
-    if (!Subject.RESOURCE.isIn(rollout.audited())) return;
+    // Also for the rollout of an application, whose own deployments are not recorded by default.
+    if (rollout.audited() == 0) return;
     Act act =
         Act.on(Subject.RESOURCE, Verb.UPDATE, process.bpmnProcessId())
             .described(

@@ -155,7 +155,7 @@ public final class ProcessTable implements Journal.Undoable, IndexedTable {
     return key == 0 ? null : ofInstance(key);
   }
 
-  /// The newest version with a tag, or `null` if there is none.
+  /// The newest version with a tag, preferring those that are not withheld; `null` if none has it.
   public ProcessDefinition tagged(String bpmnProcessId, String tag, String tenantId) {
     long key = versions.of(Tenants.qualify(bpmnProcessId, tenantId), Binding.taggedWith(tag), 0, this::isWithheld);
     return key == 0 ? null : ofInstance(key);
@@ -167,6 +167,9 @@ public final class ProcessTable implements Journal.Undoable, IndexedTable {
   public ProcessDefinition bound(String bpmnProcessId, Binding binding, ProcessDefinition caller) {
     String name = Tenants.qualify(bpmnProcessId, caller.tenantId());
     long key = versions.of(name, binding, caller.deploymentKey(), this::isWithheld);
+    // A new process that was staged together with its caller has no default version yet.
+    if (key == 0 && binding.kind() == Binding.Kind.LATEST)
+      key = versions.of(name, Binding.DEPLOYMENT, caller.deploymentKey(), this::isWithheld);
     return key == 0 ? null : ofInstance(key);
   }
 

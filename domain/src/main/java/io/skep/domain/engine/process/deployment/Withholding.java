@@ -71,6 +71,24 @@ public final class Withholding {
     return new Rollouts(processes, deployments);
   }
 
+  /// A value with the entries of another one that belong to deployments after a key.
+  public static Rollouts withLost(Rollouts own, Rollouts other, long afterKey) {
+    var processes = new ArrayList<>(own.processes());
+    for (ProcessRelease reported : other.processes()) {
+      ProcessRelease process = own.process(reported.bpmnProcessId(), reported.tenantId());
+      var withheld = new ArrayList<>(process.withheld());
+      for (WithheldVersion each : reported.withheld())
+        if (each.deploymentKey() > afterKey
+            && process.find(each.version(), each.deploymentKey()) == null) withheld.add(each);
+      withheld.sort(Comparator.comparingInt(WithheldVersion::version));
+      processes.add(process.withholding(List.copyOf(withheld)));
+    }
+    var deployments = new ArrayList<>(own.deployments());
+    for (WithheldDeployment each : other.deployments())
+      if (each.key() > afterKey) deployments.add(each);
+    return new Rollouts(processes, deployments);
+  }
+
   /// The keys of the deployments that have a process version which is not withheld.
   private static Set<Long> releasedDeployments(Rollouts rollouts, State state) {
     var keys = new HashSet<Long>();

@@ -27,7 +27,7 @@ final class StartPauses {
     String id = command.bpmnProcessId();
     String tenantId = command.tenantId();
     StartTimerTable table = turn.state().startTimers();
-    boolean isDeployed = turn.state().processes().latest(id, tenantId) != null;
+    boolean isDeployed = turn.state().processes().newest(id, tenantId) != null;
     if (!isDeployed && (id.isBlank() || id.length() > LONGEST_ID || id.contains("\0"))) {
       turn.reject(
           Reason.INVALID_ARGUMENT,

@@ -67,6 +67,9 @@ import io.skep.domain.engine.process.deployment.DeployedResource;
 import io.skep.domain.engine.process.deployment.DeploymentCommand.DeleteResource;
 import io.skep.domain.engine.process.deployment.DeploymentCommand.DeployResources;
 import io.skep.domain.engine.process.deployment.Resource;
+import io.skep.domain.engine.process.deployment.rollout.RolloutCommand.PromoteVersion;
+import io.skep.domain.engine.process.deployment.rollout.RolloutCommand.RollBackToVersion;
+import io.skep.domain.engine.process.deployment.rollout.RolloutCommand.RollOutVersion;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.PartKind;
 import io.skep.domain.engine.process.element.adhoc.AdHocCommand.ActivateActivities;
@@ -141,6 +144,12 @@ class CommandPermissionsTest {
     var cases = new ArrayList<>(ofInstances());
     cases.addAll(ofResources());
     cases.addAll(ofTimers());
+    for (Command release :
+        List.of(
+            new RollOutVersion(TENANT, "sample", 0, 0, 500, "", false, null, false),
+            new PromoteVersion(TENANT, "sample", 0, 0),
+            new RollBackToVersion(TENANT, "sample", 1, 0)))
+      cases.add(of(release, ResourceType.RESOURCE, PermissionType.CREATE, "*"));
     for (SettingSample sample : SettingSample.ALL)
       if (sample.need() instanceof Need(List<Permit> permits, String resourceId))
         cases.add(new Case(sample.change(), permits.getFirst(), resourceId));
@@ -185,6 +194,7 @@ class CommandPermissionsTest {
     for (Command create :
         List.of(
             createCommand("order", "{}"),
+            createCommand("order", "{}").tagged("stable"),
             new CreateProcessInstance("", -1, definition, NONE, null, TENANT),
             new CreateProcessInstance(
                 "", -1, definition, NONE, new ResultRequest(List.of()), TENANT)))

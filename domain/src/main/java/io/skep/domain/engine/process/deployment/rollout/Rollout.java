@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// @param condition a FEEL expression that begins with `=`; empty if there is none
 /// @param guard `null` if there is none
 /// @param startedAtMs epoch milliseconds, by the leader's clock
-/// @param audited the subjects that the audit log recorded at the last change
+/// @param audited the subjects that the audit log recorded at the last change; 0 if it was off
 /// @param stop `null` unless the guard has rolled the candidate back
 public record Rollout(
     long id,
@@ -30,7 +30,7 @@ public record Rollout(
   /// The share that means all instances.
   public static final int ALL = 10_000;
 
-  /// When and why the guard has rolled back. It stays until somebody confirms the rollback or
+  /// When and why the guard has rolled back. It stays until an operator confirms the rollback or
   /// releases another version.
   ///
   /// @param atMs epoch milliseconds, by the leader's clock

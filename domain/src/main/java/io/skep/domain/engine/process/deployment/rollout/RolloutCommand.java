@@ -85,7 +85,7 @@ public sealed interface RolloutCommand extends Command {
     }
   }
 
-  /// Tells partition 1 the totals of one partition.
+  /// Reports the totals of one partition to partition 1, which then checks the guard.
   record ReportRolloutFigures(long rolloutId, int partitionId, RolloutFigures figures)
       implements RolloutCommand {
     private static final CommandKind KIND =
@@ -97,7 +97,7 @@ public sealed interface RolloutCommand extends Command {
     }
   }
 
-  /// Whoever may deploy decides the default version anyway. These commands are accepted under
+  /// A caller who may deploy decides the default version anyway. These commands are accepted under
   /// overload, which a faulty version may be causing.
   private static CommandKind ofClients(String action) {
     return CommandKind.<ChangeRelease>to(

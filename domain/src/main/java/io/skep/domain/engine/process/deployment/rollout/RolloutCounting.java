@@ -16,18 +16,20 @@ public final class RolloutCounting {
 
   private RolloutCounting() {}
 
-  /// Counts a process instance that was just created, however its version was chosen.
+  /// Counts a process instance that has just started, however its version was chosen.
   public static void started(long processInstanceKey, Turn turn) {
     Rollouts rollouts = Rollouts.of(turn.state());
     if (!rollouts.hasRunning()) return;
-    long definitionKey = turn.state().elements().get(processInstanceKey).definition().key();
+    ElementInstance instance = turn.state().elements().get(processInstanceKey);
+    long definitionKey = instance.definition().key();
     Rollout rollout = rollouts.runningFor(definitionKey);
-    if (rollout == null) return;
+    // An event sub-process starts in the same way as a process.
+    if (rollout == null || instance.scopeKey() != 0) return;
     RolloutCounts counts = RolloutCounts.of(turn.state());
     Tally tally = counts.tally(rollout.id());
     boolean isCandidate = definitionKey == rollout.candidateKey();
     RolloutFigures figures = tally.figures().plus(new RolloutFigures(isCandidate ? 1 : 0, 0));
-    counts.save(new Tally(rollout.id(), tally.starts() + 1, figures), turn);
+    counts.with(new Tally(rollout.id(), tally.starts() + 1, figures)).save(turn);
     if (!isCandidate) return;
     turn.append(new RolloutMarked(processInstanceKey, rollout.id()));
     RolloutGuard guard = rollout.guard();
@@ -56,7 +58,7 @@ public final class RolloutCounting {
     RolloutCounts counts = RolloutCounts.of(turn.state());
     Tally tally = counts.tally(rollout.id());
     RolloutFigures figures = tally.figures().plus(new RolloutFigures(0, 1));
-    counts.save(new Tally(rollout.id(), tally.starts(), figures), turn);
+    counts.with(new Tally(rollout.id(), tally.starts(), figures)).save(turn);
     if (rollout.guard() != null || isReported(figures.withIncidents()))
       report(rollout, figures, turn);
   }

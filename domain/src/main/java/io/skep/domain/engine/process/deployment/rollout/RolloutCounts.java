@@ -12,7 +12,7 @@ import java.util.List;
 
 /// What a partition has counted for the rollouts.
 ///
-/// @param reports the latest one of each partition for each rollout; empty except on partition 1
+/// @param reports on partition 1, the latest one of each other partition for each rollout
 public record RolloutCounts(List<Tally> tallies, List<ReportRolloutFigures> reports) {
   private static final RecordForm<RolloutCounts> FORM = RecordForm.of(RolloutCounts.class);
 
@@ -31,10 +31,10 @@ public record RolloutCounts(List<Tally> tallies, List<ReportRolloutFigures> repo
     return state.settings().get(SETTING);
   }
 
-  /// The figures of all partitions, as partition 1 knows them. Beyond 128 instances on a partition,
-  /// they can be up to 2 % behind.
+  /// The figures of all partitions, as partition 1 knows them. Beyond 128 instances on another
+  /// partition, they can be up to 2 % behind.
   public RolloutFigures total(long rolloutId) {
-    RolloutFigures sum = RolloutFigures.NONE;
+    RolloutFigures sum = tally(rolloutId).figures();
     for (ReportRolloutFigures report : reports)
       if (report.rolloutId() == rolloutId) sum = sum.plus(report.figures());
     return sum;
@@ -45,21 +45,21 @@ public record RolloutCounts(List<Tally> tallies, List<ReportRolloutFigures> repo
     return new Tally(rolloutId, 0, RolloutFigures.NONE);
   }
 
-  void save(Tally changed, Turn turn) {
+  RolloutCounts with(Tally changed) {
     var all = new ArrayList<>(tallies);
     all.removeIf(each -> each.rolloutId == changed.rolloutId);
     all.add(changed);
-    new RolloutCounts(List.copyOf(all), reports).save(turn);
+    return new RolloutCounts(List.copyOf(all), reports);
   }
 
-  /// Stores a report in place of the partition's earlier one.
-  public void save(ReportRolloutFigures report, Turn turn) {
+  /// A copy with a report in place of its partition's earlier one.
+  public RolloutCounts with(ReportRolloutFigures report) {
     var all = new ArrayList<>(reports);
     all.removeIf(
         each ->
             each.rolloutId() == report.rolloutId() && each.partitionId() == report.partitionId());
     all.add(report);
-    new RolloutCounts(tallies, List.copyOf(all)).save(turn);
+    return new RolloutCounts(tallies, List.copyOf(all));
   }
 
   /// Deletes the counts of the rollouts that no longer run.
@@ -77,7 +77,8 @@ public record RolloutCounts(List<Tally> tallies, List<ReportRolloutFigures> repo
     if (!left.equals(before)) left.save(turn);
   }
 
-  private void save(Turn turn) {
+  /// Makes these the counts of the partition.
+  public void save(Turn turn) {
     turn.append(new SettingChanged<>(-1, SETTING, this));
   }
 }

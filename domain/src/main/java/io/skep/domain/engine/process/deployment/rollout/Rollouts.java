@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
+
 import org.jspecify.annotations.Nullable;
 
 /// The cluster setting with all withheld versions and rollouts. Immutable.
@@ -45,7 +45,8 @@ public final class Rollouts {
   /// The qualified IDs of the withheld processes, by deployment key.
   private final Map<Long, Set<String>> withheldProcesses = new HashMap<>();
 
-  private final Map<String, Expression> conditions = new ConcurrentHashMap<>();
+  /// A cache that only the engine's thread uses.
+  private final Map<String, Expression> conditions = new HashMap<>();
 
   private record Stored(List<ProcessRelease> processes, List<WithheldDeployment> deployments) {
     Rollouts indexed() {

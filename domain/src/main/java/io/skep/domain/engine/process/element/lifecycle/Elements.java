@@ -147,7 +147,7 @@ public final class Elements {
       return;
     }
     turn.append(new ElementActivating(place, Cause.START, turn.startTimeMs()));
-    give(key, details, turn);
+    started(key, details, turn);
     turn.append(new ElementActivated(place));
     turn.then(new EnterEvent(key, startEvent, variables));
   }
@@ -169,7 +169,7 @@ public final class Elements {
             Cause.START,
             turn.startTimeMs()));
     turn.append(new ProcessCalled(caller.key(), key, depth));
-    give(key, details, turn);
+    started(key, details, turn);
     Variables.setLocal(key, key, variables, turn);
     CatchUpStarts.onCall(key, turn);
     begin(turn.state().elements().get(key), turn);
@@ -178,7 +178,7 @@ public final class Elements {
   /// Makes a process instance that begins with its none start event.
   public static void enterProcess(Place place, InstanceDetails details, Turn turn) {
     turn.append(new ElementActivating(place, Cause.START, turn.startTimeMs()));
-    give(place.key(), details, turn);
+    started(place.key(), details, turn);
     beginScope(place.key(), turn);
   }
 
@@ -189,11 +189,16 @@ public final class Elements {
     else begin(turn.state().elements().get(key), turn);
   }
 
+  /// Like [#give], for an instance that starts here. Unlike an import, it counts for a rollout.
+  static void started(long processInstanceKey, InstanceDetails details, Turn turn) {
+    give(processInstanceKey, details, turn);
+    RolloutCounting.started(processInstanceKey, turn);
+  }
+
   /// Gives its details and its trace to a process instance that was made just now.
   public static void give(long processInstanceKey, InstanceDetails details, Turn turn) {
     if (details != InstanceDetails.NONE) turn.append(new DetailsGiven(processInstanceKey, details));
     if (turn.isTracing()) Traces.begin(processInstanceKey, turn);
-    RolloutCounting.started(processInstanceKey, turn);
   }
 
   /// Makes an instance of an element and does the first step.

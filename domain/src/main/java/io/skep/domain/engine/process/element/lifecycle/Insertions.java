@@ -109,7 +109,7 @@ public final class Insertions {
   /// Creates a process instance to hold inserted elements, as [#makeScope] does for a container.
   public static void makeProcess(Place place, InstanceDetails details, Turn turn) {
     turn.append(new ElementActivating(place, Cause.START, turn.startTimeMs()));
-    Elements.give(place.key(), details, turn);
+    Elements.started(place.key(), details, turn);
     holdOpen(place, turn);
   }
 

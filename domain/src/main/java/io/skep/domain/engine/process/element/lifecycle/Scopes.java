@@ -45,7 +45,7 @@ public final class Scopes {
       InstanceDetails details,
       Turn turn) {
     turn.append(new ElementActivating(place, cause, turn.startTimeMs()));
-    Elements.give(place.key(), details, turn);
+    Elements.started(place.key(), details, turn);
     turn.append(new ScopeInterrupted(place.key(), startEvent, variables));
     // An unmapped payload ends up in the process scope anyway, and the expressions of the process's
     // subscriptions may need it.
