@@ -35,13 +35,15 @@ public final class InboundServer {
   private final EngineTurns turns;
 
   // Used only by the thread that applies entries. A purge replaces the table.
+  private final PendingDefaults pendingDefaults = new PendingDefaults();
   private @Nullable InboundTable appliedTable;
   private long appliedChanges;
   private View applied = new View(new Listing(1, List.of()), List.of());
 
   private volatile View committed = applied;
 
-  /// @param distributing keys of deployments that other partitions have yet to acknowledge
+  /// @param distributing keys of deployments whose arrival, promotion or rollback other
+  ///   partitions have yet to acknowledge
   private record View(Listing listing, List<Long> distributing) {}
 
   public InboundServer(int partitionId, Sequencer sequencer, EngineTurns turns) {
@@ -72,10 +74,15 @@ public final class InboundServer {
 
   private View take(State state) {
     InboundTable table = state.processes().inbound();
-    Listing listing = isCurrent(table) ? applied.listing() : table.listing();
+    List<Long> distributions = Arrays.stream(state.distributions().sortedKeys()).boxed().toList();
+    Listing listing = applied.listing();
+    if (!isCurrent(table)) {
+      listing = table.listing();
+      pendingDefaults.change(applied.listing().versions(), listing.versions(), distributions);
+    }
     appliedTable = table;
     appliedChanges = table.changes();
-    applied = new View(listing, Arrays.stream(state.distributions().sortedKeys()).boxed().toList());
+    applied = new View(listing, pendingDefaults.addTo(distributions));
     return applied;
   }
 

@@ -5,6 +5,7 @@ import io.skep.domain.engine.process.element.model.ConnectorElement;
 import io.skep.domain.engine.process.element.model.ConnectorElement.Trigger;
 import io.skep.policy.rate.TokenBucket;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -12,6 +13,10 @@ import java.util.function.LongPredicate;
 
 /// One address, and the versions of the process that holds it. Thread-safe.
 final class Context {
+  /// A staged or rolled-back version is newer than the default, but must not take its messages.
+  private static final Comparator<Listener> DEFAULT_FIRST =
+      Comparator.comparing(listener -> !listener.version().isLatest());
+
   private final String name;
   private final InboundVersion holder;
   private final List<Listener> candidates;
@@ -26,7 +31,7 @@ final class Context {
     requests = TokenBucket.perSecond(maxRate);
     candidates = new ArrayList<>();
     var ofLatest = new HashSet<String>();
-    for (Listener listener : all) {
+    for (Listener listener : all.stream().sorted(DEFAULT_FIRST).toList()) {
       Listener left = listener.version().isLatest() ? listener : without(ofLatest, listener);
       if (!left.elements().isEmpty()) candidates.add(left);
       if (listener.version().isLatest()) addMessages(listener, ofLatest);
@@ -62,7 +67,7 @@ final class Context {
         .anyMatch(listener -> deploymentKeys.contains(listener.version().deploymentKey()));
   }
 
-  /// The keys of the older versions that listen while they have instances.
+  /// The keys of the versions beside the default, which listen while they have instances.
   List<Long> olderKeys() {
     return candidates.stream()
         .map(Listener::version)
@@ -71,10 +76,10 @@ final class Context {
         .toList();
   }
 
-  /// Those that listen, the newest first.
+  /// Those that listen: the default version, and then the newest first.
   ///
-  /// A message reaches the instances of every version that waits for its name. So only the newest
-  /// version with that name may send it, or a guard could be passed by an older, weaker one.
+  /// A message reaches the instances of every version that waits for its name. So only the first
+  /// version with that name may send it, or a guard could be passed by a later, weaker one.
   ///
   /// @param hasInstances by process definition key
   List<Listener> listeners(LongPredicate hasInstances) {

@@ -61,7 +61,7 @@ final class Delivery {
 
   /// Delivers the request, and returns the response once every command is committed.
   ///
-  /// @param offers the newest version first; one at least
+  /// @param offers the default version first; one at least
   /// @throws Problem if the request is refused, or if it is unknown whether it was accepted
   /// @throws Unusable if the newest version cannot check it
   /// @throws io.skep.port.in.rate.RateLimitException if the tenant has reached its rate limit

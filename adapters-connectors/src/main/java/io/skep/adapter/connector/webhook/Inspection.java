@@ -33,7 +33,7 @@ record Inspection(ConnectorCore core, Registry registry, WebhookReader reader) {
           .thenComparing(Item::context)
           .thenComparing(Item::processDefinitionKey, Comparator.reverseOrder());
 
-  /// Those of newest versions, and of older ones that listen, as far as the caller may read them.
+  /// Those of default versions, and of others that listen, as far as the caller may read them.
   List<Item> list(TenantScope scope) {
     Reach readable =
         scope

@@ -30,10 +30,10 @@ record Registry(
     return await(copy.current(true)).catalog();
   }
 
-  /// Those that listen at a context, the newest version first.
+  /// Those that listen at a context, the default version first.
   ///
-  /// Waits while a deployment of the process is on its way to other partitions: there its message
-  /// would start no instance yet.
+  /// Waits while a deployment, promotion or rollback of the process is on its way to other
+  /// partitions: there its message would start no instance yet.
   List<Listener> listeners(String name, Current known) {
     Current current = known;
     for (int looks = 0; looks < MOST_LOOKS; looks++) {

@@ -29,8 +29,9 @@ record Triggers(ConnectorCore core, Formulas formulas) {
     String tenantId = version.tenantId();
     if (webhook.trigger() == Trigger.NONE_START) {
       ResultRequest result = webhook.isSynchronous() ? new ResultRequest(List.of()) : null;
+      // Only the default version listens. A start by ID lets a rollout choose its candidate.
       return new CreateProcessInstance(
-          "", -1, version.key(), variables(webhook, scope), result, tenantId);
+          version.bpmnProcessId(), -1, -1, variables(webhook, scope), result, tenantId);
     }
     String key = text(webhook.correlationKey(), scope, true);
     if (webhook.isSynchronous())

@@ -10,8 +10,8 @@ public interface Webhooks {
   /// The part of a webhook's URL path that precedes its context.
   String PATH = "/inbound/";
 
-  /// Lists the webhooks of the processes that the caller may read: those of the newest versions,
-  /// and those of older versions that still listen.
+  /// Lists the webhooks of the processes that the caller may read: those of the default versions,
+  /// and those of other versions that still listen.
   ///
   /// @return fails if a partition does not answer
   CompletionStage<Overview> overview(TenantScope scope);

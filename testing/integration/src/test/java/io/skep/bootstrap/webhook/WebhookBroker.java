@@ -118,7 +118,15 @@ final class WebhookBroker implements AutoCloseable {
   }
 
   Deployed deploy(String model, String tenantId) {
-    String form = part("resources", "a.bpmn", model) + part("tenantId", "", tenantId) + "--b--\r\n";
+    return deployWith(model, part("tenantId", "", tenantId));
+  }
+
+  Deployed stage(String model) {
+    return deployWith(model, part("staged", "", "true"));
+  }
+
+  private Deployed deployWith(String model, String fields) {
+    String form = part("resources", "a.bpmn", model) + fields + "--b--\r\n";
     HttpResponse<String> response = send(cluster.restPort(0), "POST /v2/deployments", form, PARTS);
     assertEquals(200, response.statusCode(), response::body);
     JsonNode answer = parse(response.body());
