@@ -147,6 +147,7 @@ public final class Export {
     out.end();
     if (withLosses > MAX_TOLD)
       losses.add("%,d more instances have such losses".formatted(withLosses - MAX_TOLD));
+    losses.addAll(source.modelLosses(deployments));
     return new Result(instances, running, deployments.size(), ended, refused, losses);
   }
 }

@@ -101,6 +101,7 @@ public final class Move {
     observer.progress("Reading models", 0, -1);
     all = source.deployments();
     needed = needed();
+    summary.losses.addAll(source.modelLosses(needed));
     boolean checksFirst =
         source.isFile()
             && !isDryRun

@@ -12,9 +12,12 @@ import io.skep.mover.source.Resource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// What is deployed on a Skep, as its history lists it.
@@ -23,8 +26,15 @@ public final class Catalog {
   ///
   /// @param deployment the same for those that were deployed together, and ascending
   /// @param isActive false if it is deleted, and only kept for its running instances
+  /// @param isWithheld whether it is staged or rolled back
   record Entry(
-      long key, Name name, int version, String fileName, int deployment, boolean isActive) {}
+      long key,
+      Name name,
+      int version,
+      String fileName,
+      int deployment,
+      boolean isActive,
+      boolean isWithheld) {}
 
   private final Endpoint api;
   private final List<Entry> entries = new ArrayList<>();
@@ -45,7 +55,9 @@ public final class Catalog {
     var together = new ArrayList<Entry>();
     var before = new DeployedFile(Json.object());
     int deployment = 0;
-    for (DeployedFile item : search.stream(api, DeployedFile::new).toList()) {
+    List<DeployedFile> items = search.stream(api, DeployedFile::new).toList();
+    Set<String> withheld = withheldKeys(api);
+    for (DeployedFile item : items) {
       var name = new Name(Kind.valueOf(item.kind()), item.tenantId(), item.resourceId());
       long key = Long.parseLong(item.resourceKey());
       if (!isSameMoment(before, item) || !canFollow(together, name, key)) {
@@ -54,13 +66,33 @@ public final class Catalog {
       }
       boolean isActive = item.state().equals("ACTIVE");
       var entry =
-          new Entry(key, name, (int) item.version(), item.resourceName(), deployment, isActive);
+          new Entry(
+              key,
+              name,
+              (int) item.version(),
+              item.resourceName(),
+              deployment,
+              isActive,
+              withheld.contains(item.resourceKey()));
       together.add(entry);
       catalog.entries.add(entry);
       catalog.versions.computeIfAbsent(name, _ -> new ArrayList<>()).add(entry);
       before = item;
     }
     return catalog;
+  }
+
+  private static Set<String> withheldKeys(Endpoint api) {
+    try {
+      return new Search("deployed-files")
+          .where("isWithheld", true).all(api, DeployedFile::new).stream()
+              .map(DeployedFile::resourceKey)
+              .collect(Collectors.toSet());
+    } catch (Refusal e) {
+      // A release before 0.5 does not know the filter, and withholds nothing.
+      if (e.status() == 400 || e.status() == 501) return Set.of();
+      throw e;
+    }
   }
 
   /// As [#of], but empty if the cluster keeps no history.
@@ -90,12 +122,58 @@ public final class Catalog {
         && (last.name.kind() == Kind.DECISIONS || key == last.key + 1);
   }
 
-  /// With their files, the oldest first.
+  /// With their files, the oldest first. Staged and rolled-back files come before all others, so
+  /// that a cluster which deploys them in this order gets the same default versions.
   public List<Deployment> deployments() {
+    return inOrder().stream().map(this::deploymentOf).toList();
+  }
+
+  /// A sentence for each withheld process version that [#deployments] cannot put before a default.
+  ///
+  /// @param chosen the deployments that are imported
+  public List<String> losses(List<Deployment> chosen) {
+    var imported = new HashSet<Version>();
+    for (Deployment each : chosen)
+      for (Resource file : each.resources()) imported.addAll(Version.of(each.tenantId(), file));
+    var last = new LinkedHashMap<Name, Entry>();
+    for (List<Entry> together : inOrder()) for (Entry entry : together) last.put(entry.name, entry);
+    return last.values().stream()
+        .filter(entry -> entry.isWithheld && entry.name.kind() == Kind.PROCESS)
+        .filter(entry -> imported.contains(new Version(entry.name, entry.version)))
+        .map(
+            entry ->
+                "Version %d of process '%s' is staged or rolled back at the source, but an import makes it the default version"
+                    .formatted(entry.version, entry.name.id()))
+        .toList();
+  }
+
+  private List<List<Entry>> inOrder() {
     var grouped = new LinkedHashMap<Integer, List<Entry>>();
     for (Entry entry : entries)
       grouped.computeIfAbsent(entry.deployment, _ -> new ArrayList<>()).add(entry);
-    return grouped.values().stream().map(this::deploymentOf).toList();
+    var first = new ArrayList<List<Entry>>();
+    var then = new ArrayList<List<Entry>>();
+    for (List<Entry> together : grouped.values()) {
+      List<Entry> withheld = separable(together);
+      List<Entry> rest = together.stream().filter(entry -> !withheld.contains(entry)).toList();
+      if (!withheld.isEmpty()) first.add(withheld);
+      if (!rest.isEmpty()) then.add(rest);
+    }
+    first.addAll(then);
+    return first;
+  }
+
+  /// The withheld versions of a deployment that can be deployed without its other versions.
+  private List<Entry> separable(List<Entry> together) {
+    var released = new HashSet<String>();
+    for (Entry entry : together) if (!entry.isWithheld) released.add(entry.fileName);
+    List<Entry> withheld =
+        together.stream().filter(entry -> !released.contains(entry.fileName)).toList();
+    if (withheld.isEmpty() || released.isEmpty()) return withheld;
+    Deployment whole = deploymentOf(together);
+    boolean isBound =
+        whole.resources().stream().anyMatch(file -> Contents.of(whole.tenantId(), file).isBound());
+    return isBound ? List.of() : withheld;
   }
 
   /// `null` if there is no version with that key.
@@ -127,12 +205,21 @@ public final class Catalog {
       if (entry.name.kind() == Kind.PROCESS || entry.name.kind() == Kind.FORM)
         file.versions().put(entry.name.id(), entry.version);
     }
-    return new Deployment(together.getFirst().name.tenantId(), files);
+    boolean isWithheld = together.stream().allMatch(Entry::isWithheld);
+    return new Deployment(together.getFirst().name.tenantId(), files, isWithheld);
   }
 
   /// Those that are not deleted, the oldest first.
   List<Entry> versions(Name name) {
     return versions.getOrDefault(name, List.of()).stream().filter(Entry::isActive).toList();
+  }
+
+  /// The newest version that is neither deleted nor withheld; `null` if there is none.
+  @Nullable Entry latest(Name name) {
+    return versions(name).reversed().stream()
+        .filter(entry -> !entry.isWithheld)
+        .findFirst()
+        .orElse(null);
   }
 
   byte[] content(Entry entry) {

@@ -156,10 +156,9 @@ public final class Deployer {
   private void prepare(Contents contents) {
     for (Name name : contents.timed()) timers.hold(name, !catalog.versions(name).isEmpty());
     for (Name name : contents.defined()) {
-      List<Entry> here = catalog.versions(name);
-      if (here.isEmpty() || ofSource.contains(ByteBuffer.wrap(catalog.content(here.getLast()))))
-        continue;
-      String key = Long.toString(here.getLast().key());
+      Entry latest = catalog.latest(name);
+      if (latest == null || ofSource.contains(ByteBuffer.wrap(catalog.content(latest)))) continue;
+      String key = Long.toString(latest.key());
       if (journal.find(NEWEST, key) == null) journal.put(NEWEST, key, BooleanNode.TRUE);
     }
   }

@@ -46,8 +46,9 @@ public final class ExportWriter {
 
   public void deployment(Deployment deployment) throws IOException {
     ObjectNode line = Json.object();
-    var files =
-        line.putObject(Kinds.DEPLOYMENT).put("tenantId", deployment.tenantId()).putArray("files");
+    ObjectNode entry = line.putObject(Kinds.DEPLOYMENT).put("tenantId", deployment.tenantId());
+    if (deployment.isWithheld()) entry.put("isWithheld", true);
+    var files = entry.putArray("files");
     for (Resource file : deployment.resources()) {
       ObjectNode one = files.addObject().put("name", file.name());
       file.versions().forEach(one.putObject("versions")::put);

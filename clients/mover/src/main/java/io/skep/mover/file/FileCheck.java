@@ -30,6 +30,7 @@ final class FileCheck {
   private final List<Deployment> deployments = new ArrayList<>();
   private final Fingerprints instanceLines = new Fingerprints();
   private final Map<Name, Integer> lastVersions = new HashMap<>();
+  private final Map<Name, Integer> lastWithheld = new HashMap<>();
   private long documents;
   private boolean hasHeader;
 
@@ -156,12 +157,14 @@ final class FileCheck {
     if (!files.isArray() || files.isEmpty())
       throw entries.fault(
           entry, "$.deployment.files", "Expected a list of files, but got something else");
+    boolean isWithheld = deployment.path("isWithheld").booleanValue();
+    Map<Name, Integer> last = isWithheld ? lastWithheld : lastVersions;
     var resources = new ArrayList<Resource>();
     for (int i = 0; i < files.size(); i++) {
       String path = "$.deployment.files[" + i + "]";
       Resource file = file(entry, path, files.get(i));
       for (Version version : Version.of(tenantId, file)) {
-        Integer before = lastVersions.put(version.name(), version.number());
+        Integer before = last.put(version.name(), version.number());
         if (before != null && before >= version.number())
           throw entries.fault(
               entry,
@@ -171,7 +174,7 @@ final class FileCheck {
       }
       resources.add(file);
     }
-    deployments.add(new Deployment(tenantId, resources));
+    deployments.add(new Deployment(tenantId, resources, isWithheld));
   }
 
   private Resource file(Entry entry, String path, JsonNode file) {

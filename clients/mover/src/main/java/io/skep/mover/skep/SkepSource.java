@@ -39,6 +39,9 @@ public final class SkepSource implements Source {
   /// each.
   private volatile @Nullable Boolean hasNotes;
 
+  /// `null` until the deployments are read.
+  private volatile @Nullable Catalog catalog;
+
   /// @param api at `/v2`; closed with this
   /// @param selection a filter of process instances
   public SkepSource(Endpoint api, String sourceName, ObjectNode selection) {
@@ -58,7 +61,15 @@ public final class SkepSource implements Source {
 
   @Override
   public List<Deployment> deployments() {
-    return Catalog.of(api).deployments();
+    Catalog read = Catalog.of(api);
+    catalog = read;
+    return read.deployments();
+  }
+
+  @Override
+  public List<String> modelLosses(List<Deployment> chosen) {
+    Catalog read = catalog;
+    return read == null ? List.of() : read.losses(chosen);
   }
 
   @Override

@@ -20,6 +20,11 @@ public interface Source extends AutoCloseable {
   /// versions of each id ascend. They are ready to be deployed: converted, if they need that.
   List<Deployment> deployments();
 
+  /// What differs from the source once some of its [#deployments] are deployed, as sentences.
+  default List<String> modelLosses(List<Deployment> chosen) {
+    return List.of();
+  }
+
   /// About how many [#instances] there are, for the progress bar; -1 if that is not known.
   default long count() {
     return -1;

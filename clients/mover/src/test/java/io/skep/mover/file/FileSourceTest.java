@@ -62,6 +62,25 @@ class FileSourceTest {
   }
 
   @Test
+  void shouldReadAWithheldVersionBeforeAnOlderOne() throws IOException {
+    // given
+    var text = new StringWriter();
+    var out = new ExportWriter(text);
+    for (int version : List.of(2, 1)) {
+      var file = new Resource("p.bpmn", NO_TEXT, Map.of("p", version));
+      out.deployment(new Deployment("t", List.of(file), version == 2));
+    }
+    out.end();
+
+    // when
+    try (var source = open(text.toString().getBytes(UTF_8))) {
+      // then
+      assertEquals(
+          List.of(true, false), source.deployments().stream().map(Deployment::isWithheld).toList());
+    }
+  }
+
+  @Test
   void shouldSayWhatToDoAboutAnotherEncoding() throws IOException {
     byte[] saved = whole().getBytes(ISO_8859_1);
 

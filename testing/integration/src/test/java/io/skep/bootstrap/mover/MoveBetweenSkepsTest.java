@@ -97,6 +97,47 @@ class MoveBetweenSkepsTest {
   }
 
   @Test
+  void shouldNotMakeAVersionTheDefaultThatIsStagedAtTheSource() throws IOException {
+    // given: only one of two processes that were staged together is promoted
+    old.deploy(task("pilot", "one"), task("pilot-too", "one"));
+    old.stage(task("pilot", "two"), task("pilot-too", "two"));
+    old.post("/rollouts/pilot-too/promotion", "{}");
+    String key =
+        old.post("/process-instances", "{'processDefinitionId':'pilot','processDefinitionVersion':2}")
+            .path("processInstanceKey")
+            .asText();
+    old.start("pilot-too");
+
+    // when
+    move("--process pilot --process pilot-too").expect(0, "2 moved");
+
+    // then
+    assertEquals(List.of("two"), here.jobTypes(newKey("PROCESS_INSTANCE", key)));
+    assertEquals(List.of("one"), here.jobTypes(here.start("pilot")));
+    assertEquals(List.of("two"), here.jobTypes(here.start("pilot-too")));
+  }
+
+  @Test
+  void shouldWarnOfAProcessThatHasOnlyAStagedVersion() {
+    old.stage(task("unreleased", "t"));
+
+    move("--process unreleased --models-only")
+        .expect(0, "Version 1 of process 'unreleased' is staged or rolled back at the source");
+  }
+
+  @Test
+  void shouldKeepTheDefaultVersionHereRatherThanAStagedOne() {
+    here.deploy(task("kept", "own"));
+    here.stage(task("kept", "staged"));
+    old.deploy(task("kept", "one"));
+    old.start("kept");
+
+    move("--process kept").expect(0, "1 moved");
+
+    assertEquals(List.of("own"), here.jobTypes(here.start("kept")));
+  }
+
+  @Test
   void shouldChangeNothingInADryRun() throws IOException {
     // given
     old.deploy(caller("dry", "dry-called", "deployment"), task("dry-called", "t"));

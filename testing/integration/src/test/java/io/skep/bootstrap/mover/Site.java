@@ -54,7 +54,14 @@ final class Site implements AutoCloseable {
 
   /// Together. Each file is named by its id.
   void deploy(String... files) {
-    var body = new Multipart();
+    deploy(new Multipart(), files);
+  }
+
+  void stage(String... files) {
+    deploy(new Multipart().text("staged", "true"), files);
+  }
+
+  private void deploy(Multipart body, String... files) {
     for (String file : files) {
       boolean isForm = file.startsWith("{");
       String id = file.split(isForm ? "'id':'" : "<process id='", 2)[1].split("'", 2)[0];
