@@ -542,3 +542,19 @@ test('should say that an incident is in a called instance that the user may not 
   await button(page, 'Retry 2 instances').click();
   await page.getByText('Incidents remain in 1 instance.').waitFor();
 });
+
+test('should list the version of a form that is not staged first', async () => {
+  const form = (label) => JSON.stringify({ id: 'claim', type: 'default', components: [{ type: 'text', text: label }] });
+  await deploy(skep.broker, { 'claim.form': form('First') });
+  const body = new FormData();
+  body.append('tenantId', '<default>');
+  body.append('staged', 'true');
+  body.append('resources', new Blob([model('claims', 'Claims')]), 'claims.bpmn');
+  body.append('resources', new Blob([form('Second')]), 'claim.form');
+  await skep.broker.api('POST', 'deployments', body);
+
+  const page = await open('#/processes?show=forms');
+
+  await button(page.getByRole('row', { name: /^claim 1 1 other version/ }), '1 other version').click();
+  await page.getByRole('row', { name: /^claim 2 Staged or rolled back/ }).waitFor();
+});

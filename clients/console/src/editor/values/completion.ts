@@ -86,12 +86,7 @@ function fieldsOf({ components }: Component): Suggestion[] {
 }
 
 async function deployedForm(formId: string, tenantId: string, signal: AbortSignal) {
-  const query = {
-    filter: { formId, tenantId },
-    sort: [{ field: 'version', order: 'DESC' as const }],
-    limit: 1,
-    signal,
-  };
+  const query = { filter: { formId, tenantId, isLatestVersion: true }, limit: 1, signal };
   const [latest] = (await search<Form>('forms', query)).items;
   return latest && tryToParse<Component>((await get<Form>(`forms/${latest.formKey}`, signal)).schema ?? '');
 }

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
-import type { DeployedFile, RolloutStatus } from '../../api/types';
+import type { RolloutStatus } from '../../api/types';
 import { to } from '../../app/address';
 import { markOf, rolloutLink } from '../../rollout/statuses';
 import { Button } from '../../ui/Button';
@@ -10,7 +10,7 @@ import { Table } from '../../ui/Table';
 import { DEFAULT_TENANT } from '../../ui/TenantChoice';
 import { Time } from '../../ui/Time';
 import { FileActions } from './FileActions';
-import { isDeleted, nameOf, type Versions } from './files';
+import { isDeleted, type ListedFile, nameOf, type Versions } from './files';
 import { usePauses } from './Pauses';
 
 /** A row for the current version of each, and on demand for its others. */
@@ -63,7 +63,7 @@ function Rows({ versions: { current, others }, pauses, rollouts }: RowsProps) {
 }
 
 interface RowProps {
-  file: DeployedFile;
+  file: ListedFile;
   rollouts: RolloutStatus[];
   isOther?: boolean;
   children?: ComponentChildren;
@@ -104,6 +104,7 @@ function Row({ file, rollouts, isOther, children }: RowProps) {
         {file.version}
         {file.versionTag && ` (${file.versionTag})`}{' '}
         {mark && <span class={`state ${mark.kind}`}>{mark.label}</span>}
+        {file.isWithheld && <span class="state paused">Staged or rolled back</span>}
         {isDeleted(file) && (
           <span class="state canceled">
             {file.state === 'DRAINING' ? 'Deleted, instances still running' : 'Deleted'}

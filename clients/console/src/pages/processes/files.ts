@@ -1,5 +1,5 @@
 // What is deployed, as the versions of each process, form and so on.
-import { searchAll } from '../../api/client';
+import { Problem, searchAll } from '../../api/client';
 import type { DeployedFile, ProcessDefinition } from '../../api/types';
 import { READ_RESOURCE } from '../../app/needs';
 import { may } from '../../app/user';
@@ -7,26 +7,45 @@ import type { Columns } from '../../ui/csv';
 
 export type Kind = DeployedFile['kind'];
 
+/** `isWithheld`: a file other than a process whose deployment is staged or rolled back. */
+export type ListedFile = DeployedFile & { isWithheld?: boolean };
+
 export interface Versions {
   id: string;
   /** The newest that is neither deleted nor withheld, if there is one. */
-  current: DeployedFile;
+  current: ListedFile;
   /** The newest first. */
-  others: DeployedFile[];
+  others: ListedFile[];
 }
 
 export const MOST_FILES = 10_000;
 
+async function readWithheld(signal: AbortSignal) {
+  const filter = { kind: { $neq: 'PROCESS' }, isWithheld: true };
+  try {
+    return await searchAll<DeployedFile>('deployed-files', { filter, signal }, MOST_FILES);
+  } catch (problem) {
+    // During an upgrade, a broker may not know the filter. Nothing is withheld then.
+    if (problem instanceof Problem && problem.status === 501) return [];
+    throw problem;
+  }
+}
+
 /** With the processes whose definitions the user may read, though not their files. */
-export async function readFiles(signal: AbortSignal) {
+export async function readFiles(signal: AbortSignal): Promise<ListedFile[]> {
   const newest = <T>(entity: string, field: string) =>
     searchAll<T>(entity, { sort: [{ field, order: 'DESC' }], signal }, MOST_FILES);
-  const [files, definitions] = await Promise.all([
+  const [files, definitions, withheld] = await Promise.all([
     newest<DeployedFile>('deployed-files', 'resourceKey'),
     may(READ_RESOURCE, '*') ? [] : newest<ProcessDefinition>('process-definitions', 'processDefinitionKey'),
+    readWithheld(signal),
   ]);
   const listed = new Set(files.map((one) => one.resourceKey));
-  return [...files, ...definitions.filter((one) => !listed.has(one.processDefinitionKey)).map(fileOf)];
+  const withheldKeys = new Set(withheld.map((one) => one.resourceKey));
+  return [
+    ...files.map((one) => ({ ...one, isWithheld: withheldKeys.has(one.resourceKey) })),
+    ...definitions.filter((one) => !listed.has(one.processDefinitionKey)).map(fileOf),
+  ];
 }
 
 export const fileOf = (one: ProcessDefinition): DeployedFile => ({
@@ -47,8 +66,8 @@ export const nameOf = (file: DeployedFile) => file.name || file.resourceId;
 export const isDeleted = (file: DeployedFile) => file.state !== 'ACTIVE';
 
 /** By name, those that are deleted last. `files` have the newest first. */
-export function versionsOf(files: DeployedFile[], isWithheld: (file: DeployedFile) => boolean): Versions[] {
-  const groups = new Map<string, DeployedFile[]>();
+export function versionsOf(files: ListedFile[], isWithheld: (file: DeployedFile) => boolean): Versions[] {
+  const groups = new Map<string, ListedFile[]>();
   for (const file of files) {
     const id = JSON.stringify([file.kind, file.resourceId, file.tenantId]);
     if (!groups.get(id)?.push(file)) groups.set(id, [file]);
@@ -56,7 +75,7 @@ export function versionsOf(files: DeployedFile[], isWithheld: (file: DeployedFil
   return [...groups]
     .map(([id, all]) => {
       const kept = all.filter((one) => !isDeleted(one));
-      const current = kept.find((one) => !isWithheld(one)) ?? kept[0] ?? all[0]!;
+      const current = kept.find((one) => !one.isWithheld && !isWithheld(one)) ?? kept[0] ?? all[0]!;
       return { id, current, others: all.filter((one) => one !== current) };
     })
     .sort(

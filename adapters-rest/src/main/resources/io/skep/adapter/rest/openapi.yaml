@@ -3253,6 +3253,7 @@ paths:
       tags: [search]
       operationId: search-process-definitions
       summary: Search process definitions
+      description: The filter `isLatestVersion` finds the default version, and `isWithheld` those that are staged or rolled back.
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/ProcessDefinitionSearch'}}}}
       responses:
         '200': {description: A page of results., content: {application/json: {schema: {$ref: '#/components/schemas/ProcessDefinitionPage'}}}}

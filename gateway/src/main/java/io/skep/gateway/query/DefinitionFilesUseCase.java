@@ -36,13 +36,21 @@ final class DefinitionFilesUseCase implements DefinitionFiles {
             process -> {
               String formId = ProcessDefinitionFields.START_FORM_ID.of(process);
               if (formId == null) return completedFuture(Optional.empty());
-              String tenantId = requireNonNull(ProcessDefinitionFields.TENANT_ID.of(process));
-              return form(
-                  PermissionBypass.toPartsOf(process, scope),
-                  Condition.all(
-                      FormFields.TENANT_ID.equalTo(tenantId),
-                      FormFields.FORM_ID.equalTo(formId),
-                      FormFields.IS_LATEST_VERSION.equalTo(true)));
+              return formOf(process, formId, PermissionBypass.toPartsOf(process, scope));
+            });
+  }
+
+  private CompletionStage<Optional<Hit>> formOf(Hit process, String formId, TenantScope scope) {
+    String tenantId = requireNonNull(ProcessDefinitionFields.TENANT_ID.of(process));
+    Condition named =
+        Condition.all(FormFields.TENANT_ID.equalTo(tenantId), FormFields.FORM_ID.equalTo(formId));
+    return queries
+        .all(scope, Entity.FORM, named, false)
+        .thenCompose(
+            versions -> {
+              Optional<Hit> latest = FormVersions.latestFor(process, versions);
+              if (latest.isEmpty()) return completedFuture(latest);
+              return form(scope, FormFields.FORM_KEY.equalTo(latest.get().id()));
             });
   }
 

@@ -17,11 +17,11 @@ import io.skep.domain.view.TaskFields;
 import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Field;
 import io.skep.domain.view.field.Hit;
+import io.skep.gateway.query.FormVersions;
 import io.skep.policy.access.PermissionBypass;
 import io.skep.port.in.TenantScope;
 import io.skep.port.in.query.Queries;
 import io.skep.port.in.query.Tasks.Form;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -83,9 +83,9 @@ record ProcessForms(Queries queries, TenantScope scope, ProcessReader reader) {
   private CompletionStage<Optional<Form>> deployed(
       Hit process, List<Hit> versions, long version, boolean isReadable) {
     Optional<Hit> form =
-        versions.stream()
-            .filter(each -> version == 0 || versionOf(each) == version)
-            .max(Comparator.comparingLong(ProcessForms::versionOf));
+        version == 0
+            ? FormVersions.latestFor(process, versions)
+            : versions.stream().filter(each -> versionOf(each) == version).findFirst();
     if (form.isEmpty()) return completedFuture(Optional.empty());
     CompletionStage<Boolean> may =
         isReadable

@@ -29,7 +29,7 @@ final class ProcessTools {
 
   private ProcessTools() {}
 
-  /// Those of the newest versions that the caller may read.
+  /// Those of the default versions that the caller may read.
   static List<Tool> of(Api api) {
     var tools = new ArrayList<>(ClusterTools.all());
     tools.removeIf(tool -> !FOLLOWING.contains(tool.name()));

@@ -123,6 +123,19 @@ class ReadsTest {
   }
 
   @Test
+  void shouldGiveAStagedStartFormOnlyForTheStagedVersion() {
+    // given
+    for (long key : List.of(10L, 20L)) {
+      api.with(Entity.PROCESS_DEFINITION, key + 1, "startFormId", "f", "tenantId", "t", "deploymentKey", key)
+          .with(Entity.FORM, key + 2, "formId", "f", "tenantId", "t", "deploymentKey", key, "version", key / 10, "schema", "{}", "isLatestVersion", key == 10, "isWithheld", key == 20);
+    }
+
+    // then
+    assertEquals("12", api.json("GET /v2/process-definitions/11/form").get("formKey").textValue());
+    assertEquals("22", api.json("GET /v2/process-definitions/21/form").get("formKey").textValue());
+  }
+
+  @Test
   void shouldListFormsAndGiveOneWithItsSchema() {
     // given
     api.with(Entity.FORM, 5, "formId", "f", "version", 1L, "schema", "{}");

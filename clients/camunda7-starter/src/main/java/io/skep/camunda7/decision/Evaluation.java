@@ -62,7 +62,11 @@ final class Evaluation {
 
   public Object evaluate() {
     List<?> newestFirst = List.of(Map.of("field", "version", "order", "DESC"));
-    List<JsonNode> found = cluster.search("decision-definitions", filter, newestFirst, 1);
+    Map<String, Object> wanted = new HashMap<>(filter);
+    // The highest version may be staged or rolled back.
+    if (filter.containsKey("decisionDefinitionId") && !filter.containsKey("version"))
+      wanted.put("isLatestVersion", true);
+    List<JsonNode> found = cluster.search("decision-definitions", wanted, newestFirst, 1);
     if (found.isEmpty())
       throw cluster.api.exception(
           "engine.exception.NotFoundException",

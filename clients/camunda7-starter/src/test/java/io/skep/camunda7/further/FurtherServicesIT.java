@@ -11,6 +11,10 @@ import io.skep.camunda7.api.UnsupportedCallException;
 import io.skep.harness.ClusterSpec;
 import io.skep.harness.ProcessCluster;
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -178,5 +182,47 @@ public class FurtherServicesIT {
         .list()
         .forEach(each -> names.add(each.getName()));
     assertEquals(List.of("SpringAutoDeployment", "travel"), names);
+  }
+
+  @Test
+  @Order(8)
+  void shouldNotEvaluateAStagedDecision() throws Exception {
+    // given
+    Map<String, Object> variables = Map.of("nights", 7L);
+    var decisions = skep.getDecisionService();
+    Object before = decisions.evaluateDecisionTableByKey("rate", variables).getResultList();
+    String files =
+        """
+        --b
+        content-disposition: form-data; name="staged"
+
+        true
+        --b
+        content-disposition: form-data; name="resources"; filename="pilot.bpmn"
+
+        <definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" targetNamespace="t">
+          <process id="pilot" isExecutable="true"><startEvent id="start"/></process>
+        </definitions>
+        --b
+        content-disposition: form-data; name="resources"; filename="pilot.dmn"
+
+        <definitions xmlns="https://www.omg.org/spec/DMN/20191111/MODEL/" id="pilots" name="Pilots" namespace="t">
+          <decision id="rate" name="Rate"><variable name="rate"/><literalExpression><text>0</text></literalExpression></decision>
+        </definitions>
+        --b--
+        """;
+    var staging =
+        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + broker.restPort(0) + "/v2/deployments"))
+            .header("content-type", "multipart/form-data; boundary=b")
+            .POST(HttpRequest.BodyPublishers.ofString(files.replace("\n", "\r\n")))
+            .build();
+
+    // when
+    var client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    HttpResponse<String> staged = client.send(staging, HttpResponse.BodyHandlers.ofString());
+
+    // then
+    assertEquals(200, staged.statusCode(), staged::body);
+    assertEquals(before, decisions.evaluateDecisionTableByKey("rate", variables).getResultList());
   }
 }

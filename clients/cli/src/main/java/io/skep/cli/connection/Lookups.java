@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.api.Json;
 import io.skep.api.Search;
 import io.skep.api.model.AuditLog;
+import io.skep.api.model.ProcessDefinition;
 import io.skep.api.model.ProcessInstance;
 import io.skep.api.model.Timer;
 import io.skep.cli.output.Problem;
@@ -57,6 +58,23 @@ public record Lookups(Server server) {
     return among(search, "processDefinitionKey", definitionKeys, Timer::new)
         .map(Timer::processDefinitionKey)
         .collect(Collectors.toSet());
+  }
+
+  /// Returns the keys of those process definitions that are staged or rolled back.
+  public Set<String> withheld(Stream<String> definitionKeys) {
+    var search = new Search("process-definitions").where("isWithheld", true);
+    return among(search, "processDefinitionKey", definitionKeys, ProcessDefinition::new)
+        .map(ProcessDefinition::processDefinitionKey)
+        .collect(Collectors.toSet());
+  }
+
+  /// Returns whether a search for process definitions finds a staged or rolled-back one.
+  public boolean hasWithheld(Search definitions) {
+    try {
+      return definitions.where("isWithheld", true).count(server) != 0;
+    } catch (Problem.Refusal _) {
+      return false;
+    }
   }
 
   /// Returns the keys of those batch operations that belong to an erasure. It uses the audit log,

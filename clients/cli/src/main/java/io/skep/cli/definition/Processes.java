@@ -29,7 +29,7 @@ public final class Processes implements Runnable {
   @Option(names = "--tenant", paramLabel = "ID", description = "Filter by tenant ID")
   private @Nullable String tenant;
 
-  @Option(names = "--all-versions", description = "Include older versions")
+  @Option(names = "--all-versions", description = "Include older, staged and rolled-back versions")
   private boolean allVersions;
 
   @Option(
@@ -43,12 +43,7 @@ public final class Processes implements Runnable {
 
   @Override
   public void run() {
-    var search =
-        new Search("process-definitions")
-            .where("processDefinitionId", ScopeFilter.given("--process", process))
-            .where("tenantId", ScopeFilter.given("--tenant", tenant))
-            .sorted("processDefinitionId", "ASC")
-            .limit(limit);
+    Search search = matching().sorted("processDefinitionId", "ASC").limit(limit);
     if (!allVersions) search.where("isLatestVersion", true);
     var answer = search.ask(server, ProcessDefinitionPage::new);
     var table = new Table("PROCESS", "VERSION", "NAME", "FILE", "KEY");
@@ -60,26 +55,36 @@ public final class Processes implements Runnable {
           item.resourceName(),
           item.processDefinitionKey());
     if (!output.isJson()) table.optionalColumn("STATE", states(answer.items()));
-    output.page(
-        answer,
-        answer.page(),
-        table,
-        process == null && tenant == null
-            ? "Nothing is deployed. Run 'skep deploy FILE'"
-            : "No matching processes");
+    output.page(answer, answer.page(), table, table.isEmpty() ? whyNone() : "");
+  }
+
+  private Search matching() {
+    return new Search("process-definitions")
+        .where("processDefinitionId", ScopeFilter.given("--process", process))
+        .where("tenantId", ScopeFilter.given("--tenant", tenant));
+  }
+
+  private String whyNone() {
+    if (!allVersions && !output.isJson() && new Lookups(server).hasWithheld(matching()))
+      return "All matching versions are staged or rolled back. Add --all-versions to list them";
+    return process == null && tenant == null
+        ? "Nothing is deployed. Run 'skep deploy FILE'"
+        : "No matching processes";
   }
 
   /// In the console's words; empty for a process that starts and runs as usual.
   private List<String> states(List<ProcessDefinition> items) {
     var controls = new JobControls(server);
-    Set<String> paused =
-        new Lookups(server)
-            .withPausedStartTimers(items.stream().map(ProcessDefinition::processDefinitionKey));
+    var lookups = new Lookups(server);
+    List<String> keys = items.stream().map(ProcessDefinition::processDefinitionKey).toList();
+    Set<String> paused = lookups.withPausedStartTimers(keys.stream());
+    Set<String> withheld = allVersions ? lookups.withheld(keys.stream()) : Set.of();
     var states = new ArrayList<String>();
     for (var item : items) {
       var state = new StringJoiner(", ");
       if (item.state().equals("DELETED")) state.add("DELETED");
       if (item.state().equals("DRAINING")) state.add("DELETED, INSTANCES STILL RUNNING");
+      if (withheld.contains(item.processDefinitionKey())) state.add("STAGED OR ROLLED BACK");
       if (paused.contains(item.processDefinitionKey())) state.add("START TIMERS PAUSED");
       if (controls.isProcessPaused(item.processDefinitionId(), item.tenantId()))
         state.add("JOBS PAUSED");

@@ -86,14 +86,15 @@ public final class Migrate implements Runnable {
     return change.version() != null && change.batch().at("/filter/processDefinitionId").isTextual();
   }
 
-  /// Finds a version of a process; the newest if it is `null`.
+  /// Finds a version of a process; the default version if it is `null`.
   private ProcessDefinition definition(String id, @Nullable Long version, String tenant) {
     Search search =
         new Search("process-definitions")
             .where("processDefinitionId", id)
             .where("tenantId", tenant);
     if (version != null) search.whereNumber("version", version);
-    var found = search.newestFirst("version").first(server, ProcessDefinition::new);
+    else search.where("isLatestVersion", true);
+    var found = search.first(server, ProcessDefinition::new);
     if (found != null) return found;
     throw new Problem(
         "Found no %sprocess '%s'. 'skep process list --all-versions' lists them"

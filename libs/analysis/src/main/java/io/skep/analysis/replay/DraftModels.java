@@ -98,7 +98,9 @@ public final class DraftModels implements ProcessReader {
   private boolean hasForm(String id) {
     Condition condition =
         Condition.all(
-            FormFields.FORM_ID.equalTo(id), FormFields.TENANT_ID.equalTo(draft.tenantId()));
+            FormFields.FORM_ID.equalTo(id),
+            FormFields.TENANT_ID.equalTo(draft.tenantId()),
+            FormFields.IS_LATEST_VERSION.equalTo(true));
     return !draft.history().first(Entity.FORM, condition, 1).isEmpty();
   }
 

@@ -49,6 +49,7 @@ import io.skep.port.in.query.InstanceReplays.Obstacle;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -62,9 +63,9 @@ import org.jspecify.annotations.Nullable;
 /// Loads and parses the deployed models that the instances of one request need.
 ///
 /// An instance gets the versions that it used. For a process or decision that it did not reach, it
-/// gets the latest version.
+/// gets the latest version, which is never a staged one.
 public final class ModelLibrary {
-  /// How many versions of a decision are searched for a version tag.
+  /// How many versions of a process or decision are searched for a version tag.
   private static final int MAX_VERSIONS = 20;
 
   private static final Pattern CLUSTER_VARIABLE = Pattern.compile("camunda\\s*\\.\\s*vars");
@@ -287,7 +288,9 @@ public final class ModelLibrary {
             wanted.versionTag().isEmpty()
                 ? ProcessDefinitionFields.IS_LATEST_VERSION.equalTo(true)
                 : ProcessDefinitionFields.VERSION_TAG.equalTo(wanted.versionTag()));
-    return newest(Entity.PROCESS_DEFINITION, condition, ProcessDefinitionFields.VERSION, 1).stream()
+    List<Hit> versions =
+        newest(Entity.PROCESS_DEFINITION, condition, ProcessDefinitionFields.VERSION);
+    return withheldLast(versions, ProcessDefinitionFields.IS_WITHHELD).stream()
         .findFirst()
         .flatMap(hit -> process(hit.id()));
   }
@@ -296,13 +299,13 @@ public final class ModelLibrary {
     Condition condition =
         Condition.all(
             DecisionDefinitionFields.DECISION_DEFINITION_ID.equalTo(wanted.id()),
-            DecisionDefinitionFields.TENANT_ID.equalTo(wanted.tenantId()));
-    for (Hit version :
-        newest(
-            Entity.DECISION_DEFINITION,
-            condition,
-            DecisionDefinitionFields.VERSION,
-            MAX_VERSIONS)) {
+            DecisionDefinitionFields.TENANT_ID.equalTo(wanted.tenantId()),
+            wanted.versionTag().isEmpty()
+                ? DecisionDefinitionFields.IS_LATEST_VERSION.equalTo(true)
+                : Condition.ALWAYS);
+    List<Hit> versions =
+        newest(Entity.DECISION_DEFINITION, condition, DecisionDefinitionFields.VERSION);
+    for (Hit version : withheldLast(versions, DecisionDefinitionFields.IS_WITHHELD)) {
       Optional<DecisionModel> model =
           decisions(number(DecisionDefinitionFields.DECISION_REQUIREMENTS_KEY, version));
       if (model.stream()
@@ -313,11 +316,16 @@ public final class ModelLibrary {
     return Optional.empty();
   }
 
-  private List<Hit> newest(Entity entity, Condition condition, TypedField<Long> by, int limit) {
-    return history
-        .search(
-            new Search(entity, condition, List.of(new Order(by, true)), Page.first(limit), true))
-        .hits();
+  private List<Hit> newest(Entity entity, Condition condition, TypedField<Long> by) {
+    List<Order> order = List.of(new Order(by, true));
+    return history.search(new Search(entity, condition, order, Page.first(MAX_VERSIONS), false)).hits();
+  }
+
+  /// As in the engine, a tag means a staged or rolled-back version only if no other has it.
+  private static List<Hit> withheldLast(List<Hit> versions, TypedField<Boolean> isWithheld) {
+    return versions.stream()
+        .sorted(Comparator.comparing((Hit hit) -> Boolean.TRUE.equals(isWithheld.of(hit))))
+        .toList();
   }
 
   /// A deployed process; empty if it was deleted, or the scope may not read it.

@@ -10,8 +10,9 @@ import java.util.concurrent.CompletionStage;
 /// that uses them. The returned stages fail like [Queries#one] for that entity.
 public interface DefinitionFiles {
 
-  /// Returns the newest version of a process's start [Entity#FORM], regardless of which version was
-  /// current when the process was deployed. Empty if the process names none, or none is deployed.
+  /// Returns the latest version of a process's start [Entity#FORM], regardless of which version was
+  /// current when the process was deployed. A staged or rolled-back form counts only for the
+  /// process versions of its deployment. Empty if the process names none, or none is deployed.
   CompletionStage<Optional<Hit>> startForm(TenantScope scope, long processDefinitionKey);
 
   /// Returns the [Entity#FORM] of a user task. Empty if it has none, or the form was deleted.

@@ -11,7 +11,7 @@ import java.util.concurrent.CompletionStage;
 /// The processes that a caller may both read and start, and their start forms.
 public interface StartableProcesses {
 
-  /// Lists the latest version of each process, unless only events can start it, as items of
+  /// Lists the default version of each process, unless only events can start it, as items of
   /// [Entity#PROCESS_DEFINITION] without their XML. At most [io.skep.domain.search.Page#MAX_LIMIT].
   CompletionStage<List<Hit>> list(Caller caller, TenantScope scope);
 

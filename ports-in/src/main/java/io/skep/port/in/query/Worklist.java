@@ -57,7 +57,7 @@ public interface Worklist {
 
   /// Returns a form of a process, if the caller may read a task that shows it.
   ///
-  /// @param version of a deployed form; 0 for the embedded one, or else the newest
+  /// @param version of a deployed form; 0 for the embedded one, or else the process's latest
   CompletionStage<Tasks.Form> form(
       TenantScope scope, long processDefinitionKey, String formId, long version);
 

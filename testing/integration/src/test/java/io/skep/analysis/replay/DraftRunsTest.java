@@ -19,6 +19,7 @@ import io.skep.domain.engine.OpenProfile;
 import io.skep.domain.engine.PortableProfile;
 import io.skep.domain.engine.Tenants;
 import io.skep.domain.engine.admin.clustervariable.ClusterVariableCommand.CreateClusterVariable;
+import io.skep.domain.engine.process.deployment.DeploymentCommand.DeployResources;
 import io.skep.domain.engine.process.deployment.Resource;
 import io.skep.domain.json.Json;
 import io.skep.domain.json.JsonObject;
@@ -436,6 +437,34 @@ class DraftRunsTest {
     assertTrue(new Session("p", "{}", broken, copy).refusal().contains("broken.bpmn"));
     assertTrue(
         new Session("q", "{}", copy).refusal().startsWith("Expected a model of the process 'q'"));
+  }
+
+  @Test
+  void shouldUseNoStagedVersionOfWhatADraftRefersTo() {
+    // given
+    Resource called = changed(script("1"), "true\">", "true\"><extensionElements><zeebe:versionTag value='stable'/></extensionElements>");
+    production.deploy(called, DECISION);
+    List<Resource> staged = List.of(changed(called, "=1", "=5"), changed(DECISION, "u * 2", "u * 3"), FORM);
+    production.process(new DeployResources(staged, Tenants.DEFAULT, true));
+    Resource draft =
+        model(
+            "draft",
+            """
+        <startEvent id="s"/><sequenceFlow id="f1" sourceRef="s" targetRef="call"/>
+        <callActivity id="call"><extensionElements><zeebe:calledElement processId="p" bindingType="versionTag" versionTag="stable"/></extensionElements></callActivity>
+        <sequenceFlow id="f2" sourceRef="call" targetRef="decide"/>
+        <businessRuleTask id="decide"><extensionElements><zeebe:calledDecision decisionId="doubled" resultVariable="twice"/></extensionElements></businessRuleTask>
+        <sequenceFlow id="f3" sourceRef="decide" targetRef="review"/>
+        <userTask id="review"><extensionElements><zeebe:userTask/><zeebe:formDefinition formId="review"/></extensionElements></userTask>
+        """);
+
+    // when
+    Result result = new Session("draft", "{'u':4}", draft).run();
+
+    // then
+    String variables = result.variables().toString();
+    assertTrue(variables.contains("\"result\":1") && variables.contains("\"twice\":8"), variables);
+    assertEquals(Kind.INCIDENT, result.waiting().getFirst().kind());
   }
 
   @Test

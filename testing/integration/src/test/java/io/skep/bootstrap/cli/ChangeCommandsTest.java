@@ -48,6 +48,17 @@ class ChangeCommandsTest {
   }
 
   @Test
+  void shouldMigrateToAStagedVersionOnlyIfItIsNamed() {
+    skep.deploy(process("order", task("pay")));
+    String key = skep.start("order");
+    skep.deploy(process("order", task("pay"), task("ship")));
+    skep.deploy(process("order", task("pay"), task("send")), "--staged");
+
+    assertContains("to order, version 2", skep.ok("migrate " + key));
+    assertContains("to order, version 3", skep.ok("migrate " + key + " --to-version 3"));
+  }
+
+  @Test
   void shouldSuggestAMappingForAnUnmappedElement() {
     skep.deploy(process("order", task("ship")));
     String key = skep.start("order");

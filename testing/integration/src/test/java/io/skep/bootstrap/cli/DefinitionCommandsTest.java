@@ -53,6 +53,25 @@ class DefinitionCommandsTest {
   }
 
   @Test
+  void shouldListTheDefaultVersionAndMarkAStagedOne() {
+    skep.deploy(process("order", task("pay")));
+    skep.deploy(Models.ORDER, "--staged");
+    skep.deploy(process("refund", task("pay")), "--staged");
+
+    assertEquals("1", skep.single("processes", "version"));
+    assertEquals(
+        List.of(
+            "order 1 model.bpmn ################",
+            "order 2 model.bpmn ################ STAGED OR ROLLED BACK"),
+        CliFixture.rows(skep.ok("processes --process order --all-versions")).stream()
+            .skip(1)
+            .map(String::strip)
+            .sorted()
+            .toList());
+    assertContains("Add --all-versions", skep.ok("processes --process refund"));
+  }
+
+  @Test
   void shouldSkipBuildFoldersAndNameThePathsOfRejectedFiles() throws IOException {
     for (String name : List.of("src", "target", "node_modules"))
       Files.writeString(
