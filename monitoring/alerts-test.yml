@@ -167,6 +167,29 @@ tests:
             exp_annotations:
               summary: "The limit of job type grows holds back 55 jobs, and the backlog is not shrinking"
 
+  - name: a guard stops one of two rollouts, the leader changes, and the rollback is confirmed
+    interval: 30s
+    input_series:
+      - series: 'skep_rollout_stopped{instance="a",process="order",tenant="eu",version="2"}'
+        values: "0x3 1x3 stale"
+      - series: 'skep_rollout_stopped{instance="b",process="order",tenant="eu",version="2"}'
+        values: "_x10 1x5 stale"
+      - series: 'skep_rollout_stopped{instance="a",process="refund",tenant="eu",version="7"}'
+        values: "0x7 stale"
+    alert_rule_test:
+      - {eval_time: 1m, alertname: SkepRolloutStopped, exp_alerts: []}
+      - eval_time: 4m30s
+        alertname: SkepRolloutStopped
+        exp_alerts:
+          - exp_labels: {severity: warning, process: order, tenant: eu, version: "2"}
+            exp_annotations: {summary: The guard has rolled back version 2 of process order}
+      - eval_time: 7m
+        alertname: SkepRolloutStopped
+        exp_alerts:
+          - exp_labels: {severity: warning, process: order, tenant: eu, version: "2"}
+            exp_annotations: {summary: The guard has rolled back version 2 of process order}
+      - {eval_time: 11m, alertname: SkepRolloutStopped, exp_alerts: []}
+
   - name: a clock is wrong for four minutes, and the time of a partition is ahead
     interval: 1m
     input_series:

@@ -196,6 +196,17 @@ groups:
         annotations:
           summary: "{{ $value | humanize }} more open incidents than 15 minutes ago"
 
+      # Meaning: The [guard of a rollout](../docs/operate/rollouts.md#the-guard) has rolled a version back, because too many of its instances had an
+      #   incident. New instances get the default version. The running ones stay in the faulty version.
+      # Action: `skep process show-rollout PROCESS` shows the figures. Confirm with `skep process rollback PROCESS`, and add `--and-migrate` to move
+      #   the running instances. The alert ends two minutes later.
+      # The range keeps the alert firing while partition 1 changes its leader.
+      - alert: SkepRolloutStopped
+        expr: max by (job, namespace, cluster, tenant, process, version) (max_over_time(skep_rollout_stopped[2m])) == 1
+        labels: {severity: warning}
+        annotations:
+          summary: "The guard has rolled back version {{ $labels.version }} of process {{ $labels.process }}"
+
       # ---- History
 
       # Meaning: A replica could not write its [history](../docs/reference/history-storage.md#replicas) for a minute (`skep_history_failing`). It

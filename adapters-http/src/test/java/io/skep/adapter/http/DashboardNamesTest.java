@@ -14,6 +14,7 @@ import io.skep.domain.search.HistoryState;
 import io.skep.port.in.NodeStatus.DiskReport;
 import io.skep.port.in.NodeStatus.PartitionReport;
 import io.skep.port.out.PartitionMetrics.LimitUsage;
+import io.skep.port.out.PartitionMetrics.RolloutState;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -122,6 +123,22 @@ class DashboardNamesTest {
     assertFalse(monitoring.read("/metrics").body().contains(series));
   }
 
+  @Test
+  void shouldShowRolloutsWhileTheyAreReported() throws Exception {
+    String labels = "{process=\"order\",tenant=\"eu\",version=\"2\"} ";
+    monitoring.partitions.rollouts(List.of(new RolloutState("eu", "order", 2, 0.05, false)));
+    String running = monitoring.read("/metrics").body();
+    assertTrue(running.contains("skep_rollout_share" + labels + "0.05"), running);
+    assertTrue(running.contains("skep_rollout_stopped" + labels + "0.0"), running);
+
+    monitoring.partitions.rollouts(List.of(new RolloutState("eu", "order", 2, 0, true)));
+    String stopped = monitoring.read("/metrics").body();
+    assertTrue(stopped.contains("skep_rollout_stopped" + labels + "1.0"), stopped);
+
+    monitoring.partitions.rollouts(List.of());
+    assertFalse(monitoring.read("/metrics").body().contains(labels));
+  }
+
   private void everythingHappens() {
     var partitions = monitoring.partitions;
     partitions.received(1);
@@ -135,6 +152,7 @@ class DashboardNamesTest {
     partitions.inFlight(1, 1, 1);
     partitions.role(1, 3);
     partitions.jobLimits(1, List.of(new LimitUsage("<default>", "payment", 1, 2, true)));
+    partitions.rollouts(List.of(new RolloutState("<default>", "order", 2, 0.05, false)));
     monitoring.gateway.started("CompleteJob");
     monitoring.gateway.ended("CompleteJob", "OK", 1);
     var history = new HistoryStatus(1, HistoryState.READY, 1, 1, List.of(), "");

@@ -17,6 +17,7 @@ import io.skep.port.in.NodeStatus.DiskReport;
 import io.skep.port.in.NodeStatus.PartitionReport;
 import io.skep.port.out.ConnectorMetrics.Outcome;
 import io.skep.port.out.PartitionMetrics.LimitUsage;
+import io.skep.port.out.PartitionMetrics.RolloutState;
 import io.skep.port.out.SpanSink;
 import java.io.IOException;
 import java.lang.ref.Reference;
@@ -69,6 +70,10 @@ class MetricsReferenceTest {
               "Job limits",
               "skep_job_limit",
               "Each partition's leader reports these metrics. They are up to five seconds old. Sum them over the partitions.\n\n"),
+          new Section(
+              "Rollouts",
+              "skep_rollout",
+              "The leader of partition 1 reports these metrics for each rollout.\n\n"),
           new Section("History", "skep_(history|erasure)", ""),
           new Section("Backups and documents", "skep_(backup|documents)", ""),
           new Section("Exporters", "zeebe_exporter|skep_(exporter|records)", ""),
@@ -147,6 +152,7 @@ class MetricsReferenceTest {
       node.partitions.job(1, "created", "payment");
       node.partitions.element(1, "activated", "PROCESS");
       node.partitions.jobLimits(1, List.of(new LimitUsage("<default>", "payment", 1, 2, true)));
+      node.partitions.rollouts(List.of(new RolloutState("<default>", "order", 2, 0.05, false)));
       node.gateway.ended("CompleteJob", "NOT_FOUND", 1);
       node.gateway.waiting("payment", 1);
       node.gateway.rateCounted("<default>", false, true);

@@ -20,6 +20,7 @@ import io.skep.adapter.rest.command.JobRoutes;
 import io.skep.adapter.rest.command.JobTypeRoutes;
 import io.skep.adapter.rest.command.MessageRoutes;
 import io.skep.adapter.rest.command.NoteRoutes;
+import io.skep.adapter.rest.command.RolloutRoutes;
 import io.skep.adapter.rest.command.SecretRoutes;
 import io.skep.adapter.rest.command.TimerRoutes;
 import io.skep.adapter.rest.command.TransferRoutes;
@@ -81,6 +82,10 @@ public interface RestModule {
   @Binds
   @IntoSet
   RouteTable.Source deployments(DeploymentRoutes routes);
+
+  @Binds
+  @IntoSet
+  RouteTable.Source rollouts(RolloutRoutes routes);
 
   @Binds
   @IntoSet

@@ -28,6 +28,7 @@ import io.skep.adapter.rest.search.ClusterVariableReads;
 import io.skep.adapter.rest.search.SearchRoutes;
 import io.skep.adapter.rest.search.VariableNameRoutes;
 import io.skep.adapter.rest.search.WorkerRoutes;
+import io.skep.adapter.rest.statistics.ComparisonRoutes;
 import io.skep.adapter.rest.statistics.ElementCounts;
 import io.skep.adapter.rest.statistics.InstanceCounts;
 import io.skep.adapter.rest.statistics.JobCounts;
@@ -151,6 +152,10 @@ public interface SearchModule {
   @Binds
   @IntoSet
   RouteTable.Source timeCounts(TimeCounts routes);
+
+  @Binds
+  @IntoSet
+  RouteTable.Source comparisons(ComparisonRoutes routes);
 
   @Binds
   @IntoSet

@@ -457,7 +457,7 @@ paths:
       description: >-
         Skep extension. Needs the history. Counts the instances that started in the period, each for the version in which it started,
         also after a migration. A share differs if the 95 % Wilson intervals of the versions do not overlap. The duration differs if
-        the 95 % intervals of the medians are more than 10 % apart. For outcomes and durations, that must hold however the running
+        the 95 % intervals of the medians are more than 10 % apart. Except for a rise of incidents, that must hold however the running
         instances end. A difference needs 10 instances in each version, and `NO_DIFFERENCE` needs 100.
       parameters:
         - {name: candidateVersion, in: query, description: 'Defaults to the version of the rollout, or else the newest version if it is withheld, or else the default version.', schema: {type: integer, format: int32, minimum: 1}}
@@ -4018,7 +4018,7 @@ components:
       required: [errorType, instances]
       properties:
         errorType: {type: string}
-        instances: {type: integer, format: int64, description: How many instances have had such an incident.}
+        instances: {type: integer, format: int64, description: 'How many instances, including called ones, have had such an incident.'}
     ComparedMeasure:
       type: object
       required: [measure, elementId, label, baselineValue, candidateValue, verdict, text]
@@ -4043,7 +4043,7 @@ components:
         completed: {type: integer, format: int64}
         canceled: {type: integer, format: int64}
         migrated: {type: integer, format: int64, description: How many were migrated later. The other figures include them.}
-        withIncidents: {type: integer, format: int64, description: 'How many have had an incident, resolved or not. For a root instance, the incidents of called instances count too.'}
+        withIncidents: {type: integer, format: int64, description: 'How many have had an incident, resolved or not. For a root instance, the incidents of the called instances that the caller can read count too.'}
         incidentTypes: {type: array, description: Sorted by type., items: {$ref: '#/components/schemas/ComparedIncidentType'}}
         endEvents: {type: array, description: 'The end events that were reached, also in subprocesses, sorted by ID.', items: {$ref: '#/components/schemas/ComparedEndEvent'}}
         medianMs: {type: [integer, 'null'], format: int64, description: 'Of the completed instances, rounded down by up to 2.5 %. Null if there are none.'}

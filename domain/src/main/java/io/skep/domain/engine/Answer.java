@@ -67,12 +67,23 @@ public sealed interface Answer extends PartitionResponse
 
   /// @param processes without the content of their files
   /// @param resources likewise
+  /// @param isStaged whether the versions are withheld. Staging the default's files stages nothing
   record ResourcesDeployed(
       long deploymentKey,
       List<DeployedProcess> processes,
       String tenantId,
-      List<DeployedResource> resources)
-      implements Answer {}
+      List<DeployedResource> resources,
+      boolean isStaged)
+      implements Answer {
+    /// The answer to a deployment that has staged nothing.
+    public ResourcesDeployed(
+        long deploymentKey,
+        List<DeployedProcess> processes,
+        String tenantId,
+        List<DeployedResource> resources) {
+      this(deploymentKey, processes, tenantId, resources, false);
+    }
+  }
 
   record InstanceCreated(
       long processDefinitionKey,

@@ -188,6 +188,18 @@ public sealed interface PartitionQuery extends PartitionRequest {
     }
   }
 
+  /// Asks for the withheld versions and rollouts. Answered with [QueryResult.RolloutsRead]. A
+  /// broker that is too old for it refuses it as malformed.
+  ///
+  /// @param tenantIds empty for all tenants; exactly one with a process ID
+  /// @param bpmnProcessId empty for all processes that have a withheld version or a rollout
+  record ReadRollouts(List<String> tenantIds, String bpmnProcessId) implements PartitionQuery {
+    @Override
+    public int partitionId() {
+      return Routing.DEPLOYMENT_PARTITION;
+    }
+  }
+
   /// Asks for one page of documents, see [StateSearch#documents]. Answered with
   /// [QueryResult.DocumentsListed]. A broker that is too old for it refuses it as malformed.
   record ListDocuments(String afterId, List<String> tenantIds) implements PartitionQuery {

@@ -11,6 +11,7 @@ import io.skep.domain.engine.admin.erasure.StateSearch;
 import io.skep.domain.engine.admin.savedview.SavedViewTable;
 import io.skep.domain.engine.operation.transfer.Export;
 import io.skep.domain.engine.process.deployment.InboundVersion;
+import io.skep.domain.engine.process.deployment.rollout.ReleaseStatus;
 import io.skep.domain.engine.process.job.type.JobTypeSetting;
 import io.skep.domain.engine.process.job.type.JobTypeUsage;
 import io.skep.domain.engine.process.job.type.PausedProcess;
@@ -167,6 +168,9 @@ public sealed interface QueryResult extends PartitionResponse {
 
   /// One page of saved views.
   record SavedViewsListed(SavedViewTable.Page page) implements QueryResult {}
+
+  /// The status of each process that was asked for and is deployed.
+  record RolloutsRead(List<ReleaseStatus> processes) implements QueryResult {}
 
   /// One page of documents; empty after the last page.
   record DocumentsListed(List<Document> documents) implements QueryResult {}

@@ -3,10 +3,14 @@ package io.skep.gateway.deployment;
 import dagger.Binds;
 import dagger.Module;
 import io.skep.port.in.VersionUse;
+import io.skep.port.in.rollout.ProcessRollouts;
 
-/// Binds the port that checks whether a process version is in use.
+/// Binds the ports for rollouts, and for checking whether a process version is in use.
 @Module
 public interface DeploymentModule {
   @Binds
   VersionUse versionUse(VersionUseUseCase useCase);
+
+  @Binds
+  ProcessRollouts rollouts(ProcessRolloutsUseCase useCase);
 }

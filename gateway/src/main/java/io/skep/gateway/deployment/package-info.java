@@ -1,4 +1,4 @@
-/// Checks around deployments and deletions that need more than one partition's state.
+/// Rollouts, and checks around deployments and deletions that need more than one partition's state.
 @NullMarked
 package io.skep.gateway.deployment;
 

@@ -42,7 +42,13 @@ final class FigureSums {
 
   private long percentile(int percent) {
     long total = histogram.values().stream().mapToLong(Long::longValue).sum();
-    long left = Math.ceilDiv(total * percent, 100);
+    return atRank(Math.ceilDiv(total * percent, 100));
+  }
+
+  /// The duration of the completed instance with this rank, in milliseconds. The fastest has rank
+  /// 1. There must be at least one.
+  long atRank(long rank) {
+    long left = rank;
     for (Map.Entry<Long, Long> bin : histogram.entrySet()) {
       left -= bin.getValue();
       if (left <= 0) return bin.getKey();

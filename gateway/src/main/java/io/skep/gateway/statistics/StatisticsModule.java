@@ -6,6 +6,7 @@ import io.skep.port.in.query.InstanceStatistics;
 import io.skep.port.in.query.JobStatistics;
 import io.skep.port.in.query.TimeStatistics;
 import io.skep.port.in.query.UsageStatistics;
+import io.skep.port.in.rollout.VersionComparisons;
 
 /// Binds the ports for statistics.
 @Module
@@ -18,6 +19,9 @@ public interface StatisticsModule {
 
   @Binds
   TimeStatistics timeStatistics(TimeStatisticsUseCase useCase);
+
+  @Binds
+  VersionComparisons versionComparisons(VersionComparisonsUseCase useCase);
 
   @Binds
   UsageStatistics usageStatistics(UsageStatisticsUseCase useCase);

@@ -108,6 +108,7 @@ final class EntryApplier {
     if (notes != null) notes.applied(turns.engine(), index, content.length);
     lookForBackup(index);
     if (sequencer.isLeading()) leader.dueTrigger.arm(turns.engine().nextDueAtMs());
+    if (sequencer.isLeading()) leader.rollouts.applied(turns.engine());
     long nanos = clock.nanoTime() - startNanos;
     // After a restore, positions jump ahead without any records.
     int records =

@@ -20,6 +20,7 @@ import io.skep.partition.leader.LeaderDuty;
 import io.skep.partition.leader.Leadership;
 import io.skep.partition.leader.LogPadding;
 import io.skep.partition.leader.MailSender;
+import io.skep.partition.leader.RolloutReporter;
 import io.skep.partition.leader.ScaleWatcher;
 import io.skep.partition.leader.SpanPublisher;
 import io.skep.partition.state.EngineObserver;
@@ -44,6 +45,7 @@ final class LeaderAssembly {
   final JobRequests jobs;
   final LogPadding padding;
   final SpanPublisher spans;
+  final RolloutReporter rollouts;
   final Leadership leadership;
   final DirectoryServer directory;
   final InboundServer inbound;
@@ -98,6 +100,7 @@ final class LeaderAssembly {
     padding = new LogPadding(scheduler, proposer, () -> log.progress.log);
     spans = new SpanPublisher(env.spans().orElse(null), log.commands, log.withheld);
     var limitReporter = new JobLimitReporter(id, turns, clock, scheduler, env.metrics());
+    rollouts = new RolloutReporter(id, env.metrics());
     directory = new DirectoryServer(sequencer);
     var duties =
         new ArrayList<LeaderDuty>(
@@ -112,6 +115,7 @@ final class LeaderAssembly {
                 deferred,
                 jobs,
                 limitReporter,
+                rollouts,
                 history.changes));
     if (shipper != null) duties.add(shipper);
     leadership =

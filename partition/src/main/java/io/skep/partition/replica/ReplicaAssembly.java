@@ -1,6 +1,8 @@
 package io.skep.partition.replica;
 
+import io.skep.domain.engine.State;
 import io.skep.domain.engine.admin.document.Document;
+import io.skep.domain.engine.process.deployment.rollout.ReleaseStatus;
 import io.skep.domain.protocol.ManageBackups;
 import io.skep.domain.protocol.PartitionQuery.AwaitChanges;
 import io.skep.domain.protocol.PartitionQuery.ExportInstance;
@@ -18,9 +20,11 @@ import io.skep.domain.protocol.PartitionQuery.ReadDefinition;
 import io.skep.domain.protocol.PartitionQuery.ReadHistoryStatus;
 import io.skep.domain.protocol.PartitionQuery.ReadJobTypes;
 import io.skep.domain.protocol.PartitionQuery.ReadLayout;
+import io.skep.domain.protocol.PartitionQuery.ReadRollouts;
 import io.skep.domain.protocol.PartitionQuery.ReportPollers;
 import io.skep.domain.protocol.PeerCall.CopyHistory;
 import io.skep.domain.protocol.PeerCall.ReadRecords;
+import io.skep.domain.protocol.QueryResult.RolloutsRead;
 import io.skep.domain.protocol.QueryResult.SavedViewsListed;
 import io.skep.domain.protocol.RecordErasure;
 import io.skep.partition.backup.BackupRequests;
@@ -108,6 +112,7 @@ final class ReplicaAssembly {
             ListSavedViews.class,
             (query, state) ->
                 new SavedViewsListed(state.savedViews().page(query.selection(), query.afterKey())))
+        .fromConfirmedState(ReadRollouts.class, ReplicaAssembly::readRollouts)
         .on(CopyHistory.class, history.copies::give)
         .on(ReadHistoryStatus.class, history.copies::tell)
         .on(QueryHistory.class, history.queries::answer)
@@ -125,5 +130,12 @@ final class ReplicaAssembly {
         // The broker answers these itself if it leads the partition.
         .on(ReadLayout.class, (_, listener) -> listener.onReply(log.sequencer.notLeader()))
         .on(ReportPollers.class, (_, listener) -> listener.onReply(log.sequencer.notLeader()));
+  }
+
+  private static RolloutsRead readRollouts(ReadRollouts query, State state) {
+    return new RolloutsRead(
+        query.bpmnProcessId().isEmpty()
+            ? ReleaseStatus.all(query.tenantIds(), state)
+            : ReleaseStatus.of(query.bpmnProcessId(), query.tenantIds().getFirst(), state));
   }
 }

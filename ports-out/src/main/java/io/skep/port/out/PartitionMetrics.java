@@ -28,6 +28,13 @@ public interface PartitionMetrics {
   /// @param isReached whether a worker waits because of the limit, for the type or for a key
   record LimitUsage(String tenantId, String type, long active, long waiting, boolean isReached) {}
 
+  /// The rollout of one process.
+  ///
+  /// @param share of the new instances that meet its condition, from 0 to 1; 0 if it is stopped
+  /// @param isStopped whether the guard has rolled the version back
+  record RolloutState(
+      String tenantId, String bpmnProcessId, int version, double share, boolean isStopped) {}
+
   /// A command arrived.
   void received(int partitionId);
 
@@ -79,6 +86,9 @@ public interface PartitionMetrics {
 
   /// Replaces the usage of all limits; empty if this replica does not lead.
   void jobLimits(int partitionId, List<LimitUsage> limits);
+
+  /// Replaces all rollouts; empty if this broker no longer leads partition 1.
+  void rollouts(List<RolloutState> rollouts);
 
   /// Reports how many idempotency keys the partition stores.
   void idempotencyKeys(int partitionId, int keys);

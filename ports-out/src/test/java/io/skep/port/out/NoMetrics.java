@@ -55,6 +55,9 @@ public interface NoMetrics extends PartitionMetrics, GatewayMetrics {
   default void jobLimits(int partitionId, List<LimitUsage> limits) {}
 
   @Override
+  default void rollouts(List<RolloutState> rollouts) {}
+
+  @Override
   default void idempotencyKeys(int partitionId, int keys) {}
 
   @Override

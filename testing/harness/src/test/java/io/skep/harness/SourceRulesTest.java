@@ -80,6 +80,7 @@ class SourceRulesTest {
           "Load.work",
           "OrderLoad.run",
           "Pulse.beat",
+          "RolloutGuardIT.load",
           // They fill a broker as fast as it accepts requests.
           "FullHeapIT.publishUntilRefused",
           "FullStateIT.fillWithDefinitionsAndInstances",

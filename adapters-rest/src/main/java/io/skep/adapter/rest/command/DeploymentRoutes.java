@@ -5,7 +5,6 @@ import io.skep.adapter.rest.http.Part;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
 import io.skep.domain.engine.Answer.ResourcesDeployed;
-import io.skep.domain.engine.Command;
 import io.skep.domain.engine.process.deployment.DeployedDecision;
 import io.skep.domain.engine.process.deployment.DeployedProcess;
 import io.skep.domain.engine.process.deployment.DeployedResource;
@@ -64,20 +63,24 @@ public final class DeploymentRoutes implements RouteTable.Source {
   }
 
   private void handleDeployment(Request request, Client client) {
+    DeployResources command = deploy(request);
     var found = new ArrayList<Warning>();
     CommandCall.of(
             warnings.and(modelWarnings.seenBy(request.tenants())).around(commands, found::addAll),
-            DeploymentRoutes::deploy,
+            _ -> command,
             ResourcesDeployed.class,
-            answer -> deployed(answer, found))
+            answer -> deployed(answer, command.isStaged(), found))
         .handle(request, client);
   }
 
-  private static Command deploy(Request request) {
+  private static DeployResources deploy(Request request) {
     var resources = new ArrayList<Resource>();
     String tenantId = "";
+    var staged = new ArrayList<String>();
     for (Part part : request.parts()) {
-      if (part.isFile())
+      // Some clients give every part a file name. As a file, this one would release the others.
+      if (part.name().equals("staged")) staged.add(part.text());
+      else if (part.isFile())
         resources.add(ResourceNames.completed(new Resource(part.fileName(), part.content())));
       else if (part.name().equals("tenantId")) tenantId = part.text();
       else {
@@ -86,10 +89,20 @@ public final class DeploymentRoutes implements RouteTable.Source {
       }
     }
     DeploymentLimits.check(resources, Runtime.getRuntime().maxMemory());
-    return new DeployResources(resources, Tenants.of(request, tenantId));
+    return new DeployResources(resources, Tenants.of(request, tenantId), isStaged(request, staged));
   }
 
-  private static Response deployed(ResourcesDeployed answer, List<Warning> warnings) {
+  /// @param values of the parts named `staged`
+  private static boolean isStaged(Request request, List<String> values) {
+    if (request.query("staged") != null)
+      throw Problem.invalid("Expected staged as a part of the form, but it is in the query");
+    if (values.isEmpty() || values.equals(List.of("false"))) return false;
+    if (values.equals(List.of("true"))) return true;
+    throw Problem.invalid("Expected one part 'staged' with true or false, but it has other values");
+  }
+
+  private static Response deployed(
+      ResourcesDeployed answer, boolean wantsStaging, List<Warning> warnings) {
     var body =
         new JsonWriter()
             .open()
@@ -104,10 +117,11 @@ public final class DeploymentRoutes implements RouteTable.Source {
     }
     for (DeployedResource resource : answer.resources()) write(resource, body);
     body.closeArray();
-    // Camunda's API has neither field, so clients get them only if they have content.
+    // Camunda's API has none of these fields, so clients get them only if they have content.
     if (!warnings.isEmpty()) write(warnings, body);
     List<String> unchanged = unchangedKeys(answer);
     if (!unchanged.isEmpty()) body.texts("unchangedKeys", unchanged);
+    if (wantsStaging) body.bool("isStaged", answer.isStaged());
     return Response.json(body.close());
   }
 

@@ -99,7 +99,18 @@ public final class InstanceRoutes implements RouteTable.Source {
             body.object("variables"),
             body.bool("awaitCompletion", false) ? new ResultRequest(fetched) : null,
             Tenants.of(request));
-    return OperationReferences.of(body, withDetails(create, body));
+    return OperationReferences.of(body, withDetails(withTag(create, body), body));
+  }
+
+  private static CreateProcessInstance withTag(CreateProcessInstance create, JsonBody body) {
+    String tag = body.text("processDefinitionVersionTag");
+    if (tag == null) return create;
+    // An unset variable in a script must not start the default version.
+    if (tag.isBlank()) throw body.unreadable("processDefinitionVersionTag", "a version tag");
+    if (create.bpmnProcessId().isEmpty() || create.version() != LATEST)
+      throw Problem.invalid(
+          "Expected a processDefinitionVersionTag with only a processDefinitionId, but there is also a key or a version");
+    return create.tagged(tag);
   }
 
   private static Command withDetails(CreateProcessInstance create, JsonBody body) {

@@ -16,7 +16,6 @@ import io.skep.port.in.CommandGateway;
 import io.skep.port.in.access.Operation;
 import io.skep.port.in.query.JobTypeReads;
 import jakarta.inject.Inject;
-import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -59,23 +58,20 @@ public final class JobTypeRoutes implements RouteTable.Source {
   }
 
   private static Command limit(Request request, @Nullable JobLimit limit) {
-    return new LimitJobType(tenant(request), request.parameter("jobType"), limit);
+    return new LimitJobType(Tenants.inQuery(request), request.parameter("jobType"), limit);
   }
 
   private static Command retry(Request request, @Nullable RetryPolicy policy) {
-    return new SetRetryPolicy(tenant(request), request.parameter("jobType"), policy);
+    return new SetRetryPolicy(Tenants.inQuery(request), request.parameter("jobType"), policy);
   }
 
   private static Command pauseType(Request request, boolean isPaused) {
-    return new PauseJobType(tenant(request), request.parameter("jobType"), isPaused);
+    return new PauseJobType(Tenants.inQuery(request), request.parameter("jobType"), isPaused);
   }
 
   private static Command pauseProcess(Request request, boolean isPaused) {
     return new PauseProcess(
-        new PausedProcess(tenant(request), request.parameter("processDefinitionId")), isPaused);
-  }
-
-  private static String tenant(Request request) {
-    return Tenants.of(request, Objects.requireNonNullElse(request.query("tenantId"), ""));
+        new PausedProcess(Tenants.inQuery(request), request.parameter("processDefinitionId")),
+        isPaused);
   }
 }

@@ -23,6 +23,13 @@ public final class Tenants {
     return of(request, request.body().text("tenantId", ""));
   }
 
+  /// By the query parameter `tenantId`.
+  ///
+  /// @throws Problem if it is a tenant that the caller cannot use
+  public static String inQuery(Request request) {
+    return of(request, request.query().getOrDefault("tenantId", ""));
+  }
+
   /// Checks a tenant that the request names.
   ///
   /// @param tenantId blank if the request names none

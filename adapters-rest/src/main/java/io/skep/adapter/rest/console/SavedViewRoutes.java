@@ -52,9 +52,7 @@ public final class SavedViewRoutes implements RouteTable.Source {
   private Handler call(
       BiFunction<Request, Viewer, CompletionStage<Response>> run, String... parameters) {
     return (request, client) -> {
-      for (String name : request.query().keySet())
-        if (!List.of(parameters).contains(name))
-          throw Problem.invalid("Expected no unknown parameter, but got '%s'".formatted(name));
+      request.refuseQueryExcept(parameters);
       Viewer viewer = views.viewerOf(request.caller(), request.tenants());
       client.answerLater(run.apply(request, viewer), failure -> problem(request, failure));
     };

@@ -78,6 +78,11 @@ public final class JsonBody {
     return value(name) != null;
   }
 
+  /// Whether the field is absent. For a request in which `null` removes a value.
+  public boolean omits(String name) {
+    return fields.indexOf(name) < 0;
+  }
+
   /// Names of all fields, in their order.
   public List<String> names() {
     var names = new ArrayList<String>();

@@ -151,6 +151,15 @@ public final class Request {
     return query;
   }
 
+  /// Rejects all other query parameters, so that the client learns of a misspelled name.
+  ///
+  /// @throws Problem if there is any
+  public void refuseQueryExcept(String... names) {
+    for (String name : query.keySet())
+      if (!List.of(names).contains(name))
+        throw Problem.invalid("Expected no unknown parameter, but got '%s'".formatted(name));
+  }
+
   /// A header's value, `null` if there is none of this name.
   ///
   /// @param name in any case

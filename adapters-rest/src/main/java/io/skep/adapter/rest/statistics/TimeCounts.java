@@ -115,7 +115,7 @@ public final class TimeCounts implements RouteTable.Source {
     return write(figures.duration(), out);
   }
 
-  private static JsonWriter write(@Nullable Percentiles duration, JsonWriter out) {
+  static JsonWriter write(@Nullable Percentiles duration, JsonWriter out) {
     return duration == null
         ? out.nothing("medianMs").nothing("p95Ms").nothing("maxMs")
         : out.number("medianMs", duration.medianMs())

@@ -1,6 +1,7 @@
 package io.skep.adapter.sbe.codec;
 
 import io.skep.domain.engine.Answer.ExpressionEvaluated;
+import io.skep.domain.engine.Answer.ResourcesDeployed;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
 import io.skep.domain.engine.Rejection;
@@ -178,6 +179,8 @@ public final class MadeUpMessages {
     if (kind == CancelProcessInstance.class) components = Arrays.copyOf(components, 1);
     // A staged one goes by name: PinnedMessagesTest has it.
     if (kind == DeployResources.class) components = Arrays.copyOf(components, 2);
+    // A staged one goes by name: StagedAnswerTest has it.
+    if (kind == ResourcesDeployed.class) components = Arrays.copyOf(components, 4);
     // With a code it has a later version: RejectionCodecTest has it.
     if (kind == Rejection.class) components = Arrays.copyOf(components, 2);
     // Limited ones go by name: NamedCodecTest has them.

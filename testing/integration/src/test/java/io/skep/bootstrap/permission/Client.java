@@ -64,6 +64,11 @@ public final class Client implements AutoCloseable {
         .formatted(BOUNDARY, part, fileName, content, BOUNDARY);
   }
 
+  /// The same form with the part that stages a deployment.
+  static String staged(String upload) {
+    return BOUNDARY + "\r\nContent-Disposition: form-data; name=\"staged\"\r\n\r\ntrue\r\n" + upload;
+  }
+
   /// Of a stream it takes the first message, of events only the status.
   ///
   /// @param token `null` for none

@@ -69,7 +69,7 @@ public final class Things {
     deploy("order.bpmn", file("order.bpmn"), "deploymentKey");
     // What searches are to find.
     fill(
-        "{instance} {task} {taskNote} {variableValue} {resource} {decisionInstance} {message} {batch} {clusterVariable}");
+        "{instance} {task} {taskNote} {variableValue} {resource} {decisionInstance} {message} {batch} {clusterVariable} {stagedProcess}");
     run("POST /v2/messages/correlation", "{\"name\":\"ordered\"}");
     find("correlated-message-subscriptions", "", "messageKey");
   }
@@ -77,7 +77,7 @@ public final class Things {
   /// The ids of the things here; none if the permission is given on `*` only.
   static List<String> idsOf(Permit permit) {
     return switch (permit.resourceType()) {
-      case PROCESS_DEFINITION -> List.of("order", "simple", "quick", "delegating");
+      case PROCESS_DEFINITION -> List.of("order", "simple", "quick", "delegating", "staged");
       case DECISION_DEFINITION -> List.of("price");
       case DECISION_REQUIREMENTS_DEFINITION -> List.of("prices");
       case RESOURCE ->
@@ -138,6 +138,7 @@ public final class Things {
         Groups.createWithOnly(this, name, new Permit(ResourceType.BATCH, PermissionType.READ));
         yield name;
       }
+      case "stagedProcess" -> withStagedVersion("staged");
       case "orderId" -> "order";
       case "quickId" -> "quick";
       case "amountName" -> "amount";
@@ -221,6 +222,7 @@ public final class Things {
     return switch (name) {
       case "unique" -> id;
       case "newProcess" -> deploy("spare.bpmn", MODEL.formatted(id), "processDefinitionKey");
+      case "newStagedProcess" -> withStagedVersion(id);
       case "newRequirements" ->
           deploy("spare.dmn", DECISIONS.formatted("spare", id), "decisionRequirementsKey");
       case "newForm" -> deploy("spare.form", FORM.formatted("spare"), "formKey");
@@ -363,6 +365,15 @@ public final class Things {
   String deploy(String fileName, String content, String keyName) {
     return field(
         run("POST /v2/deployments", Client.upload("resources", fileName, content)), keyName);
+  }
+
+  /// Deploys version 1 of a process, stages version 2, and returns the process ID.
+  private String withStagedVersion(String id) {
+    String model = MODEL.replace("'spare'", "'" + id + "'");
+    deploy("staged.bpmn", model.formatted("first"), "processDefinitionKey");
+    String upload = Client.upload("resources", "staged.bpmn", model.formatted("second"));
+    run("POST /v2/deployments", Client.staged(upload));
+    return id;
   }
 
   private String definition(String id) {

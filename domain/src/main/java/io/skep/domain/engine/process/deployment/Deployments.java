@@ -108,7 +108,8 @@ public final class Deployments {
             deploymentKey,
             processes.stream().map(DeployedProcess::withoutContent).toList(),
             command.tenantId(),
-            resources.stream().map(DeployedResource::withoutContent).toList());
+            resources.stream().map(DeployedResource::withoutContent).toList(),
+            stages);
     // Messages go out even if nothing has changed: once they are acknowledged, so is all that went
     // before them.
     Distributions.begin(

@@ -1,5 +1,6 @@
 package io.skep.domain.engine.process.deployment;
 
+import io.skep.domain.engine.process.deployment.rollout.ListedVersion;
 import io.skep.domain.engine.process.deployment.rollout.Rollouts;
 import io.skep.domain.engine.kernel.setting.SettingTable;
 import io.skep.domain.encoding.StateReader;
@@ -143,6 +144,13 @@ public final class ProcessTable implements Journal.Undoable, IndexedTable {
     return settings
         .get(Rollouts.SETTING)
         .withholds(version.id(), version.number(), version.deploymentKey());
+  }
+
+  /// The versions of a process in ascending order. Loads no model.
+  public List<ListedVersion> listed(String bpmnProcessId, String tenantId) {
+    return versions.above(Tenants.qualify(bpmnProcessId, tenantId), 0).stream()
+        .map(each -> new ListedVersion(each.number(), each.key(), each.tag(), each.deploymentKey()))
+        .toList();
   }
 
   Versions versions() {

@@ -1,0 +1,131 @@
+package io.skep.gateway.statistics;
+
+import io.skep.domain.access.PermissionType;
+import io.skep.domain.access.Permit;
+import io.skep.domain.access.ResourceType;
+import io.skep.domain.engine.process.deployment.rollout.ReleaseStatus;
+import io.skep.domain.engine.process.deployment.rollout.Rollout;
+import io.skep.gateway.statistics.ComparedVersions.Choice;
+import io.skep.policy.access.PermissionBypass;
+import io.skep.port.in.TenantScope;
+import io.skep.port.in.query.HistoryStatuses;
+import io.skep.port.in.query.Queries;
+import io.skep.port.in.query.ReadForbiddenException;
+import io.skep.port.in.rollout.ProcessRollouts;
+import io.skep.port.in.rollout.VersionComparisons;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/// Compares two versions by counts of the history.
+final class VersionComparisonsUseCase implements VersionComparisons {
+  private static final Permit READ =
+      new Permit(ResourceType.PROCESS_DEFINITION, PermissionType.READ_PROCESS_INSTANCE);
+
+  /// The history may lack a few of a rollout's instances because the leaders' clocks differ.
+  private static final double MIN_SHARE_IN_HISTORY = 0.9;
+
+  private final ProcessRollouts rollouts;
+  private final Queries queries;
+  private final HistoryStatuses statuses;
+
+  @Inject
+  VersionComparisonsUseCase(ProcessRollouts rollouts, Queries queries, HistoryStatuses statuses) {
+    this.rollouts = rollouts;
+    this.queries = queries;
+    this.statuses = statuses;
+  }
+
+  @Override
+  public CompletionStage<Comparison> compare(TenantScope scope, Question question) {
+    String id = question.bpmnProcessId();
+    // The counts would be 0, which would look like too few instances.
+    if (!scope.grants().reach(READ).has(id))
+      return CompletableFuture.failedStage(
+          new ReadForbiddenException(List.of(READ), "process '%s'".formatted(id)));
+    TenantScope names = PermissionBypass.toNameProcesses(scope);
+    return rollouts
+        .status(names, question.tenantId(), id)
+        .thenCompose(
+            status ->
+                new ComparedVersions(queries, names, status)
+                    .choose(question)
+                    .thenCompose(choice -> compare(scope, status, choice)));
+  }
+
+  /// Counts one version after the other, so that one request does not fill the queue of searches.
+  private CompletionStage<Comparison> compare(
+      TenantScope scope, ReleaseStatus status, Choice choice) {
+    var sampler = new VersionSampler(queries, scope, choice.sinceMs());
+    return sampler
+        .of(choice.baseline())
+        .thenCompose(
+            baseline ->
+                sampler.of(choice.candidate()).thenApply(other -> new Verdicts(baseline, other)))
+        .thenCombine(
+            hasGapSince(choice.sinceMs()),
+            (verdicts, hasGap) -> comparison(status, choice.sinceMs(), verdicts, hasGap));
+  }
+
+  private CompletionStage<Boolean> hasGapSince(long sinceMs) {
+    return statuses
+        .all()
+        .thenApply(
+            partitions ->
+                partitions.stream()
+                    .flatMap(partition -> partition.gaps().stream())
+                    .anyMatch(gap -> gap.overlaps(sinceMs, Long.MAX_VALUE)));
+  }
+
+  private static Comparison comparison(
+      ReleaseStatus status, long sinceMs, Verdicts verdicts, boolean hasGap) {
+    Side baseline = verdicts.baseline().side();
+    Side candidate = verdicts.candidate().side();
+    var warnings = new ArrayList<String>();
+    if (hasGap) warnings.add("The history has a gap in this period, so instances may be missing.");
+    warnOfRollout(status, sinceMs, baseline, candidate, warnings);
+    for (Side side : List.of(baseline, candidate)) {
+      if (side.migrated() > 0)
+        warnings.add(
+            "Version %d: %d of %d instances were migrated. They count for this version, in which they started."
+                .formatted(side.version(), side.migrated(), side.instances()));
+      if (side.figures().active() > 0)
+        warnings.add(
+            "Version %d: %d of %d instances are still running. Its durations cover only the completed ones."
+                .formatted(side.version(), side.figures().active(), side.instances()));
+    }
+    List<Measure> measures = verdicts.measures();
+    return new Comparison(
+        sinceMs,
+        baseline,
+        candidate,
+        measures,
+        Verdicts.overall(measures),
+        verdicts.summary(measures),
+        warnings);
+  }
+
+  /// Only a rollout without a condition gives both versions the same kind of instances.
+  private static void warnOfRollout(
+      ReleaseStatus status, long sinceMs, Side baseline, Side candidate, List<String> warnings) {
+    Rollout rollout = status.rollout();
+    if (rollout == null
+        || !rollout.isRunning()
+        || rollout.candidateKey() != candidate.processDefinitionKey()
+        || rollout.defaultKey() != baseline.processDefinitionKey()
+        || sinceMs < rollout.startedAtMs()) {
+      warnings.add(
+          "No rollout of these versions covers the whole period, so their instances may have started at different times.");
+      return;
+    }
+    if (!rollout.condition().isEmpty())
+      warnings.add("The rollout has a condition, so the versions get different kinds of instances.");
+    long started = status.figures().instances();
+    if (sinceMs == rollout.startedAtMs() && candidate.instances() < started * MIN_SHARE_IN_HISTORY)
+      warnings.add(
+          "The history has only %d of the %d instances of version %d. The others have expired or were deleted."
+              .formatted(candidate.instances(), started, candidate.version()));
+  }
+}
