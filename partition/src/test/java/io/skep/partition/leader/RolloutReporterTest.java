@@ -46,7 +46,7 @@ class RolloutReporterTest {
   private void raiseAnIncident() {
     partition.run(SimulatedPartition.create("order"));
     long jobKey = partition.jobs("other").getFirst().key();
-    Answer answer = partition.run(new FailJob(jobKey, 0, "broken", 0, JsonObject.empty()));
+    Answer answer = partition.run(new FailJob(jobKey, 0, 0, "broken", JsonObject.empty()));
     assertEquals(Answer.Done.class, answer.getClass());
   }
 

@@ -51,7 +51,7 @@ class DirectoryIT {
 
   @BeforeAll
   static void start() throws IOException, GeneralSecurityException {
-    String hash = quickHash();
+    String hash = quickHash(PASSWORD);
     Path users =
         Files.writeString(
             directory.resolve("users"),
@@ -72,9 +72,9 @@ class DirectoryIT {
   }
 
   /// Of one round, where `skep user` takes 600,000.
-  private static String quickHash() throws GeneralSecurityException {
+  static String quickHash(String password) throws GeneralSecurityException {
     byte[] salt = {1};
-    var spec = new PBEKeySpec(PASSWORD.toCharArray(), salt, 1, 256);
+    var spec = new PBEKeySpec(password.toCharArray(), salt, 1, 256);
     byte[] hash =
         SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256").generateSecret(spec).getEncoded();
     Base64.Encoder text = Base64.getEncoder();

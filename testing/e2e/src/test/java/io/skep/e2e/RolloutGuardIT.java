@@ -10,6 +10,7 @@ import io.skep.harness.Await;
 import io.skep.harness.ClusterSpec;
 import io.skep.harness.ProcessCluster;
 import io.skep.harness.SkepProcess;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Tag("replication")
 class RolloutGuardIT {
+  private static final String PASSWORD = "a-secret-of-the-test";
   private static final int CLIENTS = 4;
   private static final int MIN_INSTANCES = 10;
 
@@ -72,11 +74,16 @@ class RolloutGuardIT {
   }
 
   @Test
-  void shouldRollBackAFaultyVersionAlthoughALeaderIsKilled(@TempDir Path directory) {
-    try (var brokers = new ProcessCluster(ClusterSpec.in(directory).brokers(3).partitions(3))) {
+  void shouldRollBackAFaultyVersionAlthoughALeaderIsKilled(@TempDir Path directory)
+      throws Exception {
+    // There is no audit log without authentication.
+    String user = "root:administer::" + DirectoryIT.quickHash(PASSWORD);
+    Path users = Files.writeString(directory.resolve("users"), user).toAbsolutePath();
+    var spec = ClusterSpec.in(directory).brokers(3).with("skep.access.users=" + users);
+    try (var brokers = new ProcessCluster(spec)) {
       // given
       cluster = brokers.start();
-      gateway = new RestApi(cluster.restPort(0));
+
       var first = new Orders("order");
       var second = new Orders("refund");
 
@@ -100,7 +107,7 @@ class RolloutGuardIT {
   /// Returns the node ID of the killed broker, after the guard has rolled back.
   private int rollOutAndKillLeader(Orders orders, int partitionId) {
     int leader = leaderOf(partitionId);
-    gateway = new RestApi(cluster.restPort((leader + 1) % 3));
+    gateway = new RestApi(cluster.restPort((leader + 1) % 3)).as("root", PASSWORD);
     deploy(orders.process, "work", false);
     deploy(orders.process, "=missing", true);
     String terms = "{'percent':5,'guard':{'maxIncidentPercent':20,'minInstances':%d}}";
@@ -248,7 +255,7 @@ class RolloutGuardIT {
   }
 
   private boolean leads(int nodeId, int partitionId) {
-    var monitoring = new RestApi(cluster.monitoringPort(nodeId));
+    var monitoring = new RestApi(cluster.monitoringPort(nodeId)).as("root", PASSWORD);
     JsonNode replicas = patiently(() -> monitoring.get("/actuator/partitions")).json();
     return replicas.at("/" + partitionId + "/role").asText().equals("LEADER");
   }
