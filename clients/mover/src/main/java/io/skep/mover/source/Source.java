@@ -18,6 +18,7 @@ public interface Source extends AutoCloseable {
 
   /// The models, decisions and forms that the instances may need, the oldest first, so that the
   /// versions of each id ascend. They are ready to be deployed: converted, if they need that.
+  /// [Withheld ones][Deployment#isWithheld] come first, and ascend among themselves.
   List<Deployment> deployments();
 
   /// What differs from the source once some of its [#deployments] are deployed, as sentences.
