@@ -10,6 +10,7 @@ import io.skep.domain.engine.admin.erasure.ErasureRecord.Item;
 import io.skep.domain.engine.admin.erasure.SearchedValues;
 import io.skep.domain.engine.admin.erasure.SearchedValues.Match;
 import io.skep.domain.engine.admin.erasure.StateSearch;
+import io.skep.domain.engine.process.deployment.rollout.Rollout;
 import io.skep.domain.search.Hits;
 import io.skep.domain.search.Page;
 import io.skep.domain.search.Search;
@@ -83,6 +84,7 @@ final class FinalSearch {
     if (state.areSupported()) {
       attempt("buffered messages, stored responses and identity data", this::searchState);
       attempt("saved views", this::searchSavedViews);
+      attempt("conditions of rollouts", this::searchRollouts);
       attempt("documents", () -> searchDocuments(selector, documents, documentsInUse));
     } else {
       receipt.notSearched(
@@ -173,6 +175,17 @@ final class FinalSearch {
     } else {
       receipt.notSearched(
           "saved views, because the caller cannot read the whole audit log of all tenants");
+    }
+  }
+
+  private void searchRollouts() {
+    List<Rollout> rollouts = state.conditionalRollouts(scope);
+    if (ReadRule.readsAll(scope.grants(), Entity.PROCESS_DEFINITION)) {
+      for (Rollout rollout : rollouts)
+        if (values.in(rollout.condition()) != Match.NONE)
+          receipt.add("rollouts", Reason.MANAGED, Long.toString(rollout.candidateKey()), 0);
+    } else if (!rollouts.isEmpty()) {
+      receipt.notSearched("conditions of rollouts, because the caller cannot read all processes");
     }
   }
 

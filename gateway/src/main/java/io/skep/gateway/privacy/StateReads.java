@@ -8,14 +8,18 @@ import io.skep.domain.engine.admin.erasure.SearchedValues;
 import io.skep.domain.engine.admin.erasure.StateSearch;
 import io.skep.domain.engine.admin.savedview.SavedView;
 import io.skep.domain.engine.admin.savedview.ViewSelection;
+import io.skep.domain.engine.process.deployment.rollout.ReleaseStatus;
+import io.skep.domain.engine.process.deployment.rollout.Rollout;
 import io.skep.domain.protocol.PartitionQuery;
 import io.skep.domain.protocol.PartitionQuery.FindResponses;
 import io.skep.domain.protocol.PartitionQuery.FindValues;
 import io.skep.domain.protocol.PartitionQuery.ListDocuments;
 import io.skep.domain.protocol.PartitionQuery.ListSavedViews;
 import io.skep.domain.protocol.PartitionQuery.ReadLayout;
+import io.skep.domain.protocol.PartitionQuery.ReadRollouts;
 import io.skep.domain.protocol.QueryResult.DocumentsListed;
 import io.skep.domain.protocol.QueryResult.LayoutRead;
+import io.skep.domain.protocol.QueryResult.RolloutsRead;
 import io.skep.domain.protocol.QueryResult.SavedViewsListed;
 import io.skep.domain.protocol.QueryResult.ValuesFound;
 import io.skep.domain.view.Entity;
@@ -129,6 +133,19 @@ final class StateReads {
       isMore = page.isMore();
     }
     return keys;
+  }
+
+  /// The rollouts of the scope's tenants that have a condition.
+  List<Rollout> conditionalRollouts(TenantScope scope) {
+    if (!Feature.ROLLOUTS.isIn(membership.commonLogicVersion(Engine.LOGIC_VERSION)))
+      return List.of();
+    var found = new ArrayList<Rollout>();
+    var query = new ReadRollouts(scope.tenantIds(), "");
+    for (ReleaseStatus status : ask(query, RolloutsRead.class).processes()) {
+      Rollout rollout = status.rollout();
+      if (rollout != null && !rollout.condition().isEmpty()) found.add(rollout);
+    }
+    return found;
   }
 
   /// All documents of the scope's tenants.

@@ -22,10 +22,12 @@ import io.skep.domain.protocol.PartitionQuery.FindValues;
 import io.skep.domain.protocol.PartitionQuery.ListDocuments;
 import io.skep.domain.protocol.PartitionQuery.ListSavedViews;
 import io.skep.domain.protocol.PartitionQuery.ReadLayout;
+import io.skep.domain.protocol.PartitionQuery.ReadRollouts;
 import io.skep.domain.protocol.PartitionRequest;
 import io.skep.domain.protocol.PartitionResponse;
 import io.skep.domain.protocol.QueryResult.DocumentsListed;
 import io.skep.domain.protocol.QueryResult.LayoutRead;
+import io.skep.domain.protocol.QueryResult.RolloutsRead;
 import io.skep.domain.protocol.QueryResult.SavedViewsListed;
 import io.skep.domain.protocol.QueryResult.ValuesFound;
 import io.skep.domain.search.Hits;
@@ -65,6 +67,7 @@ class ErasureDuringMovesTest {
     if (request instanceof ReadLayout) return new LayoutRead(layout, "", true);
     if (request instanceof ListSavedViews)
       return new SavedViewsListed(new SavedViewTable.Page(List.of(), false));
+    if (request instanceof ReadRollouts) return new RolloutsRead(List.of());
     if (request instanceof ListDocuments) return new DocumentsListed(List.of());
     if (request instanceof FindResponses)
       return new ValuesFound(new StateSearch.Page(List.of(), null), 0, 0);

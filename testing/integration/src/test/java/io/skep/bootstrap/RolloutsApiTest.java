@@ -331,6 +331,25 @@ class RolloutsApiTest {
   }
 
   @Test
+  void shouldListAConditionWithAnErasedValueOnTheReceipt() {
+    // given
+    deploy("personal", "old", WORKING);
+    stage("personal", "new", WORKING);
+    JsonNode status = run(route("PATCH personal"), "{'condition':'mail = \\'kim@example.com\\''}");
+
+    // when
+    JsonNode receipt = run("POST /v2/process-instances/erasure", "{'values':['kim@example.com']}");
+
+    // then
+    assertEquals(
+        List.of("MANAGED " + status.at("/rollout/processDefinitionKey").asText()),
+        receipt.findParents("place").stream()
+            .filter(each -> each.get("place").asText().equals("rollouts"))
+            .map(each -> values(each, "/reason", "/keys/0"))
+            .toList());
+  }
+
+  @Test
   void shouldShowTheStatusButNoComparisonWithoutAHistory(@TempDir Path directory) {
     try (var plain = new BrokerWithPasswords(directory, "skep.broker.history.enabled=false")) {
       // given
