@@ -19,11 +19,10 @@ export const rolloutLink = ({ processDefinitionId, tenantId }: NamedProcess) =>
 export const readRollouts = async (signal?: AbortSignal) =>
   may(READ_PROCESS) ? (await get<RolloutStatusList>('rollouts', signal)).items : [];
 
-/** As `readRollouts`; empty until it is read. The server reports no change of a rollout, so this polls. */
+/** As `readRollouts`; empty until it is read. The counts of a rollout change without an event, and may be behind. */
 export const useRollouts = (isWanted = true): RolloutStatus[] =>
   useLive(async (signal) => (isWanted ? readRollouts(signal) : []), [isWanted], {
     concerns: about('process-definitions'),
-    poll: true,
     everyMs: 10_000,
     quiet: true,
   }).data ?? [];

@@ -234,7 +234,6 @@ test('should roll back to any earlier version, unless the default has changed me
   const page = await open('#/processes');
   const dialog = page.getByRole('dialog');
   await page.getByRole('row', { name: /parcel/ }).getByRole('link', { name: 'Rollout' }).click();
-  await until(async () => button(page, 'Roll back').isEnabled());
   await button(page, 'Roll back').click();
   await add('Box');
 
