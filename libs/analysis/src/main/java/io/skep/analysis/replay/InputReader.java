@@ -173,7 +173,7 @@ final class InputReader {
   /// Adds the causes that one command had in these instances.
   private void addCommand(List<Hit> causes) {
     int first = inputs.all().size();
-    var messages = new HashMap<Long, OfMessage>();
+    var messages = new TreeMap<Long, OfMessage>();
     for (Hit cause : causes) {
       Members details = detailsOf(cause);
       CauseType type = requireNonNull(CauseFields.TYPE.of(cause));
@@ -205,12 +205,24 @@ final class InputReader {
     }
     // Without an input of its own, the command has continued the previous one.
     Context context = inputs.all().get(Math.min(first, inputs.all().size() - 1)).context();
-    for (int i = first + 1; i < inputs.all().size(); i++)
-      if (inputs.all().get(i).type() == CauseType.MESSAGE)
-        context.buffered().add(inputs.all().get(i));
+    // In the order of their keys, because one process can take a later message before another
+    // process takes an earlier one.
+    List<OfMessage> byKey = List.copyOf(messages.values());
+    inputs.all().stream()
+        .skip(first + 1L)
+        .filter(input -> input.type() == CauseType.MESSAGE)
+        .sorted(Comparator.comparingInt(input -> positionOf(input.target(), byKey)))
+        .forEach(context.buffered()::add);
     for (Hit cause : causes)
       addClusterVariables(Members.of(CauseFields.CLUSTER_VARIABLES.of(cause)), context);
     addDraws(causes);
+  }
+
+  @SuppressWarnings("ReferenceEquality") // Two messages can be equal.
+  private static int positionOf(Target message, List<OfMessage> all) {
+    int position = 0;
+    while (all.get(position) != message) position++;
+    return position;
   }
 
   private void addCancellation(long atMs) {

@@ -141,6 +141,26 @@ class HardHistoriesTest {
   }
 
   @Test
+  void shouldBufferMessagesInTheOrderOfTheirPublication() {
+    // given a caller that takes the second message before the called instance takes the first
+    String call = element("callActivity", "pay", "<zeebe:calledElement processId='child'/>");
+    String receive = "<receiveTask id='%s' messageRef='m'/>";
+    Resource model = order(receive.formatted("one"), task("check"), receive.formatted("two"), call);
+    production.deploy(
+        model, model("child", receive.formatted("a"), script("copy", "n"), receive.formatted("b")));
+    later(new PublishMessage("paid", "a", 60_000, "", json("{\"n\":1}"), TENANT));
+    later(new PublishMessage("paid", "a", 60_000, "", json("{\"n\":2}"), TENANT));
+    start("{\"id\":\"a\"}");
+    complete();
+
+    // when
+    Group group = replayed(model);
+
+    // then
+    assertEquals(Outcome.SAME, group.difference().outcome(), group.difference()::description);
+  }
+
+  @Test
   void shouldBufferAMessageThatAWaitingCalledInstanceHasMissed() {
     // given a message that another instance of the called process has already taken
     String call = element("callActivity", "pay", "<zeebe:calledElement processId='child'/>");
