@@ -61,7 +61,7 @@
         <dependency>
           <groupId>io.skep</groupId>
           <artifactId>skep-camunda7-spring-boot-starter</artifactId>
-          <version>0.5.0</version>
+          <version>0.6.0-SNAPSHOT</version>
         </dependency>
       </dependencies>
     </profile>

@@ -22,7 +22,7 @@
     <dependency>
       <groupId>io.skep</groupId>
       <artifactId>skep-test</artifactId>
-      <version>0.5.0</version>
+      <version>0.6.0-SNAPSHOT</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -97,7 +97,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: broker
-          image: skep:0.5.0
+          image: skep:0.6.0-SNAPSHOT
           args: [broker]
           env:
             - name: ZEEBE_BROKER_CLUSTER_NODEID
