@@ -69,8 +69,8 @@
     <maven.compiler.release>25</maven.compiler.release>
     <!-- Tests with the tag slow start brokers or take minutes. They run with -Pslow, and when they are asked for by name. -->
     <excludedTests>slow</excludedTests>
-    <!-- Surefire's and Failsafe's own property. Runs of Maven that share a checkout give it different values. -->
-    <tempDir>surefire</tempDir>
+    <!-- Randomized tests count their seeds from this one, so that a build is repeatable. `.ci/run explore` draws others. -->
+    <firstSeed>1</firstSeed>
     <!-- For whoever wants the jar and nothing else, with skipTests. -->
     <skipTestClasses>false</skipTestClasses>
     <!-- False where Maven itself runs on a JDK 25: one warm compiler for all modules takes less time. -->
@@ -760,6 +760,12 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <!-- .ci/junit starts the tests of any module from its stored class path. -->
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <!-- Read by NullAway; nothing needs them at run time. -->
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
@@ -839,6 +845,9 @@
             <!-- To target/*-reports: many tests provoke what is worth a warning elsewhere. -->
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <excludedGroups>${excludedTests}</excludedGroups>
+            <systemPropertyVariables>
+              <firstSeed>${firstSeed}</firstSeed>
+            </systemPropertyVariables>
             <environmentVariables>
               <AWS_EC2_METADATA_DISABLED>true</AWS_EC2_METADATA_DISABLED>
             </environmentVariables>
@@ -854,7 +863,9 @@
             <!-- To target/*-reports: many tests provoke what is worth a warning elsewhere. -->
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <excludedGroups>${excludedTests}</excludedGroups>
-            <summaryFile>${project.build.directory}/${tempDir}-summary.xml</summaryFile>
+            <systemPropertyVariables>
+              <firstSeed>${firstSeed}</firstSeed>
+            </systemPropertyVariables>
             <environmentVariables>
               <!-- For bin/train: a broker that a test starts must not leave a process behind. -->
               <SKIP_TRAINING>true</SKIP_TRAINING>
@@ -917,20 +928,9 @@
           <name>env.FIRST_SEED</name>
         </property>
       </activation>
-      <build>
-        <pluginManagement>
-          <plugins>
-            <plugin>
-              <artifactId>maven-surefire-plugin</artifactId>
-              <configuration>
-                <systemPropertyVariables>
-                  <firstSeed>${env.FIRST_SEED}</firstSeed>
-                </systemPropertyVariables>
-              </configuration>
-            </plugin>
-          </plugins>
-        </pluginManagement>
-      </build>
+      <properties>
+        <firstSeed>${env.FIRST_SEED}</firstSeed>
+      </properties>
     </profile>
     <profile>
       <!-- For testing/benchmarks/run peers: its libraries are large, and nothing else needs them. -->
