@@ -9,5 +9,7 @@ concurrency:
   group: ci-${{ github.ref }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 jobs:
-  suites:
-    uses: ./.github/workflows/suites.yml
+  gate:
+    uses: ./.github/workflows/run.yml
+    with:
+      base: ${{ github.event.pull_request.base.sha || github.event.before }}

@@ -6,7 +6,11 @@ on:
 permissions:
   contents: read
 jobs:
-  suites:
-    uses: ./.github/workflows/suites.yml
+  all:
+    uses: ./.github/workflows/run.yml
     with:
-      all: true
+      arguments: all
+  explore:
+    uses: ./.github/workflows/run.yml
+    with:
+      arguments: explore 60

@@ -7,9 +7,9 @@ permissions:
   contents: read
 jobs:
   suites:
-    uses: ./.github/workflows/suites.yml
+    uses: ./.github/workflows/run.yml
     with:
-      all: true
+      arguments: release
   release:
     needs: suites
     runs-on: ubuntu-latest

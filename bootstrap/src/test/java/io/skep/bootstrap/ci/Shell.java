@@ -13,7 +13,10 @@ record Shell(int exitCode, String output) {
 
   static Shell run(Path directory, String script) {
     var builder = new ProcessBuilder("bash", "-ec", script).directory(directory.toFile());
-    builder.environment().keySet().removeAll(Set.of("CI_MINUTES", "FIRST_SEED", "TESTS", "LANE"));
+    builder
+        .environment()
+        .keySet()
+        .removeAll(Set.of("BASE", "FIRST_SEED", "LANE", "RESULTS", "TAGS", "TESTS"));
     try {
       Process process = builder.redirectErrorStream(true).start();
       String output = new String(process.getInputStream().readAllBytes(), UTF_8);
