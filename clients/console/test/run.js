@@ -16,17 +16,19 @@ const files = (named.length ? named : ['test/unit', 'test/browser']).flatMap((on
         .map((name) => `${one}/${name}`),
 );
 
+/** Returns whether Node succeeded. A failure also sets the exit code of this script. */
 function node(...parameters) {
   const { status } = spawnSync(process.execPath, parameters, { stdio: 'inherit' });
-  if (status !== 0) process.exit(status ?? 1);
+  if (status !== 0) process.exitCode = status ?? 1;
+  return status === 0;
 }
 
-const test = (some, ...more) =>
-  some.length && node(...more, '--test', '--test-reporter=spec', '--test-concurrency=2', ...options, ...some);
+const reporters = ['spec', '../../.ci/node-results.mjs'].flatMap((reporter) => [
+  `--test-reporter=${reporter}`,
+  '--test-reporter-destination=stdout',
+]);
+const test = (some, ...more) => node(...more, '--test', ...reporters, '--test-concurrency=2', ...options, ...some);
 const inBrowser = files.filter((one) => one.includes('browser/'));
-test(
-  files.filter((one) => !inBrowser.includes(one)),
-  '--import=./test/support/register.js',
-);
-if (inBrowser.length && !process.env.SKEP_BUILT) node('build/bundle.js');
-test(inBrowser);
+const units = files.filter((one) => !inBrowser.includes(one));
+if (units.length) test(units, '--import=./test/support/register.js');
+if (inBrowser.length && (process.env.SKEP_BUILT || node('build/bundle.js'))) test(inBrowser);
