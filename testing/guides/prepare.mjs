@@ -1,6 +1,6 @@
 // Creates the projects of workers.test.mjs and downloads their dependencies, because the tests have no network.
 import { join } from 'node:path';
-import { blocks, guide, HOME, inline, read, run, WORK, write } from './support.mjs';
+import { blocks, guide, HOME, inline, read, run, VARIANTS, WORK, write } from './support.mjs';
 
 const workers = guide('workers');
 const testing = guide('testing');
@@ -63,4 +63,4 @@ await project(
 await project('node', { 'worker.mjs': blocks(workers, 'js')[0] }, inline(workers, 'npm install'));
 
 // The first build compiles Go's standard library, which takes minutes on a busy machine.
-await run('go build -o /dev/null worker.go', join(HOME, 'examples/workers'));
+if (VARIANTS) await run('go build -o /dev/null worker.go', join(HOME, 'examples/workers'));

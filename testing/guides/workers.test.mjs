@@ -14,6 +14,7 @@ import {
   search,
   serve,
   startInstance,
+  VARIANTS,
   WORK,
 } from './support.mjs';
 
@@ -52,16 +53,17 @@ test('should run the workers of the guide', async (t) => {
   });
 
   const examples = join(HOME, 'examples/workers');
-  for (const [name, command, folder] of [
+  const variant = { skip: !VARIANTS && 'VARIANTS is not 1' };
+  for (const [name, command, folder, options = {}] of [
     ['Java', inline(page, 'mvn compile'), join(WORK, 'java')],
     ['Spring Boot', 'mvn spring-boot:run', join(WORK, 'spring')],
     ['Node', inline(page, 'node worker'), join(WORK, 'node')],
     ['Python', inline(page, 'python3 '), examples],
-    ['Go', inline(page, 'go run'), examples],
-    ['.NET', inline(page, 'dotnet run'), examples],
+    ['Go', inline(page, 'go run'), examples, variant],
+    ['.NET', inline(page, 'dotnet run'), examples, variant],
     ['curl', curl, WORK],
   ])
-    await t.test(name, async (t) => {
+    await t.test(name, options, async (t) => {
       await expectPayment(t, await startInstance('expense', { employee: 'Ada', amount: 40 }), command, folder);
     });
 });
