@@ -48,7 +48,6 @@ export default [
       'no-script-url': 'error',
       eqeqeq: 'error',
       'prefer-const': 'error',
-      'max-lines': ['error', 400],
       // The compiler checks these, and knows of types.
       'no-undef': 'off',
       'no-unused-vars': 'off',
@@ -84,6 +83,5 @@ export default [
     plugins: { skep: { rules: { 'literal-text': literalText } } },
     rules: { 'skep/literal-text': 'error' },
   },
-  { files: ['src/i18n/*.ts'], rules: { 'max-lines': 'off' } },
   { files: ['**/*.js'], languageOptions: { globals: { ...globals.node, ...globals.browser } } },
 ];

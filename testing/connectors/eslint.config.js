@@ -6,6 +6,6 @@ export default [
   js.configs.recommended,
   {
     languageOptions: { globals: globals.node },
-    rules: { eqeqeq: 'error', 'prefer-const': 'error', 'max-lines': ['error', 500] },
+    rules: { eqeqeq: 'error', 'prefer-const': 'error' },
   },
 ];

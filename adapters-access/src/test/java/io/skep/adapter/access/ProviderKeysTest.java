@@ -41,6 +41,7 @@ class ProviderKeysTest {
 
   private static void drip(HttpExchange exchange) throws IOException {
     exchange.sendResponseHeaders(200, 0);
+    // Not polling: it imitates a slow peer.
     while (true) {
       exchange.getResponseBody().write(' ');
       exchange.getResponseBody().flush();

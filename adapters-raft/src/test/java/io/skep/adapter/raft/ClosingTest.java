@@ -62,6 +62,7 @@ class ClosingTest {
     // when it is woken, as by the first entry of a new leader
     Thread closing = Thread.ofPlatform().daemon().start(log::close);
     long deadline = System.nanoTime() + Duration.ofSeconds(30).toNanos();
+    // Not polling: it provokes a race, which a poll interval would hide.
     while (closing.isAlive() && System.nanoTime() < deadline) eviction.signal();
 
     // then

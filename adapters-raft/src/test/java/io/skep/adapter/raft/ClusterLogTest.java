@@ -280,6 +280,7 @@ class ClusterLogTest {
       Broker broker, List<Outcome> outcomes, List<String> texts, AtomicBoolean running) {
     return Thread.startVirtualThread(
         () -> {
+          // Not polling: it generates load until it is stopped.
           for (int i = 0; running.get(); i++) {
             Outcome outcome = broker.propose("load-" + i);
             outcomes.add(outcome);
@@ -287,6 +288,7 @@ class ClusterLogTest {
             if (outcome.failed.get() > 0) RecordingReplica.pause(5);
             // A window of four, as the real proposer has it.
             int before = outcomes.size() - 4;
+            // Not polling: it limits the number of open proposals.
             while (before >= 0 && !outcomes.get(before).hasEnded() && running.get())
               RecordingReplica.pause(1);
           }
@@ -323,6 +325,7 @@ class ClusterLogTest {
         Thread.startVirtualThread(
             () -> {
               // Many at a time, which would keep Ratis from looking for its majority.
+              // Not polling: it generates load until it is stopped.
               for (int i = 0; running.get(); i++) {
                 texts.add("alone-" + i);
                 outcomes.add(leader.propose("alone-" + i));

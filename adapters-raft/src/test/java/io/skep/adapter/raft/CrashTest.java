@@ -37,8 +37,10 @@ class CrashTest {
       cluster.start(0);
       var broker = cluster.leader(1);
       var inFlight = new ArrayDeque<Outcome>();
+      // Not polling: it generates load until it is stopped.
       for (int i = broker.replica().state.size(); ; i++) {
         inFlight.add(broker.propose(Integer.toString(i)));
+        // Not polling: it limits the number of open proposals.
         while (inFlight.size() >= WINDOW) {
           if (inFlight.getFirst().failure != null) {
             // A sync that stalls costs a leader its lead. What is refused then is not acknowledged.

@@ -93,6 +93,7 @@ class SlowPeersTest {
       // when
       sender = Thread.ofPlatform().start(() -> sendMany(peer, requests));
       int before;
+      // Not polling: it imitates a slow peer.
       do {
         before = server.partitions.submitted.get();
         Thread.sleep(300);

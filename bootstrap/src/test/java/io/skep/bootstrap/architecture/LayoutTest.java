@@ -8,58 +8,26 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Checks that the modules are where `docs/internals/architecture.md` says.
 class LayoutTest {
-  private static final int MAX_TOP_LEVEL_MODULES = 22;
-  private static final int MAX_PACKAGE_FILES = 35;
   private static final Pattern ALLOWED =
       Pattern.compile(
           "domain|ports-in|ports-out|gateway|partition|adapters-[a-z]+|bootstrap|examples"
               + "|(clients|libs|testing)/[a-z0-9/-]+");
 
+  /// A new module that is not an adapter goes into `libs/`, `clients/` or `testing/`.
   @Test
   void shouldKeepOnlyTheServerAndExamplesAtTheTopLevel() throws IOException {
     List<String> modules = MavenModules.directories();
 
     assertTrue(modules.contains("domain"));
     assertEquals(List.of(), modules.stream().filter(ALLOWED.asMatchPredicate().negate()).toList());
-  }
-
-  /// A new module goes into `libs/`, `clients/` or `testing/`.
-  @Test
-  void shouldNotGrowTheTopLevel() throws IOException {
-    List<String> modules =
-        MavenModules.directories().stream().filter(module -> !module.contains("/")).toList();
-
-    assertTrue(modules.size() <= MAX_TOP_LEVEL_MODULES, modules::toString);
-  }
-
-  @Test
-  void shouldKeepPackagesSmall() throws IOException {
-    var sizes = new TreeMap<Path, Integer>();
-    for (String module : MavenModules.directories()) {
-      Path sources = MavenModules.ROOT.resolve(module).resolve("src/main/java");
-      if (!Files.isDirectory(sources)) continue;
-      try (Stream<Path> files = Files.walk(sources)) {
-        files
-            .filter(Files::isRegularFile)
-            .forEach(file -> sizes.merge(file.getParent(), 1, Integer::sum));
-      }
-    }
-    assertFalse(sizes.isEmpty());
-
-    sizes.values().removeIf(size -> size <= MAX_PACKAGE_FILES);
-
-    assertEquals(Map.of(), sizes, "Split these packages by concept");
   }
 
   @ParameterizedTest

@@ -172,6 +172,7 @@ class JobWaitersTest {
   /// @return whether the other came, too, before the end
   private static boolean meet(AtomicInteger mine, AtomicInteger other, int later, long end) {
     int rounds = mine.incrementAndGet();
+    // Not polling: it provokes a race, which a poll interval would hide.
     for (int spins = 0; other.get() < rounds; spins++) {
       if (rounds > LEAST_ROUNDS && System.nanoTime() > end) return false;
       if (spins < 1_000) Thread.onSpinWait();

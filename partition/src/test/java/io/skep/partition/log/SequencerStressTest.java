@@ -82,6 +82,7 @@ class SequencerStressTest {
 
   /// The log's thread: commits and applies what was proposed.
   private void applyAll() {
+    // Not polling: it provokes a race, which a poll interval would hide.
     while (!electionsEnded.get() || !log.isEmpty()) {
       PartitionLog.Proposal own = log.take();
       if (own == null) {
@@ -97,6 +98,7 @@ class SequencerStressTest {
 
   private void comeAndGo() {
     long term = 1;
+    // Not polling: it provokes a race, which a poll interval would hide.
     while (!done.get()) {
       LockSupport.parkNanos(200_000);
       log.lead(false);

@@ -24,6 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Tag("backup")
 class BackupIT {
+  // Without ClusterSpec: it starts on a backup, or on the data of an earlier run or release.
+
   private static final String COMPLETED = "\"state\":\"COMPLETED\",\"details\"";
   private static final int PARTITIONS = 3;
   private static final String JOB_TYPE = "backup-work";

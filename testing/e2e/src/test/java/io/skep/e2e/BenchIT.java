@@ -24,6 +24,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("slow")
 @Tag("timing")
 class BenchIT {
+  // Without ClusterSpec: it runs a broker with its defaults, as the manual does.
+
   @TempDir static Path brokerDirectory;
   private static SkepProcess skep;
 

@@ -46,6 +46,7 @@ class ChaosIT {
       var faults = firstRound();
 
       // when
+      // Not polling: it injects faults until the run ends.
       while (System.nanoTime() < end || !happened.keySet().containsAll(ALWAYS)) {
         if (faults.isEmpty()) faults.addAll(shuffled(List.of(Fault.values())));
         Fault fault = faults.removeLast();

@@ -19,6 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Tag("storage")
 class CrashIT {
+  // Without ClusterSpec: it starts on a backup, or on the data of an earlier run or release.
+
   /// `-Dseed=` repeats the moments at which the broker goes down.
   private final long seed = Long.getLong("seed", Long.getLong("firstSeed", System.nanoTime()));
 

@@ -27,6 +27,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 @Tag("disk")
 class DiskFaultIT {
+  // Without ClusterSpec: it exhausts or breaks the disk or the heap of a process.
+
   @TempDir Path directory;
 
   @ParameterizedTest

@@ -22,6 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Tag("scaling")
 class DocumentClusterIT {
+  // Without ClusterSpec: it starts on a backup, or on the data of an earlier run or release.
+
   private static final byte[] FIRST = content(1_000_000);
   private static final byte[] SECOND = content(2_000);
   private static final byte[] DELETED = content(3_000);

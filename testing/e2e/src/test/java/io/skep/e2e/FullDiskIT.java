@@ -32,6 +32,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Tag("disk")
 class FullDiskIT {
+  // Without ClusterSpec: it exhausts or breaks the disk or the heap of a process.
+
   private static final int MEGABYTE = 1 << 20;
 
   /// So much goes into the log with each instance.

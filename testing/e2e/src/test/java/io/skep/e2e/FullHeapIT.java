@@ -23,6 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Tag("heap")
 class FullHeapIT {
+  // Without ClusterSpec: it exhausts or breaks the disk or the heap of a process.
+
   private static final String PROCESS = "full-create";
 
   /// Is full with about 90,000 instances or 180,000 messages.
@@ -107,6 +109,7 @@ class FullHeapIT {
     var refused = new AtomicBoolean();
     try (ZeebeClient client = skep.client()) {
       long count = 0;
+      // Not polling: it fills the broker as fast as it accepts requests.
       for (; !refused.get(); count++) {
         assertTrue(System.nanoTime() < deadline, skep::log);
         inFlight.acquire();

@@ -32,6 +32,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Tag("heap")
 class FullStateIT {
+  // Without ClusterSpec: it exhausts or breaks the disk or the heap of a process.
+
   /// The heap of `SKEP_MEMORY=400m`.
   private static final int HEAP_MB = 194;
 
@@ -187,6 +189,7 @@ class FullStateIT {
     long deadline = System.nanoTime() + PATIENCE.toNanos();
     // A refusal ends when evictions have freed enough, so the heap is full only once every kind is
     // refused.
+    // Not polling: it fills the broker as fast as it accepts requests.
     while (true) {
       assertTrue(System.nanoTime() < deadline, first::log);
       if (kinds.stream().allMatch(kind -> isAccepted(kind, rounds))) rounds++;
@@ -202,6 +205,7 @@ class FullStateIT {
     var inFlight = new Semaphore(IN_FLIGHT);
     var refused = new AtomicBoolean();
     try (ZeebeClient client = first.client()) {
+      // Not polling: it fills the broker as fast as it accepts requests.
       for (int i = 1; !refused.get(); i++) {
         assertTrue(System.nanoTime() < deadline && first.isAlive(), first::log);
         inFlight.acquire();

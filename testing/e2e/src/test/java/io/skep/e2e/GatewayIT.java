@@ -20,6 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Tag("api")
 class GatewayIT {
+  // Without ClusterSpec: it tests the connection between a broker and a separate gateway.
+
   private static final Duration MOMENT = Duration.ofMillis(300);
 
   @TempDir Path directory;

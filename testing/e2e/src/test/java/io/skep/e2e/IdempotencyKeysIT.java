@@ -80,6 +80,7 @@ class IdempotencyKeysIT {
   }
 
   private void load() {
+    // Not polling: it generates load until it is stopped.
     while (!isStopped) {
       if (SkepProcess.isAnyStarting()) Pace.pause();
       int order = orders.incrementAndGet();

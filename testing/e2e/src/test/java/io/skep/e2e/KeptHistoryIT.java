@@ -24,6 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("history")
 @Timeout(240)
 class KeptHistoryIT {
+  // Without ClusterSpec: it starts on a backup, or on the data of an earlier run or release.
+
   private static final HttpClient HTTP = HttpClient.newHttpClient();
 
   private static final List<String> ENTITIES =

@@ -81,6 +81,7 @@ class LeaderKillIT {
   /// A second run of the creation would leave a second instance. A second run of the publication
   /// would be rejected, because the message has an ID.
   private void send(ZeebeClient client) {
+    // Not polling: it generates load until it is stopped.
     while (!isOver) {
       if (SkepProcess.isAnyStarting()) Pace.pause();
       int order = orders.getAndIncrement();

@@ -37,6 +37,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("limits")
 @Timeout(600)
 class LimitsIT {
+  // Without ClusterSpec: it exhausts or breaks the disk or the heap of a process.
+
   private static final int COPIES_AT_ONCE = 4;
   private static final Executor THREADS = Thread::startVirtualThread;
 
@@ -209,6 +211,7 @@ class LimitsIT {
   }
 
   private static void startSmall(ZeebeClient client, AtomicBoolean isOver, AtomicLong served) {
+    // Not polling: it generates load until it is stopped.
     while (!isOver.get()) {
       try {
         client

@@ -110,6 +110,7 @@ final class Load implements AutoCloseable {
   }
 
   private void create() {
+    // Not polling: it generates load until it is stopped.
     while (creates) {
       try {
         var instance =
@@ -132,6 +133,7 @@ final class Load implements AutoCloseable {
 
   /// @param seen is told of every job before it is completed
   private void work(String jobType, Consumer<ActivatedJob> seen) {
+    // Not polling: it generates load until it is stopped.
     while (works) {
       try {
         client

@@ -103,6 +103,7 @@ final class Network implements AutoCloseable {
   private void write(
       BlockingQueue<Chunk> chunks, Socket in, Socket out, SkepProcess from, SkepProcess to) {
     try {
+      // Not polling: it imitates a slow network.
       while (true) {
         Chunk chunk = chunks.take();
         long leftMs = (chunk.dueNanos - System.nanoTime()) / 1_000_000;

@@ -122,6 +122,7 @@ final class OrderLoad implements AutoCloseable {
   }
 
   private void run() {
+    // Not polling: it generates load until it is stopped.
     while (isWanted) {
       try {
         place(Fate.values()[finished.get() % Fate.values().length]);

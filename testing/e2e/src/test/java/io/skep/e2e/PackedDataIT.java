@@ -26,6 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Tag("storage")
 class PackedDataIT {
+  // Without ClusterSpec: it starts on a backup, or on the data of an earlier run or release.
+
   private static final int ENDED = 200;
   private static final String LARGE = "large ".repeat(400);
 

@@ -24,6 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Tag("access")
 class PermissionChangeIT {
+  // Without ClusterSpec: it tests the connection between a broker and a separate gateway.
+
   private static final String INITIAL = "CAMUNDA_SECURITY_INITIALIZATION_";
   private static final String MEMBER = "/v2/roles/connectors/users/worker";
   private static final String MESSAGES = "/v2/messages/publication";

@@ -35,6 +35,7 @@ final class Pulse implements AutoCloseable {
   }
 
   private void beat() {
+    // Not polling: it generates load until it is stopped.
     for (long count = 0; goesOn; count++) {
       long sentNanos = System.nanoTime();
       client

@@ -129,6 +129,7 @@ class RolloutGuardIT {
   /// The idempotency keys make each order exactly one instance, also across the kill.
   private void load(Orders orders) {
     String body = "{\"processDefinitionId\":\"%s\"}".formatted(orders.process);
+    // Not polling: it generates load until it is stopped.
     while (!orders.isStopped) {
       Pace.pause();
       if (!orders.allowed.tryAcquire()) continue;

@@ -18,6 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Tag("storage")
 class RolloutsDataIT {
+  // Without ClusterSpec: it starts on a backup, or on the data of an earlier run or release.
+
   private static final String ROLLOUT = "/v2/rollouts/order";
 
   @TempDir Path directory;

@@ -17,6 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Tag("storage")
 class SavedViewsDataIT {
+  // Without ClusterSpec: it starts on a backup, or on the data of an earlier run or release.
+
   private static final String VIEWS = "/v2/saved-views";
 
   @TempDir Path directory;

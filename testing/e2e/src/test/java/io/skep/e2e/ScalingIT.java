@@ -23,6 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("scaling")
 @Timeout(420)
 class ScalingIT {
+  // Without ClusterSpec: it starts on a backup, or on the data of an earlier run or release.
+
   private static final int BUFFERED = 9;
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)

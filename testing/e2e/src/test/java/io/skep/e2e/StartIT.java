@@ -18,6 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Tag("startup")
 class StartIT {
+  // Without ClusterSpec: it runs a broker with its defaults, as the manual does.
+
   @TempDir Path directory;
 
   @Test

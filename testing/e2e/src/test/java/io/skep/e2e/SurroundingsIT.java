@@ -25,6 +25,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("slow")
 @Tag("disk")
 class SurroundingsIT {
+  // Without ClusterSpec: it runs a broker with its defaults, as the manual does.
+
   private static final String ARABIC = "-Duser.language=ar -Duser.country=EG";
 
   @TempDir Path directory;

@@ -34,6 +34,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 @Tag("access")
 class TenantsIT {
+  // Starts Skep itself: it runs `skep user` with a password on standard input.
+
   @TempDir static Path directory;
   @AutoClose private static SkepProcess broker;
 

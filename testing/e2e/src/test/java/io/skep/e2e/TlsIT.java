@@ -21,6 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Tag("cluster")
 class TlsIT {
+  // Without ClusterSpec: it tests the connection between a broker and a separate gateway.
+
   @TempDir Path directory;
 
   @Test

@@ -17,6 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The shell commands of the tour, run as they are printed.
 class TourIT {
+  // Without ClusterSpec: it runs a broker with its defaults, as the manual does.
+
   private static final Path HOME =
       Path.of(System.getProperty("skep.home", "../..")).toAbsolutePath().normalize();
   private static final Pattern BLOCK =

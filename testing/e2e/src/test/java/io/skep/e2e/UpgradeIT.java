@@ -24,6 +24,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 @Tag("storage")
 class UpgradeIT {
+  // Without ClusterSpec: it starts on a backup, or on the data of an earlier run or release.
+
   @TempDir Path directory;
 
   /// Each directory was left by the test below, run with `-Dkeep=DIRECTORY` and a build of that

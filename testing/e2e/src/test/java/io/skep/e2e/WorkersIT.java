@@ -25,6 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Tag("api")
 class WorkersIT {
+  // Without ClusterSpec: it tests the connection between a broker and a separate gateway.
+
   private static final Duration PATIENCE = Duration.ofSeconds(40);
 
   /// Polls and streams over gRPC, with the client of 8.6 and that of 8.9, and polls over REST.

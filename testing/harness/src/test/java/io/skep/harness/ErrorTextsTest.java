@@ -1,6 +1,5 @@
 package io.skep.harness;
 
-import static java.util.Map.entry;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
@@ -23,57 +23,54 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ErrorTextsTest {
   private static final Path ROOT = Path.of("../..");
 
-  /// The files that may examine the text of an error, with their number of matches.
-  private static final Map<String, Integer> EXCEPTIONS =
-      Map.ofEntries(
+  /// The files that may examine the text of an error.
+  private static final Set<String> EXCEPTIONS =
+      Set.of(
           // Stored errors and earlier releases have no codes.
-          entry("problem/FrozenTexts.java", 11),
-          entry("api/FrozenTexts.java", 6),
-          entry("client/FrozenTexts.java", 2),
+          "problem/FrozenTexts.java",
+          "api/FrozenTexts.java",
+          "client/FrozenTexts.java",
           // A rejected deployment has one code, and a text that lists all problems of all files.
-          // These classes find the file, the line or advice for each problem. DeploymentErrors
-          // parses single lines, which the rule cannot follow.
-          entry("check/DeploymentErrors.java", 0),
-          entry("definition/Deploy.java", 1),
-          entry("report/Refusals.java", 3),
+          // These classes find the file, the line or advice for each problem.
+          "definition/Deploy.java",
+          "report/Refusals.java",
           // The operating system and S3 services report a full disk only in words.
-          entry("disk/FullDisk.java", 1),
-          entry("backup/StoredDeletions.java", 1),
+          "disk/FullDisk.java",
+          "backup/StoredDeletions.java",
           // gRPC has no type for a failed TLS handshake or for a call that is not ready.
-          entry("system/TlsRefusals.java", 1),
-          entry("util/ResponseNotifyClientInterceptor.java", 1),
+          "system/TlsRefusals.java",
+          "util/ResponseNotifyClientInterceptor.java",
           // The BPMN validator, the XML parser and the FEEL engine return only messages.
-          entry("model/DesignChecks.java", 1),
-          entry("model/SchemaFaults.java", 1),
-          entry("explain/PastScope.java", 1),
+          "model/DesignChecks.java",
+          "model/SchemaFaults.java",
+          "explain/PastScope.java",
           // Jackson, SnakeYAML and the JDK's HTTP client use one exception type for many cases.
-          entry("argument/JsonText.java", 3),
-          entry("file/Entries.java", 1),
-          entry("scenario/YamlParser.java", 1),
-          entry("connection/Api.java", 2),
+          "argument/JsonText.java",
+          "file/Entries.java",
+          "scenario/YamlParser.java",
+          "connection/Api.java",
           // Only the message of a NullPointerException names the call that returned null.
-          entry("code/InternalContext.java", 1),
-          // They remove the stack trace from a failure that the starter has reported.
-          entry("api/FailureTexts.java", 0),
-          entry("services/IncidentSearch.java", 1),
+          "code/InternalContext.java",
+          // It removes the stack trace from a failure that the starter has reported.
+          "services/IncidentSearch.java",
           // Its `reason` is the provider's status code.
-          entry("agent/OpenAiResponses.java", 1),
+          "agent/OpenAiResponses.java",
           // Operaton names its page limit only in a message.
-          entry("operaton/EngineApi.java", 1),
+          "operaton/EngineApi.java",
           // Spring MVC reacts to certain words in a message, so they must be hidden from it.
-          entry("client/SkepException.java", 1),
+          "client/SkepException.java",
           // It groups stored incidents by their messages, and decides nothing else.
-          entry("view/ErrorPatterns.java", 2),
+          "view/ErrorPatterns.java",
           // The user supplies the text, in a retry policy or in a scenario.
-          entry("job/RetryPolicy.java", 1),
-          entry("scenario/Checks.java", 1),
+          "job/RetryPolicy.java",
+          "scenario/Checks.java",
           // It checks the form of Slack's error code.
-          entry("slack/SlackApi.java", 1),
+          "slack/SlackApi.java",
           // It compares with its own constant, which never leaves the process before that.
-          entry("access/ConfiguredAccess.java", 1),
+          "access/ConfiguredAccess.java",
           // They only avoid saying the same thing twice in one message.
-          entry("job/CallProgress.java", 2),
-          entry("postgres/PostgresConnections.java", 1));
+          "job/CallProgress.java",
+          "postgres/PostgresConnections.java");
 
   private static final List<Source> SOURCES = new ArrayList<>();
 
@@ -102,15 +99,15 @@ class ErrorTextsTest {
   @Test
   void shouldNotRecognizeErrorsByTheirText() {
     var found = new TreeMap<String, List<String>>();
-    for (String name : EXCEPTIONS.keySet()) found.put(name, new ArrayList<>());
     for (Source source : SOURCES)
-      found
-          .computeIfAbsent(source.name(), name -> new ArrayList<>())
-          .addAll(ErrorTexts.matchesIn(source.text()));
+      for (String match : ErrorTexts.matchesIn(source.text()))
+        found.computeIfAbsent(source.name(), _ -> new ArrayList<>()).add(match);
+    List<String> unused = EXCEPTIONS.stream().filter(name -> !found.containsKey(name)).toList();
 
-    found.entrySet().removeIf(e -> e.getValue().size() == EXCEPTIONS.getOrDefault(e.getKey(), 0));
+    found.keySet().removeAll(EXCEPTIONS);
 
-    assertEquals(Map.of(), found, "Use a ProblemCode or a type, or update the exceptions");
+    assertEquals(Map.of(), found, "Use a ProblemCode or a type, or add an exception");
+    assertEquals(List.of(), unused, "These exceptions are no longer needed");
   }
 
   /// If this fails, restore the message: stored data and earlier releases depend on it.

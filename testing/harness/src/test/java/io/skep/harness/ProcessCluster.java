@@ -8,6 +8,8 @@ import java.util.stream.IntStream;
 
 /// A [Cluster] of processes that run the built jar. They can also be killed or suspended.
 public final class ProcessCluster implements Cluster {
+  // Without ClusterSpec: this class turns a ClusterSpec into processes.
+
   private final List<SkepProcess> brokers;
 
   /// Prepares the processes without starting them, so that each can still be configured.

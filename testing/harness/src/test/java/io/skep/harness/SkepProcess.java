@@ -21,6 +21,8 @@ import java.util.stream.Stream;
 
 /// A broker or gateway as its users have it: `bin/skep` with a jar, on loopback.
 public final class SkepProcess implements AutoCloseable {
+  // Starts Skep itself: other tests start it through this class.
+
   private static final Path HOME = Path.of(System.getProperty("skep.home", "../..")).normalize();
 
   /// A process with a Java agent has no startup cache, and can take a minute on a busy machine.

@@ -7,98 +7,27 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Fails the build when a test of any module starts brokers or polls without the harness.
+/// Fails the build when a test of any module starts brokers or polls without the harness. A comment
+/// in the test marks an exception: see "Writing a test" in `CONTRIBUTING.md`.
 class SourceRulesTest {
   private static final Path ROOT = Path.of("../..");
 
-  private static final Set<String> STARTERS =
-      Set.of(
-          "InJvmCluster",
-          "SkepProcess",
-          // Tests the ways to launch Skep, so it cannot rely on one of them.
-          "Program",
-          // Runs `skep user` with a password on standard input, and no broker.
-          "TenantsIT");
+  private static final String STARTS_SKEP = "// Starts Skep itself:";
+  private static final String WITHOUT_SPEC = "// Without ClusterSpec:";
 
-  /// Tests of a process itself, which lay out their brokers by hand. All others use a
-  /// [ClusterSpec], and so have three partitions unless they ask for another number.
-  private static final Set<String> WITHOUT_SPEC =
-      Set.of(
-          "ProcessCluster",
-          // They run a broker with its defaults, as the manual does.
-          "BenchIT",
-          "ExampleIT",
-          "StartIT",
-          "SurroundingsIT",
-          "TourIT",
-          // They start on a backup, or on the data of an earlier run or release.
-          "BackupIT",
-          "CrashIT",
-          "DocumentClusterIT",
-          "KeptHistoryIT",
-          "PackedDataIT",
-          "RolloutsDataIT",
-          "SavedViewsDataIT",
-          "ScalingIT",
-          "UpgradeIT",
-          // They exhaust or break the disk or the heap of a process.
-          "DiskFaultIT",
-          "FullDiskIT",
-          "FullHeapIT",
-          "FullStateIT",
-          "LimitsIT",
-          // They test the connection between a broker and a separate gateway.
-          "GatewayIT",
-          "PermissionChangeIT",
-          "TlsIT",
-          "WorkersIT");
-
-  /// Loops that sleep or read the clock, but do not poll for an outcome.
-  private static final Set<String> PACED_LOOPS =
-      Set.of(
-          // They generate load or faults until they are stopped.
-          "ChaosIT.shouldKeepItsWordWhateverGoesWrong",
-          "Client.feed",
-          "Clients.repeat",
-          "ClusterLogTest.loadOn",
-          "ClusterLogTest.shouldGiveUpTheLeadWithoutAMajorityAlthoughProposalsKeepComing",
-          "CrashTest.main",
-          "FlameTest.burn",
-          "IdempotencyKeysIT.load",
-          "LeaderKillIT.send",
-          "LimitsIT.startSmall",
-          "Load.create",
-          "Load.work",
-          "OrderLoad.run",
-          "Pulse.beat",
-          "RolloutGuardIT.load",
-          // They fill a broker as fast as it accepts requests.
-          "FullHeapIT.publishUntilRefused",
-          "FullStateIT.fillWithDefinitionsAndInstances",
-          "FullStateIT.fillWithMessagesAndSubscriptions",
-          // They provoke a race, which a poll interval would hide.
-          "ClosingTest.assertCloses",
-          "JobWaitersTest.meet",
-          "SequencerStressTest.applyAll",
-          "SequencerStressTest.comeAndGo",
-          // They imitate a slow network or peer.
-          "Network.write",
-          "ProviderKeysTest.drip",
-          "SlowPeersTest.shouldNotReadFromAPeerThatDoesNotReadReplies");
-
-  private static final List<Source> SOURCES = new ArrayList<>();
-
-  private record Source(String name, String text) {}
+  /// The text of each test source, by its path in the repository.
+  private static final Map<String, String> SOURCES = new TreeMap<>();
 
   @BeforeAll
   static void readSources() throws IOException {
@@ -112,7 +41,8 @@ class SourceRulesTest {
           String name = file.getFileName().toString().replace(".java", "");
           // These two quote what is forbidden.
           if (!Set.of("SourceRules", "SourceRulesTest").contains(name))
-            SOURCES.add(new Source(name, Files.readString(file)));
+            SOURCES.put(
+                ROOT.relativize(file).toString().replace('\\', '/'), Files.readString(file));
         }
       }
     }
@@ -120,48 +50,54 @@ class SourceRulesTest {
 
   @Test
   void shouldStartBrokersOnlyInTheHarness() {
-    var starters = new TreeSet<String>();
-    for (Source source : SOURCES)
-      if (SourceRules.startsSkep(source.text())) starters.add(source.name());
-
-    assertSameNames(STARTERS, starters, "Use InJvmCluster, ProcessCluster or SkepProcess in");
+    assertOnlyWhereMarked(
+        SourceRules::startsSkep, STARTS_SKEP, "Use InJvmCluster, ProcessCluster or SkepProcess");
   }
 
+  /// With a [ClusterSpec], a test has three partitions unless it asks for another number.
   @Test
   void shouldGiveFeatureTestsTheDefaultPartitions() {
-    var users = new TreeSet<String>();
-    for (Source source : SOURCES)
-      if (source.text().contains("SkepProcess.broker(")) users.add(source.name());
-
-    assertSameNames(WITHOUT_SPEC, users, "Use ProcessCluster instead of SkepProcess.broker in");
+    assertOnlyWhereMarked(
+        text -> text.contains("SkepProcess.broker("),
+        WITHOUT_SPEC,
+        "Use ProcessCluster instead of SkepProcess.broker");
   }
 
   @Test
   void shouldPollOnlyInTheHarness() throws IOException {
-    var loops = new TreeSet<String>();
-    for (Source source : SOURCES)
-      for (String method : SourceRules.pollingMethods(source.text()))
-        loops.add(source.name() + "." + method);
-
-    assertSameNames(PACED_LOOPS, loops, "Use Await instead of the loop in");
+    assertEquals(
+        List.of(),
+        SourceRules.pollingLoops(SOURCES),
+        "Use Await, or write '%s REASON' above the loop".formatted(SourceRules.NOT_POLLING));
   }
 
   @Test
   void shouldConfigureAwaitilityInOnePlace() {
-    var users = new TreeSet<String>();
-    for (Source source : SOURCES)
-      if (source.text().contains("org.awaitility")) users.add(source.name());
-
-    assertSameNames(Set.of("Await"), users, "Use Await instead of Awaitility in");
+    assertEquals(
+        List.of("testing/harness/src/test/java/io/skep/harness/Await.java"),
+        filesWhere(text -> text.contains("org.awaitility")),
+        "Use Await instead of Awaitility");
   }
 
-  private static void assertSameNames(Set<String> allowed, Set<String> found, String advice) {
-    assertEquals(List.of(), without(found, allowed), advice);
-    assertEquals(List.of(), without(allowed, found), "These exceptions are no longer needed");
+  private static void assertOnlyWhereMarked(
+      Predicate<String> breaksRule, String marker, String advice) {
+    Predicate<String> isMarked = text -> SourceRules.hasMarker(text, marker);
+    assertEquals(
+        List.of(),
+        filesWhere(breaksRule.and(isMarked.negate())),
+        "%s, or add the comment '%s REASON'".formatted(advice, marker));
+    assertEquals(
+        List.of(),
+        filesWhere(isMarked.and(breaksRule.negate())),
+        "Remove the comment '%s', which is no longer needed".formatted(marker));
   }
 
-  private static List<String> without(Set<String> names, Set<String> others) {
-    return names.stream().filter(name -> !others.contains(name)).toList();
+  private static List<String> filesWhere(Predicate<String> condition) {
+    return SOURCES.keySet().stream().filter(name -> condition.test(SOURCES.get(name))).toList();
+  }
+
+  private static List<String> pollingLoopsIn(String code) throws IOException {
+    return SourceRules.pollingLoops(Map.of("A.java", "class A { void m() {\n" + code + " } }"));
   }
 
   @ParameterizedTest
@@ -176,7 +112,7 @@ class SourceRulesTest {
         "run(() -> { while (Instant.now().isBefore(end)) ask(); });"
       })
   void shouldFindPolling(String code) throws IOException {
-    assertEquals(Set.of("m"), SourceRules.pollingMethods("class A { void m() { " + code + " } }"));
+    assertEquals(List.of("A.java:2"), pollingLoopsIn(code));
   }
 
   @ParameterizedTest
@@ -187,7 +123,22 @@ class SourceRulesTest {
         "while (hasNext()) times.add(System.nanoTime());"
       })
   void shouldAllowOtherUsesOfTime(String code) throws IOException {
-    assertEquals(Set.of(), SourceRules.pollingMethods("class A { void m() { " + code + " } }"));
+    assertEquals(List.of(), pollingLoopsIn(code));
+  }
+
+  @Test
+  void shouldExceptOnlyTheLoopBelowAMarkerWithAReason() throws IOException {
+    String code =
+        """
+        // Not polling: it generates load
+        // until it is stopped.
+        while (isOpen) Thread.sleep(10);
+        while (!isDone()) Thread.sleep(10);
+        // Not polling:
+        while (!isDone()) Thread.sleep(10);
+        """;
+
+    assertEquals(List.of("A.java:5", "A.java:7"), pollingLoopsIn(code));
   }
 
   @Test

@@ -25,6 +25,8 @@ import java.util.stream.Stream;
 /// A [Cluster] in the test's JVM. A single broker is an [EmbeddedBroker], which starts faster and
 /// opens a port only when asked for it.
 public final class InJvmCluster implements Cluster {
+  // Starts Skep itself: other tests start it through this class.
+
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   private final ClusterSpec spec;

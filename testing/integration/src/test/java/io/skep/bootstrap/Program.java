@@ -20,6 +20,8 @@ import java.util.concurrent.TimeUnit;
 
 /// The built program as a process of its own, on free ports of this machine.
 final class Program implements AutoCloseable {
+  // Starts Skep itself: it tests the ways to launch Skep, so it cannot rely on one of them.
+
   static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
   static final Path JAR = ROOT.resolve("bootstrap/target/skep.jar");
 

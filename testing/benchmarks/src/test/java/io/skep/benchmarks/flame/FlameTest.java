@@ -96,6 +96,7 @@ class FlameTest {
 
   private static void burn(long ms) {
     long end = System.nanoTime() + ms * 1_000_000;
+    // Not polling: it generates load until it is stopped.
     while (System.nanoTime() < end) kept = new byte[1_000];
   }
 

@@ -68,6 +68,7 @@ final class Clients implements AutoCloseable {
   private Thread repeat(BooleanSupplier isWanted, Runnable step) {
     return Thread.startVirtualThread(
         () -> {
+          // Not polling: it generates load until it is stopped.
           while (isOpen && isWanted.getAsBoolean()) {
             step.run();
             // A starting JVM needs the processor.

@@ -178,6 +178,7 @@ public final class Client implements AutoCloseable {
 
   /// A stream is given only the jobs that are made while it is open.
   private void feed(CompletableFuture<Answer> answer) {
+    // Not polling: it generates load until it is stopped.
     while (!answer.isDone()) {
       newStreamedJob.run();
       LockSupport.parkNanos(20_000_000);
