@@ -6,7 +6,7 @@ import {Server, until} from './servers.mjs'
 import {LARGE, OVER_LIMIT, SMALL, approve, finish, place, ports, recordWriters, rows, sharedLoops, unfinishedLoops, verify} from './shop.mjs'
 
 const work = process.argv[2]
-const {JAVA, SKEP, KILLS = 3, MINUTES = Infinity, FIRST_SEED = Date.now(), SEED = FIRST_SEED % 1e9} = process.env
+const {JAVA, SKEP, KILLS = 3, MINUTES = Infinity, FIRST_SEED = 1, SEED = FIRST_SEED % 1e9} = process.env
 const began = Date.now()
 const report = (text) => console.log(`${String(Math.round((Date.now() - began) / 1000)).padStart(4)} s  ${text}`)
 

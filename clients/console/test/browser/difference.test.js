@@ -7,6 +7,7 @@ import { after, before, test } from 'node:test';
 import { build } from 'esbuild';
 import { launch } from '../support/browser.js';
 import { ASSESSMENT, CLAIM, PAYOUT } from '../support/models.js';
+import { SEED } from '../support/seed.js';
 
 const PROCESS = `<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" xmlns:z="http://camunda.org/schema/zeebe/1.0" xmlns:x="urn:other" id="file" targetNamespace="t">
 <message id="m" name="paid"><extensionElements><z:subscription correlationKey="=id"/></extensionElements></message>
@@ -171,7 +172,6 @@ function tryChanges({ kind, text, seed, count }) {
 }
 
 test('should report every random change of an attribute, a text or an element', async () => {
-  const seed = Number(process.env.SEED ?? (Date.now() % 1e9) + 1);
   const own = [
     ['bpmn', PROCESS],
     ['bpmn', CLAIM],
@@ -189,8 +189,8 @@ test('should report every random change of an attribute, a text or an element', 
 
   for (const [at, file] of files.entries())
     assert.deepEqual(
-      await page.evaluate(tryChanges, { ...file, seed: seed + at }),
+      await page.evaluate(tryChanges, { ...file, seed: SEED + at }),
       { missed: [], unchanged: [] },
-      `${file.name}, SEED=${seed}`,
+      `${file.name}, SEED=${SEED}`,
     );
 });

@@ -1,12 +1,13 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { layOut } from '../../src/pages/decisions/layout.ts';
+import { SEED } from '../support/seed.js';
 
 /** Seeded, for whole numbers below a bound. */
 const randomOf = (seed) => (bound) => (seed = (seed * 48271) % 2147483647) % bound;
 
 test('should arrange each decision above those that it requires, and none over another', () => {
-  const random = randomOf(2);
+  const random = randomOf(SEED);
   for (let round = 0; round < 200; round++) {
     const nodes = Array.from({ length: 1 + random(12) }, (_, at) => at);
     const required = nodes.map((at) => nodes.filter((other) => other < at && random(4) === 0));

@@ -3,6 +3,7 @@ import { test } from 'node:test';
 import { blockedText, isAllowed } from '../../src/form/hosts.ts';
 import { readSchema } from '../../src/form/schema.ts';
 import { valueAt, Values } from '../../src/form/values.ts';
+import { SEED } from '../support/seed.js';
 
 const LINES = { type: 'dynamiclist', path: 'lines', isRepeating: true, components: [] };
 const SCHEMA = { components: [{ type: 'group', path: 'order', components: [LINES] }] };
@@ -11,7 +12,7 @@ const SCHEMA = { components: [{ type: 'group', path: 'order', components: [LINES
 const randomOf = (seed) => (bound) => (seed = (seed * 48271) % 2147483647) % bound;
 
 test('should send rows with what they had, however rows are removed, added and changed', () => {
-  const random = randomOf(1);
+  const random = randomOf(SEED);
   for (let round = 0; round < 300; round++) {
     const lines = Array.from({ length: random(5) }, (_, sku) => ({ sku, count: 1 }));
     const values = new Values(SCHEMA, { order: { id: 7, lines }, other: true });

@@ -4,6 +4,7 @@ import { test } from 'node:test';
 import { readTerm, variableFilter } from '../../src/search/grammar.ts';
 import { describeFilter } from '../../src/search/reading.ts';
 import { CORPUS, corpus, randomOf } from '../support/filter-corpus.js';
+import { SEED } from '../support/seed.js';
 
 test('should tell keys, business ids and variables apart', () => {
   const kinds = [' 4711000123 ', '4711', '99999999999999999999', 'ORD-*', 'Hello!', 'amount = 20', ''].map(
@@ -110,13 +111,12 @@ test('should refuse dates, amounts and phrases that would be compared as mere te
 });
 
 test('should understand or refuse any text, and find any text in quotes', () => {
-  const seed = Number(process.env.SEED ?? 1);
-  let state = seed;
+  let state = SEED;
   const below = (bound) => (state = (state * 48271) % 2147483647) % bound;
   const pieces = [...'ab.=!<>~"\\*?{}[] 01-e\n😀', 'true', '>=', '!='];
   for (let round = 0; round < 5000; round++) {
     const text = Array.from({ length: below(9) }, () => pieces[below(pieces.length)]).join('');
-    const said = `SEED=${seed}: ${text}`;
+    const said = `SEED=${SEED}: ${text}`;
 
     assert.deepEqual(
       variableFilter(`a=${JSON.stringify(text)}`).value.$in.map((one) => JSON.parse(one)),
@@ -148,8 +148,7 @@ test('should give the results that the command line is tested against', () => {
 });
 
 test('should never read two conditions as one', () => {
-  const seed = Number(process.env.SEED ?? Date.now());
-  const below = randomOf(seed);
+  const below = randomOf(SEED);
   const any = (...some) => some[below(some.length)];
   const condition = () =>
     any('state', 'a.b') +
@@ -158,7 +157,7 @@ test('should never read two conditions as one', () => {
   for (let round = 0; round < 2000; round++) {
     const text = condition() + any(' and ', ' OR ', ',', ', ', ';', ' && ', '&', '||', ' ', '\n') + condition();
 
-    assert.throws(() => variableFilter(text), /Cannot read .*Use /s, `SEED=${seed}: ${text}`);
+    assert.throws(() => variableFilter(text), /Cannot read .*Use /s, `SEED=${SEED}: ${text}`);
   }
 });
 

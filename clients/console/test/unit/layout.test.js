@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { arrange } from '../../src/diagram/layout/arrange.ts';
+import { SEED } from '../support/seed.js';
 
 /** Seeded, for whole numbers below a bound. */
 const randomOf = (seed) => (bound) => (seed = (seed * 48271) % 2147483647) % bound;
@@ -37,7 +38,7 @@ function graphOf(random, size, lanes) {
 }
 
 test('should place every shape apart from the others, and lead every flow around them', () => {
-  const random = randomOf(7);
+  const random = randomOf(SEED);
   for (let round = 0; round < 200; round++) {
     const lanes = random(3) ? 1 : 3;
     const { nodes, edges } = graphOf(random, 1 + random(25), lanes);

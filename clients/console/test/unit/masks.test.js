@@ -3,6 +3,7 @@ import { test } from 'node:test';
 import { isMasked } from '../../src/app/masks.ts';
 import { Masking } from '../../src/form/masking.ts';
 import { referencesTo, replaceUnknown, usesVariable } from '../../src/form/references.ts';
+import { SEED } from '../support/seed.js';
 
 const masks = (...variables) => ({ variables, mask: '[masked]' });
 
@@ -29,8 +30,7 @@ test('should find a variable that is read by its name as a text', () => {
 });
 
 test('should replace unknown values and blocks of any template, and nothing else', () => {
-  const seed = Number(process.env.SEED ?? Date.now() % 2 ** 31) || 1;
-  let state = seed;
+  let state = SEED;
   const draw = (bound) => (state = (state * 48271) % (2 ** 31 - 1)) % bound;
   /** A template, and what it has to become. */
   function drawn(depth) {
@@ -46,7 +46,7 @@ test('should replace unknown values and blocks of any template, and nothing else
   for (let round = 0; round < 500; round++) {
     const [template, expected] = drawn(3);
     const result = replaceUnknown(template, '?', (expression) => expression.includes('secret'));
-    assert.equal(result, expected, `Repeat with SEED=${seed}`);
+    assert.equal(result, expected, `Repeat with SEED=${SEED}`);
   }
 });
 

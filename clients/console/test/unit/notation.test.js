@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { faultOf, isUnread, stepped, textsOf, valueOf } from '../../src/form/entries.ts';
 import { Notation, notation, readTime, writeTime } from '../../src/i18n/notation.ts';
+import { SEED } from '../support/seed.js';
 
 const LOCALES = ['en-US', 'en-GB', 'de-DE', 'fr-FR', 'de-CH', 'en-IN', 'es-ES', 'sv-SE', 'nl-NL', 'hu-HU', 'ja-JP'];
-const SEED = Number(process.env.SEED ?? 20270304);
 process.env.TZ = 'Europe/Berlin';
 
 /** Runs a property 1,000 times for each locale. `below(n)` gives a random whole number from 0 to n - 1. */

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { jsonFault } from '../../src/variables/json-fault.ts';
 import { BrokenJson, draftOf, judge, parseValue, parseVariables } from '../../src/variables/values.ts';
+import { SEED } from '../support/seed.js';
 
 /** Numbers from 0 to below `bound`, the same for a seed. */
 function seeded(seed) {
@@ -40,7 +41,7 @@ function isJson(text) {
 
 test('should take as JSON exactly what JSON.parse takes, and never make text of what looks like it', () => {
   let broken = 0;
-  for (let seed = 1; seed <= 5000; seed++) {
+  for (let seed = SEED; seed < SEED + 5000; seed++) {
     const next = seeded(seed);
     const whole = JSON.stringify(drawn(next), null, next(3));
     const at = next(whole.length + 1);

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.adapter.backup.StoreFixture.Kind;
+import io.skep.domain.Seeds;
 import io.skep.port.out.backup.BackupFileChecks;
 import io.skep.port.out.backup.BackupStore.Backup;
 import java.io.IOException;
@@ -114,7 +115,7 @@ class StoredFileChecksTest {
   @EnumSource(Kind.class)
   @Tag("slow")
   void shouldRepairEveryFileThatHasAnIntactCopy(Kind kind) throws IOException {
-    long seed = Long.getLong("seed", System.nanoTime());
+    long seed = Seeds.first();
     String repeat = "repeat with -Dseed=" + seed;
     var random = new SplittableRandom(seed);
     open(kind);

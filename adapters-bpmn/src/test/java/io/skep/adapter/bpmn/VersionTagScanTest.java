@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.domain.Seeds;
 import io.skep.domain.engine.process.deployment.Resource;
 import java.util.List;
 import java.util.Optional;
@@ -54,7 +55,7 @@ class VersionTagScanTest {
   @Test
   @Tag("slow")
   void shouldAgreeWithTheParserWheneverItHasAResult() {
-    long seed = Long.getLong("firstSeed", System.nanoTime());
+    long seed = Seeds.first();
     var random = new SplittableRandom(seed);
     int compared = 0;
     for (int i = 0; i < 200; i++) {

@@ -20,6 +20,7 @@ import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.netty.NettyChannelBuilder;
 import io.skep.adapter.grpc.FakeGateway.Activation;
+import io.skep.domain.Seeds;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.process.job.ActivatedJob;
 import io.skep.domain.engine.process.job.JobCommand.ActivateJobs;
@@ -292,7 +293,7 @@ class JobStreamTest {
   @Test
   void shouldTakeNoMoreBytesThanTheEngineCounts() {
     var texts = List.of("", "a", "Grüße", "日本", "😀😀", "x".repeat(200));
-    var random = new SplittableRandom(7);
+    var random = new SplittableRandom(Seeds.first());
     for (int i = 0; i < 2_000; i++) {
       // given
       long number = random.nextBoolean() ? random.nextLong() : Long.MAX_VALUE;

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.domain.Seeds;
 import io.skep.domain.engine.EngineFixture;
 import io.skep.domain.engine.Events;
 import io.skep.domain.engine.ModelBuilder;
@@ -245,7 +246,7 @@ class CausesTest {
   /// Repeat a failure with `-Dseed=`.
   @Test
   void shouldHaveACauseForEachItemOfRandomInstances() {
-    long first = Long.getLong("seed", System.nanoTime());
+    long first = Seeds.first();
     for (long seed = first; seed < first + Integer.getInteger("seeds", 8); seed++) {
       // given
       fixture.close();

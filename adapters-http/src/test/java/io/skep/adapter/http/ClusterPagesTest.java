@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.domain.Seeds;
 import io.skep.domain.cluster.PartitionDistribution;
 import io.skep.domain.cluster.layout.ChangePlan;
 import io.skep.domain.cluster.layout.ChangeRequest;
@@ -108,7 +109,7 @@ class ClusterPagesTest {
   @Test
   @Tag("slow")
   void shouldReadOrExplainWhateverComes() {
-    var random = new SplittableRandom(34);
+    var random = new SplittableRandom(Seeds.first());
     var requests = new ChangeRequests("/");
     for (int i = 0; i < 5_000; i++) {
       byte[] body = PATCH.getBytes(UTF_8);

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.adapter.sbe.schema.GoodbyeReason;
 import io.skep.adapter.sbe.schema.MessageHeaderEncoder;
+import io.skep.domain.Seeds;
 import io.skep.domain.engine.Answer.Done;
 import io.skep.port.out.Reply.Answered;
 import io.skep.port.out.Reply.Reason;
@@ -113,7 +114,7 @@ class FrameTest {
   @MethodSource("kinds")
   void shouldHaveAFrameForWhateverComes(Kind kind) {
     // given
-    var random = new SplittableRandom(Long.getLong("seed", 1));
+    var random = new SplittableRandom(Seeds.first());
     byte[] whole = kind.withoutLength();
     for (int length = 0; length < whole.length; length++) {
       // when, then

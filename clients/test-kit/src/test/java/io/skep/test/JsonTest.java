@@ -18,7 +18,8 @@ class JsonTest {
 
   @Test
   void shouldReadWhatItWrites() {
-    for (int seed = 0; seed < 2_000; seed++) {
+    long firstSeed = Long.getLong("seed", Long.getLong("firstSeed", 1));
+    for (long seed = firstSeed; seed < firstSeed + 2_000; seed++) {
       // given
       Object value = value(new SplittableRandom(seed), 4);
 

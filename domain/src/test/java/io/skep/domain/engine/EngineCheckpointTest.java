@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.domain.Seeds;
 import io.skep.domain.encoding.CorruptStateException;
 import io.skep.domain.encoding.StateWriter;
 import io.skep.domain.engine.kernel.store.Archive;
@@ -147,7 +148,7 @@ class EngineCheckpointTest {
     // given
     List<byte[]> parts = parts();
     read(parts, 1, reader);
-    var random = new SplittableRandom(1);
+    var random = new SplittableRandom(Seeds.first());
 
     // when
     int refused = 0;

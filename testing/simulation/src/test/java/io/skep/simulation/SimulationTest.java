@@ -3,6 +3,7 @@ package io.skep.simulation;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.skep.domain.Seeds;
 import io.skep.simulation.Simulation.Result;
 import io.skep.simulation.Tally.What;
 import java.util.Arrays;
@@ -18,11 +19,7 @@ import org.junit.jupiter.api.Test;
 /// one, and with `-Dactions=3,17` only those of its actions.
 @Tag("slow")
 class SimulationTest {
-  private static final Integer WANTED = Integer.getInteger("seeds");
-  private static final int SEEDS = WANTED == null ? 200 : WANTED;
-
-  /// Unless a number of seeds was asked for, a build stops after this time and [#ENOUGH] runs.
-  private static final long LIMIT_NANOS = 30_000_000_000L;
+  private static final int SEEDS = Integer.getInteger("seeds", 200);
 
   /// So many runs tell whether something happens at all.
   private static final int ENOUGH = 100;
@@ -37,22 +34,16 @@ class SimulationTest {
       repeat(repeated);
       return;
     }
-    long began = System.nanoTime();
-    long first = Long.getLong("firstSeed", began);
+    long first = Seeds.first();
     var tally = new Tally();
-    int ran = 0;
-    for (; ran < SEEDS && (ran < ENOUGH || !isOver(began)); ran++) {
+    for (int ran = 0; ran < SEEDS; ran++) {
       Result result = Simulation.run(first + ran, Set.of());
       tally.add(result.tally());
       if (result.isFailure()) fail(first + ran, result);
     }
-    assumeTrue(ran >= ENOUGH, "Too few seeds were asked for to check that every fault occurs");
+    assumeTrue(SEEDS >= ENOUGH, "Too few seeds were asked for to check that every fault occurs");
     for (What what : What.values())
-      assertTrue(tally.of(what) * RAREST > ran, () -> what + " hardly ever happened: " + tally);
-  }
-
-  private static boolean isOver(long sinceNanos) {
-    return WANTED == null && System.nanoTime() - sinceNanos > LIMIT_NANOS;
+      assertTrue(tally.of(what) * RAREST > SEEDS, () -> what + " hardly ever happened: " + tally);
   }
 
   private static void repeat(long seed) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.domain.Seeds;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -30,7 +31,7 @@ class OriginsTest {
   @Test
   void shouldGiveOnlyWhatIsOneWordOfAPolicyAndReadsTheSameAgain() {
     String[] pieces = {"a", "B", "1", ".", "*", ":", "/", "http://", ",", " ", ";", "'", "\n"};
-    var random = new Random(1);
+    var random = new Random(Seeds.first());
     int taken = 0;
     for (int round = 0; round < 5000; round++) {
       var text = new StringBuilder();

@@ -16,6 +16,7 @@ import io.skep.adapter.connector.agent.Message.Usage;
 import io.skep.adapter.connector.agent.Message.User;
 import io.skep.adapter.connector.core.Trees;
 import io.skep.adapter.connector.job.Input;
+import io.skep.domain.Seeds;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -52,7 +53,8 @@ class ConversationTest {
 
   @Test
   void shouldKeepPromptAndNewestStepAndNeverSplitCallsFromResults() {
-    for (int seed = 0; seed < 2_000; seed++) {
+    long firstSeed = Seeds.first();
+    for (long seed = firstSeed; seed < firstSeed + 2_000; seed++) {
       // given
       var random = new Random(seed);
       Conversation conversation = random(random);
@@ -79,7 +81,8 @@ class ConversationTest {
 
   @Test
   void shouldReadWhatItWrites() {
-    for (int seed = 0; seed < 200; seed++) {
+    long firstSeed = Seeds.first();
+    for (long seed = firstSeed; seed < firstSeed + 200; seed++) {
       // given
       List<Message> messages = random(new Random(seed)).messages();
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.skep.adapter.connector.core.ConnectorException;
 import io.skep.adapter.connector.mcp.EventStream.Event;
+import io.skep.domain.Seeds;
 import java.io.ByteArrayInputStream;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +23,8 @@ class EventStreamTest {
 
   @Test
   void shouldReadCompleteEventsWithAnyLineEnding() {
-    for (int seed = 0; seed < 500; seed++) {
+    long firstSeed = Seeds.first();
+    for (long seed = firstSeed; seed < firstSeed + 500; seed++) {
       // given
       var random = new Random(seed);
       String end = List.of("\n", "\r\n", "\r").get(random.nextInt(3));

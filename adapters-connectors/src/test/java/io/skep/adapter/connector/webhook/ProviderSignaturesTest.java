@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.adapter.connector.ConnectorSettings;
 import io.skep.adapter.connector.core.Trees;
+import io.skep.domain.Seeds;
 import io.skep.domain.engine.process.element.model.ConnectorElement.Trigger;
 import io.skep.http.Problem;
 import io.skep.port.out.Clock;
@@ -31,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// `testing/connectors/webhooks.test.js` checks the same schemes with the providers' libraries.
 class ProviderSignaturesTest {
-  private static final long SEED = Long.getLong("seed", 1);
+  private static final long SEED = Seeds.first();
   private static final long NOW = 1_800_000_000;
   private static final String NEW = "whsec_bmV3LWtleQ==";
   private static final String OLD = "whsec_b2xkLWtleQ==";

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.adapter.connector.core.Trees;
+import io.skep.domain.Seeds;
 import io.skep.domain.limit.LimitExceededException;
 import io.skep.http.Problem;
 import java.net.URLEncoder;
@@ -19,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class WebhookRequestTest {
-  private static final long SEED = Long.getLong("seed", 1);
+  private static final long SEED = Seeds.first();
   private static final String FORM = "content-type: application/x-www-form-urlencoded";
   private static final String PARTS = "content-type: multipart/form-data; boundary=b";
   private static final String PART =

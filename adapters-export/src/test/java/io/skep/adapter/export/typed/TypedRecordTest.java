@@ -203,7 +203,7 @@ class TypedRecordTest {
 
   @Test
   void shouldLeaveOutOnlyItsOwnMembersWhateverTextsHold() throws Exception {
-    var random = new SplittableRandom(7);
+    var random = new SplittableRandom(Long.getLong("seed", Long.getLong("firstSeed", 1)));
     for (int i = 0; i < 500; i++) {
       // given
       var text = new StringBuilder();

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.adapter.raft.membership.Frame.MalformedException;
 import io.skep.adapter.raft.membership.Frame.Writer;
+import io.skep.domain.Seeds;
 import io.skep.domain.cluster.Address;
 import io.skep.domain.cluster.BrokerProfile;
 import io.skep.domain.cluster.PartitionRole;
@@ -121,7 +122,7 @@ class GossipCodecTest {
   @Tag("slow")
   void shouldSurviveAnyDamage() {
     // given
-    var random = new Random(11);
+    var random = new Random(Seeds.first());
     var whole = messages().map(message -> GossipCodec.encode(envelope(message))).toList();
 
     for (int i = 0; i < 200_000; i++) {

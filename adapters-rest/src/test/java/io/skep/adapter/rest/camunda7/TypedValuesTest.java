@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.skep.adapter.rest.http.JsonBody;
+import io.skep.domain.Seeds;
 import io.skep.domain.access.caller.MaskGuard;
 import io.skep.domain.json.Json;
 import io.skep.domain.json.JsonObject;
@@ -162,7 +163,7 @@ class TypedValuesTest {
         List.of(
             "1 0 - . e 999 { } [ ] \" : , \\ true null AQI= ü 2026-01-02T03:04:05 +0100 Z"
                 .split(" ", -1));
-    long seed = Long.getLong("firstSeed", System.nanoTime());
+    long seed = Seeds.first();
     var random = new SplittableRandom(seed);
     for (int i = 0; i < 5_000; i++) {
       // given

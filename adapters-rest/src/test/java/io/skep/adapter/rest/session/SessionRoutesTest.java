@@ -11,6 +11,7 @@ import io.skep.adapter.rest.command.Problems;
 import io.skep.adapter.rest.http.Dispatcher;
 import io.skep.adapter.rest.http.IdempotentRequests;
 import io.skep.adapter.rest.http.RouteTable;
+import io.skep.domain.Seeds;
 import io.skep.domain.access.caller.Caller;
 import io.skep.http.Admission;
 import io.skep.http.BrowserGuard;
@@ -200,7 +201,7 @@ class SessionRoutesTest {
 
   @Test
   void shouldSpreadASessionOfAnyLengthAndLeaveNoPartOfAFormerOne() {
-    var random = new Random(46);
+    var random = new Random(Seeds.first());
     for (int round = 0; round < 40; round++) {
       int length = round < 4 ? (4 - round) * 3_900 : 1 + random.nextInt(15_600);
       String sealed =

@@ -3,6 +3,7 @@ package io.skep.adapter.rest.v1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.domain.Seeds;
 import io.skep.http.IsoTime;
 import java.time.DateTimeException;
 import java.util.SplittableRandom;
@@ -31,7 +32,7 @@ class V1DatesTest {
   @Test
   @Tag("slow")
   void shouldFindEachTimeByItsTextAndRefuseDamagedTextsAsDates() {
-    long seed = Long.getLong("seed", System.nanoTime());
+    long seed = Seeds.first();
     var random = new SplittableRandom(seed);
     String signs = "0123456789+-:.TZ|/yMwdhms";
     for (int i = 0; i < 2_000; i++) {

@@ -58,7 +58,7 @@ class RetrySettingsTest {
 
   @Test
   void shouldUseThePausesOfAListInOrderAndSurviveDamagedText() {
-    long seed = Long.getLong("seed", System.nanoTime());
+    long seed = Long.getLong("seed", Long.getLong("firstSeed", 1));
     var random = new SplittableRandom(seed);
     for (int round = 0; round < 300; round++) {
       List<Long> pausesMs = random.longs(random.nextInt(1, 6), 0, 1_000_000_000).boxed().toList();

@@ -11,7 +11,7 @@ class LikeTest {
 
   @Test
   void shouldMatchAsADatabaseDoes() {
-    long seed = Long.getLong("seed", System.nanoTime());
+    long seed = Long.getLong("seed", Long.getLong("firstSeed", 1));
     var random = new SplittableRandom(seed);
     try (var database = new SingleConnectionDataSource("jdbc:h2:mem:", true)) {
       for (int i = 0; i < 500; i++) {

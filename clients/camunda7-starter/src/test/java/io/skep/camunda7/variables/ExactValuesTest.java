@@ -157,7 +157,7 @@ class ExactValuesTest {
 
   @Test
   void shouldReturnAnyNestedValueAsItWasStored() {
-    long seed = Long.getLong("seed", System.nanoTime());
+    long seed = Long.getLong("seed", Long.getLong("firstSeed", 1));
     var random = new Random(seed);
     for (int i = 0; i < 1500; i++) {
       Object value = randomValue(random, 0);

@@ -257,7 +257,7 @@ class VariableConverterTest {
 
   @Test
   void shouldParseOrRejectAnyTypeName() {
-    var random = new Random(1);
+    var random = new Random(Long.getLong("seed", Long.getLong("firstSeed", 1)));
     String[] parts = {"a.B", "c", "<", ">", ",", "[]", " "};
     int parsed = 0;
     for (int i = 0; i < 5000; i++) {

@@ -27,7 +27,7 @@ class TimeArgumentsTest {
 
   @Test
   void shouldReadTheSpansThatItWrites() {
-    var random = new Random(1);
+    var random = new Random(Long.getLong("seed", Long.getLong("firstSeed", 1)));
     for (int i = 0; i < 1_000; i++) {
       long seconds = 60 + random.nextLong(1L << random.nextInt(1, 30));
       long read = 0;

@@ -88,7 +88,7 @@ class VariableTermTest {
 
   @Test
   void shouldGiveOneConditionOrRefuseWhateverIsTyped() {
-    var random = new SplittableRandom(1);
+    var random = new SplittableRandom(Long.getLong("seed", Long.getLong("firstSeed", 1)));
     for (int i = 0; i < 5_000; i++) {
       String term = "a" + drawn(random);
       try {
@@ -101,7 +101,7 @@ class VariableTermTest {
 
   @Test
   void shouldFindExactlyTheTextThatIsQuoted() throws IOException {
-    var random = new SplittableRandom(2);
+    var random = new SplittableRandom(Long.getLong("seed", Long.getLong("firstSeed", 1)));
     for (int i = 0; i < 2_000; i++) {
       String text = drawn(random);
       JsonNode meanings = VariableTerm.parse("a=" + TextNode.valueOf(text)).at("/value/$in");
@@ -137,7 +137,7 @@ class VariableTermTest {
 
   @Test
   void shouldNeverReadTwoConditionsAsOne() {
-    long seed = Long.getLong("firstSeed", System.nanoTime());
+    long seed = Long.getLong("seed", Long.getLong("firstSeed", 1));
     var random = new SplittableRandom(seed);
     for (int i = 0; i < 2_000; i++) {
       String joint = any(random, " and ", " OR ", ",", ", ", ";", " && ", "&", "||", " ", "\n");

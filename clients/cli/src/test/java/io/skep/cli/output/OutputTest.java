@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class OutputTest {
   @Test
   void shouldLoseNothingOfATextInAWholeRow() {
-    var random = new SplittableRandom(3);
+    var random = new SplittableRandom(Long.getLong("seed", Long.getLong("firstSeed", 1)));
     for (int i = 0; i < 300; i++) {
       var text = new StringBuilder();
       for (int n = random.nextInt(400); n > 0; n--)

@@ -15,6 +15,7 @@ import io.skep.analysis.check.ModelCheck;
 import io.skep.analysis.sandbox.ParsedModels;
 import io.skep.analysis.sandbox.Sandbox;
 import io.skep.devtools.ToolShell;
+import io.skep.domain.Seeds;
 import io.skep.domain.engine.BpmnWriter;
 import io.skep.domain.engine.ModelGenerator;
 import io.skep.domain.engine.Rejection;
@@ -137,7 +138,7 @@ class ModelCheckTest {
   @Test
   @Tag("slow")
   void shouldRunEveryGeneratedElement() {
-    long first = Long.getLong("firstSeed", System.currentTimeMillis());
+    long first = Seeds.first();
     for (long seed = first; seed < first + Integer.getInteger("seeds", 15); seed++) {
       String xml = BpmnWriter.write(ModelGenerator.portable("main", new SplittableRandom(seed)));
 
@@ -262,7 +263,7 @@ class ModelCheckTest {
 
   @Test
   void shouldAgreeWithADeploymentOnDamagedFiles() {
-    long seed = Long.getLong("firstSeed", System.currentTimeMillis());
+    long seed = Seeds.first();
     var random = new SplittableRandom(seed);
     for (int i = 0; i < Integer.getInteger("seeds", 40); i++) {
       var xml = new StringBuilder(new String(TangledModel.generate(random).content(), UTF_8));

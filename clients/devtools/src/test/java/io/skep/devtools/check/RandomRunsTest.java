@@ -11,6 +11,7 @@ import io.skep.analysis.check.ModelCheck;
 import io.skep.analysis.check.Rule;
 import io.skep.analysis.sandbox.ParsedModels;
 import io.skep.devtools.ToolShell;
+import io.skep.domain.Seeds;
 import io.skep.domain.engine.process.deployment.Resource;
 import java.util.Collections;
 import java.util.List;
@@ -27,7 +28,7 @@ import org.junit.jupiter.api.Test;
 /// and `-DfirstSeed=N` the first one.
 @Tag("slow")
 class RandomRunsTest {
-  private static final long FIRST_SEED = Long.getLong("firstSeed", System.currentTimeMillis());
+  private static final long FIRST_SEED = Seeds.first();
   private static final int MODELS = Integer.getInteger("seeds", 40);
   private static final int RUNS = 20;
 

@@ -9,6 +9,7 @@ import io.skep.analysis.sandbox.ParsedModels;
 import io.skep.analysis.scenario.Scenario;
 import io.skep.analysis.scenario.ScenarioRun;
 import io.skep.devtools.ToolShell;
+import io.skep.domain.Seeds;
 import io.skep.domain.engine.process.deployment.Resource;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,7 +25,7 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
 
 class ScenarioReaderTest {
   private static final Path VALID = ScenariosTest.SHOP.resolve("shop.test.yaml");
-  private static final long FIRST_SEED = Long.getLong("firstSeed", System.nanoTime());
+  private static final long FIRST_SEED = Seeds.first();
   private static final int SEEDS = Integer.getInteger("seeds", 150);
   private static final List<String> PIECES =
       List.of(

@@ -11,6 +11,7 @@ import io.skep.analysis.sandbox.ParsedModels;
 import io.skep.analysis.scenario.Scenario;
 import io.skep.analysis.scenario.ScenarioRun;
 import io.skep.devtools.ToolShell;
+import io.skep.domain.Seeds;
 import io.skep.domain.engine.process.deployment.Resource;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,7 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// Files in the format of Camunda Process Test. [ScenariosTest] runs the one that passes.
 class TestCasesTest {
   private static final Path VALID = ScenariosTest.SHOP.resolve("camunda/shop.test.json");
-  private static final long FIRST_SEED = Long.getLong("firstSeed", System.nanoTime());
+  private static final long FIRST_SEED = Seeds.first();
   private static final int SEEDS = Integer.getInteger("seeds", 200);
   private static final TestRunner RUNNER = new TestRunner(ToolShell.READER);
   private static final Pattern KEY = Pattern.compile("\"(\\w+)\": ");

@@ -152,7 +152,7 @@ class FileSourceTest {
   @Test
   @Tag("slow")
   void shouldReadOrRefuseWhateverIsDamaged() throws IOException {
-    long first = Long.getLong("firstSeed", System.nanoTime());
+    long first = Long.getLong("seed", Long.getLong("firstSeed", 1));
     byte[] whole = whole().getBytes(UTF_8);
     byte[] marks = "{}[]\",:\\\n0-e.ntÿ".getBytes(UTF_8);
     for (long seed = first; seed < first + Integer.getInteger("seeds", 200); seed++) {

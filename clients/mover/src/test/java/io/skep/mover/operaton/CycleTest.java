@@ -14,7 +14,7 @@ final class CycleTest {
   @Test
   @Tag("slow")
   void shouldCountRepetitionsThatAreLeft() {
-    long seed = Long.getLong("seed", System.nanoTime());
+    long seed = Long.getLong("seed", Long.getLong("firstSeed", 1));
     var random = new SplittableRandom(seed);
     for (int round = 0; round < 5_000; round++) {
       // given

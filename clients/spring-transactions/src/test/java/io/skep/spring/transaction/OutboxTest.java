@@ -145,7 +145,7 @@ class OutboxTest extends OutboxFixture {
   @Tag("slow")
   void shouldKeepOrderWithReplicasAndLostResponses() {
     // given
-    long seed = Long.getLong("seed", System.nanoTime());
+    long seed = Long.getLong("seed", Long.getLong("firstSeed", 1));
     var random = new SplittableRandom(seed);
     gateway.handler = _ -> random.nextInt(10) == 0 ? problem(503, "no leader") : OK;
     gateway.loses = _ -> random.nextInt(10) == 0;

@@ -3,6 +3,7 @@ package io.skep.domain.cluster.gossip;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.domain.Seeds;
 import io.skep.domain.cluster.Address;
 import io.skep.domain.cluster.gossip.Simulation.Node;
 import java.util.List;
@@ -186,7 +187,8 @@ class GossipFailuresTest {
   /// The gateway does not take the two for dead: the first answers for them.
   @Test
   void shouldFindAGatewayAgainWhenAllBrokersRestartAndTwoMove() {
-    for (int seed = 0; seed < 50; seed++) {
+    long firstSeed = Seeds.first();
+    for (long seed = firstSeed; seed < firstSeed + 50; seed++) {
       // given
       var cluster = new Simulation(seed);
       var brokers = cluster.brokers(3);

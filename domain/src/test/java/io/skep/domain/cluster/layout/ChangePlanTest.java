@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.domain.Seeds;
 import io.skep.domain.cluster.PartitionDistribution;
 import io.skep.domain.cluster.PartitionDistribution.Replicas;
 import io.skep.domain.cluster.layout.ChangeStep.Operation;
@@ -38,7 +39,7 @@ class ChangePlanTest {
   @Test
   @Tag("slow")
   void shouldReachWhatIsAskedForFromWhereverAChangeWasCancelled() {
-    var random = new SplittableRandom(34);
+    var random = new SplittableRandom(Seeds.first());
     ClusterLayout layout = THREE;
     for (int i = 0; i < 500; i++) {
       List<Integer> brokers =

@@ -2,6 +2,7 @@ package io.skep.analysis.scenario;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.skep.domain.Seeds;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
@@ -11,7 +12,7 @@ class PathsTest {
 
   @Test
   void shouldMatchLikeARegularExpression() {
-    var random = new SplittableRandom(1);
+    var random = new SplittableRandom(Seeds.first());
     for (int i = 0; i < 10_000; i++) {
       List<String> expected = path(random, List.of("a", "b", Check.HasPath.GAP));
       List<String> actual = path(random, List.of("a", "b"));

@@ -8,7 +8,7 @@ import io.skep.harness.Await;
 import io.skep.harness.SkepProcess;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ThreadLocalRandom;
+import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 
@@ -26,6 +26,7 @@ final class Clients implements AutoCloseable {
 
   private final ZonedCluster cluster;
   private final CallHistory history;
+  private final Random random;
   private final List<GrpcClient> grpc = new ArrayList<>();
   private final List<RestClient> rest = new ArrayList<>();
   private final List<Thread> orderClients = new ArrayList<>();
@@ -36,7 +37,8 @@ final class Clients implements AutoCloseable {
   /// Starts the clients.
   ///
   /// @param registers the keys of the instances with the registers
-  Clients(ZonedCluster cluster, List<Long> registers, CallHistory history) {
+  Clients(ZonedCluster cluster, List<Long> registers, CallHistory history, long seed) {
+    random = new Random(seed);
     this.cluster = cluster;
     this.history = history;
     for (SkepProcess broker : cluster.brokers()) {
@@ -73,7 +75,7 @@ final class Clients implements AutoCloseable {
             step.run();
             // A starting JVM needs the processor.
             int factor = SkepProcess.isAnyStarting() ? 15 : 1;
-            SkepProcess.pause(factor * random().nextLong(LONGEST_PAUSE_MS));
+            SkepProcess.pause(factor * random.nextLong(LONGEST_PAUSE_MS));
           }
         });
   }
@@ -81,7 +83,7 @@ final class Clients implements AutoCloseable {
   private void placeOrder(int gateway) {
     String order = nextId("order-");
     // Messages that come before the instance are buffered.
-    int early = random().nextInt(Workload.RECEIVED.size() + 1);
+    int early = random.nextInt(Workload.RECEIVED.size() + 1);
     for (int i = 0; i < early; i++) publish(gateway, order);
     create(gateway, order);
     for (int i = early; i < Workload.RECEIVED.size(); i++) publish(gateway, order);
@@ -89,8 +91,7 @@ final class Clients implements AutoCloseable {
 
   private void create(int gateway, String order) {
     var create =
-        new Request.Create(
-            order, random().nextBoolean() ? STREAMED : POLLED, random().nextBoolean());
+        new Request.Create(order, random.nextBoolean() ? STREAMED : POLLED, random.nextBoolean());
     Reply reply = send(gateway, anyApi(), create);
     while (isOpen
         && (reply instanceof Reply.Refused
@@ -125,8 +126,8 @@ final class Clients implements AutoCloseable {
     Thread.startVirtualThread(
         () -> {
           // The completion then races with that of the next worker.
-          if (placesOrders && random().nextInt(HELD_JOBS) == 0)
-            SkepProcess.pause(JobModel.TIMEOUT.toMillis() + random().nextLong(200));
+          if (placesOrders && random.nextInt(HELD_JOBS) == 0)
+            SkepProcess.pause(JobModel.TIMEOUT.toMillis() + random.nextLong(200));
           send(gateway, anyApi(), new Request.Complete(job.order(), job.key(), nextId("t")));
         });
   }
@@ -141,19 +142,15 @@ final class Clients implements AutoCloseable {
 
   private int anyGateway() {
     List<Integer> gateways = cluster.reachable();
-    return gateways.get(random().nextInt(gateways.size()));
+    return gateways.get(random.nextInt(gateways.size()));
   }
 
-  private static Api anyApi() {
-    return random().nextBoolean() ? GRPC : REST;
+  private Api anyApi() {
+    return random.nextBoolean() ? GRPC : REST;
   }
 
   private String nextId(String prefix) {
     return prefix + ids.incrementAndGet();
-  }
-
-  private static ThreadLocalRandom random() {
-    return ThreadLocalRandom.current();
   }
 
   /// Places no more orders, lets the workers finish, and returns the stored orders.

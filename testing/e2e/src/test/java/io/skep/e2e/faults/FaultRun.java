@@ -91,7 +91,7 @@ final class FaultRun {
     try (var client = cluster.broker(0).client()) {
       registers = Workload.deploy(client);
     }
-    try (var clients = new Clients(cluster, registers, history)) {
+    try (var clients = new Clients(cluster, registers, history, seed)) {
       awaitRecovery();
       Instant end = history.now().plus(duration);
       do {

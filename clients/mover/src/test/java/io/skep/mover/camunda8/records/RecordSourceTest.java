@@ -148,7 +148,7 @@ class RecordSourceTest {
 
   @Test
   void shouldReadTheSameWhateverTheOrderAndTheRepeatsOfRecords() throws IOException {
-    long seed = Long.getLong("seed", System.nanoTime());
+    long seed = Long.getLong("seed", Long.getLong("firstSeed", 1));
     var random = new Random(seed);
     log.deploy(DEFINITION, 1, ORDER);
     for (int i = 0; i < 20; i++) order();

@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.domain.Seeds;
 import io.skep.domain.access.Grants;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Answer.InstanceCompleted;
@@ -211,7 +212,7 @@ class IdempotencyKeysTest {
   @Test
   void shouldAgreeWithAMapOfKeysAcrossPagesAndRestarts() {
     record Known(Answer answer, long expiresAtMs) {}
-    long seed = Long.getLong("seed", System.nanoTime());
+    long seed = Seeds.first();
     var random = new Random(seed);
     var known = new HashMap<Integer, Known>();
     Command publish = new PublishMessage("paid", "a", 0, "", json("{}"), TENANT);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.domain.Seeds;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.EngineFixture;
@@ -310,7 +311,7 @@ class UniqueIdsTest {
 
   @Test
   void shouldNeverRunTwoWithOneIdHoweverMailIsDelayed() {
-    long seed = Long.getLong("firstSeed", System.nanoTime());
+    long seed = Seeds.first();
     var random = new SplittableRandom(seed);
     List<String> texts = List.of(cluster.idOf(1), key, id);
     partitions.deploy(

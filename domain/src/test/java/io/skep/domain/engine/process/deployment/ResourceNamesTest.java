@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.domain.Seeds;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -52,7 +53,7 @@ class ResourceNamesTest {
 
   @Test
   void shouldTakeAnyContent() {
-    long seed = Long.getLong("seed", System.nanoTime());
+    long seed = Seeds.first();
     var random = new SplittableRandom(seed);
     var pieces =
         List.of("<?", "<!", "<!--", "-->", ">", "<", "{", " ", "<a.:definitions ", PROCESS);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.domain.Seeds;
 import io.skep.domain.encoding.RecordForm;
 import io.skep.domain.encoding.StateReader;
 import java.util.Collections;
@@ -82,7 +83,7 @@ class RetryPolicyTest {
 
   @Test
   void shouldRefuseAnyTextOrReadItAgainAsItWritesIt() {
-    long seed = Long.getLong("firstSeed", System.nanoTime());
+    long seed = Seeds.first();
     var random = new SplittableRandom(seed);
     for (int i = 0; i < 5_000; i++) {
       RetryPolicy policy;

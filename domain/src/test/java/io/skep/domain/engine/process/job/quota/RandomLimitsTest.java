@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.domain.Seeds;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.EngineFixture;
 import io.skep.domain.engine.Event;
@@ -38,7 +39,7 @@ class RandomLimitsTest {
 
   @Test
   void shouldNeverExceedALimitAndFillItOnceMailFlows() {
-    long first = Long.getLong("firstSeed", System.nanoTime());
+    long first = Seeds.first();
     for (long seed = first; seed < first + Integer.getInteger("seeds", 6); seed++) {
       try {
         run(seed);
