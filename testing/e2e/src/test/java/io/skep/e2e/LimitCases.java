@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
@@ -239,8 +240,13 @@ record LimitCases(RestApi rest, GatewayBlockingStub grpc) {
     return List.of(rest("POST", SEARCH, "{\"filter\":%s}".formatted(filter)));
   }
 
-  /// A note on a new instance.
+  /// A note on an instance, which is started when the note is first sent.
   private Call note(String text) {
+    var call = new AtomicReference<Call>();
+    return () -> call.updateAndGet(known -> known == null ? noteOnNewInstance(text) : known).send();
+  }
+
+  private Call noteOnNewInstance(String text) {
     String start = "{\"processDefinitionId\":\"%s\"}".formatted(PROCESS);
     String key =
         RestApi.patiently(() -> rest.post("/v2/process-instances", start))
