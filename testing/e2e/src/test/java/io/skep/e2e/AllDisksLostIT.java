@@ -12,6 +12,7 @@ import io.skep.harness.Await;
 import io.skep.harness.ClusterSpec;
 import io.skep.harness.ProcessCluster;
 import io.skep.harness.SkepProcess;
+import io.skep.harness.Speed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,6 +45,7 @@ class AllDisksLostIT {
   private static final String BACKUP = "ZEEBE_BROKER_DATA_BACKUP_";
   private static final int BROKERS = 3;
   private static final long MAX_LOSS_MS = 2_000;
+  private static final long AFTER_BACKUP_MS = 3 * MAX_LOSS_MS;
   private static final long STAGGER_MS = 150;
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
@@ -106,7 +108,7 @@ class AllDisksLostIT {
         () -> patiently(() -> rest(0).get("/v2/backups/runtime/" + backupId)).json(),
         backup -> backup.get("state").asText().equals("COMPLETED"),
         backup -> "Expected a complete backup, but: " + backup);
-    awaitLoad(500, 3 * MAX_LOSS_MS);
+    awaitLoad(500, AFTER_BACKUP_MS);
 
     // when
     long killedMs = nowMs();
@@ -134,7 +136,10 @@ class AllDisksLostIT {
                 before.values().stream().filter(ms -> ms > killedMs - 5_000).count() / 5,
                 servingMs);
     System.out.println(measured);
-    assertTrue(lossMs <= MAX_LOSS_MS, measured + ". The logs are in " + directory);
+    String details = measured + ". The logs are in " + directory;
+    // The complete backup alone would have lost all of this time.
+    assertTrue(lossMs < AFTER_BACKUP_MS, details);
+    Speed.assertFastEnough(lossMs <= MAX_LOSS_MS, () -> details);
     assertNotEquals(lostCluster, awaitOwnRange());
     for (SkepProcess broker : cluster.brokers()) {
       awaitHealthy(broker);

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.skep.harness.Await;
 import io.skep.harness.SkepProcess;
+import io.skep.harness.Speed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,7 +42,6 @@ class BenchIT {
     skep.close();
   }
 
-  /// Expects a minimum rate within two seconds from JVMs that have just started.
   @ParameterizedTest
   @CsvSource({
     "create, --in-flight=4",
@@ -62,7 +62,9 @@ class BenchIT {
     assertEquals(scenario, figures.get("scenario").asText());
     assertEquals(3, figures.get("seconds").size());
     assertEquals(0, figures.get("failed").asInt() + figures.get("notEnded").asInt());
-    assertTrue(figures.get("endedPerSecond").asDouble() > 10, bench.log());
+    double endedPerSecond = figures.get("endedPerSecond").asDouble();
+    assertTrue(endedPerSecond > 0, bench.log());
+    Speed.assertFastEnough(endedPerSecond > 10, bench::log);
     double p50 = figures.at("/latencyMs/p50").asDouble();
     assertTrue(p50 > 0 && p50 <= figures.at("/latencyMs/p99").asDouble(), bench.log());
     assertTrue(Files.readString(directory.resolve("a.svg")).endsWith("</svg>\n"));

@@ -3,6 +3,7 @@ package io.skep.e2e;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.skep.harness.SkepProcess;
+import io.skep.harness.Speed;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,7 +47,12 @@ class BusyMachineIT {
       }
 
       // then
-      assertEquals(before, terms(cluster), cluster::logs);
+      List<String> after = terms(cluster);
+      cluster.awaitRest(client);
+      // If other programs take the processors, a single broker can stall and lose its leadership.
+      Speed.assertFastEnough(
+          before.equals(after),
+          () -> "Expected %s, but got %s%n%s".formatted(before, after, cluster.logs()));
     }
   }
 

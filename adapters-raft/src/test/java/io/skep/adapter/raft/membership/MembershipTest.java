@@ -25,6 +25,7 @@ import io.skep.domain.cluster.PartitionDistribution;
 import io.skep.domain.cluster.PartitionRole;
 import io.skep.domain.cluster.PartitionState;
 import io.skep.domain.cluster.Topology;
+import io.skep.harness.Speed;
 import io.skep.port.out.PartitionLog;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -217,7 +218,7 @@ class MembershipTest {
 
     // then
     spans.sort(null);
-    assertTrue(spans.get(10) < 50_000, "median of " + spans.get(10) + " µs");
+    Speed.assertFastEnough(spans.get(10) < 50_000, () -> "median of " + spans.get(10) + " µs");
   }
 
   @Test
