@@ -29,8 +29,12 @@ import io.skep.domain.engine.process.job.JobCommand.ThrowError;
 import io.skep.domain.engine.process.job.JobDecisionCommand.ChangeJob;
 import io.skep.domain.engine.process.message.MessageCommand.PublishMessage;
 import io.skep.domain.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.TreeSet;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -38,6 +42,8 @@ import org.junit.jupiter.api.Test;
 /// The fields and calls of 8.10, as a client uses them that knows the protocol by reflection.
 class LaterProtocolTest {
   private static final JsonObject NONE = JsonObject.empty();
+  private static final Path PERMISSION_TABLE =
+      Path.of("../testing/integration/src/test/resources/io/skep/bootstrap/permission/calls.txt");
 
   @AutoClose private final ServerFixture fixture = new ServerFixture();
   private FileDescriptor protocol;
@@ -53,6 +59,21 @@ class LaterProtocolTest {
     var file = answers.next().getFileDescriptorResponse().getFileDescriptorProto(0);
     requests.onCompleted();
     protocol = FileDescriptor.buildFrom(FileDescriptorProto.parseFrom(file), new FileDescriptor[0]);
+  }
+
+  @Test
+  void shouldHaveARowInThePermissionTableForEachCall() throws IOException {
+    // given
+    var calls = new TreeSet<String>();
+    for (var method : protocol.getServices().getFirst().getMethods()) calls.add(method.getName());
+
+    // when
+    var rows = new TreeSet<String>();
+    for (String line : Files.readAllLines(PERMISSION_TABLE))
+      if (line.startsWith("gRPC ")) rows.add(line.split(" ", -1)[1]);
+
+    // then
+    assertEquals(calls, rows, "the gRPC calls in " + PERMISSION_TABLE);
   }
 
   @Test

@@ -43,7 +43,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// permission but `REVEAL`, and makes each call of `permission/calls.txt`, each MCP call, and each
 /// call of `permission/writes.txt`.
 @Tag("slow")
-@Tag("migration")
+@Tag("access")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class MaskTableTest {
   private static final Path MANUAL = Path.of("../../docs/reference/masking-and-erasure.md");

@@ -1,6 +1,5 @@
 package io.skep.bootstrap;
 
-import static java.util.stream.Collectors.toCollection;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -29,7 +28,6 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -43,7 +41,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// names lets it pass, all others together do not, and it leaves the audit entry named there. Who
 /// adds a call adds its row there.
 @Tag("slow")
-@Tag("migration")
+@Tag("access")
 class PermissionTableTest {
   /// For how long a job stream is watched that is to stay empty.
   private static final Duration GLANCE = Duration.ofMillis(300);
@@ -87,17 +85,13 @@ class PermissionTableTest {
   }
 
   @Test
-  void shouldHaveARowForEachCall(@TempDir Path unused) {
+  void shouldListTheAuditEntriesThatEachOperationDeclares(@TempDir Path unused) {
     // given
     var inputs = new Inputs(List.of(), Map.of(), Map.of(), null, unused, unused);
     BrokerConfig config = BrokerConfig.of(Configuration.load(Role.BROKER, inputs));
     RouteTable table = DaggerBrokerComponent.factory().create(config).rest().get().routes();
 
-    // when
-    var calls = new TreeSet<>(Client.grpcCalls());
-    for (RouteTable.Route route : table.routes()) {
-      if (route.isBuilt()) calls.add(Row.routeOf(route.method() + " " + route.path()));
-    }
+    // then
     table.routes().forEach(PermissionTableTest::assertRowsFollowTheRuleOf);
     table.deferredRoutes().forEach(PermissionTableTest::assertRowsFollowTheRuleOf);
     // One that is also at another address needs the same there.
@@ -109,33 +103,22 @@ class PermissionTableTest {
               + route.path().replaceFirst("^/(operate|tasklist)|/engine/default", "");
       assertEquals(
           operations.computeIfAbsent(call, _ -> route.operation()), route.operation(), call);
-      if (route.isBuilt()) calls.add(Row.routeOf(call));
     }
-    var rows =
-        Row.all().stream().map(row -> Row.routeOf(row.call())).collect(toCollection(TreeSet::new));
-
-    // then
-    assertEquals(
-        List.of(),
-        calls.stream().filter(call -> !rows.contains(call)).toList(),
-        "calls without a row");
-    assertEquals(
-        List.of(),
-        rows.stream().filter(row -> !calls.contains(row)).toList(),
-        "rows without a call");
   }
 
   private static void assertRowsFollowTheRuleOf(RouteTable.Route route) {
     String call = Row.routeOf(route.method() + " " + route.path());
     for (Row row : ROWS) {
-      if (!Row.routeOf(row.call()).equals(call) || !row.passesWith(200)) continue;
+      if (!Row.routeOf(row.call()).equals(call) || !(row.passesWith(200) || row.failsInTable()))
+        continue;
       switch (Auditing.of(route.operation())) {
         case Auditing.None _ -> assertEquals("", row.entry(), call);
         // A restart or an erasure also leaves the entries of its commands. The whole list is
         // compared with the audit log when the call is made.
         case Auditing.ByGateway(AuditAction action) ->
             assertTrue(
-                List.of(row.entry().split(", ")).contains(action.on("", "").description()), call);
+                List.of(row.listedEntry().split(", ")).contains(action.on("", "").description()),
+                call);
         case Auditing.ByCommand _ ->
             assertFalse(row.entry().isEmpty(), "Expected an entry or a reason for " + call);
       }

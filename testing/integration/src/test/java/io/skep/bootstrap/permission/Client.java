@@ -1,8 +1,15 @@
 package io.skep.bootstrap.permission;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
+import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.DescriptorValidationException;
+import com.google.protobuf.Descriptors.FileDescriptor;
+import com.google.protobuf.Descriptors.ServiceDescriptor;
+import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
 import io.camunda.zeebe.gateway.protocol.GatewayGrpc;
@@ -11,8 +18,14 @@ import io.grpc.ClientCall;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
+import io.grpc.MethodDescriptor.MethodType;
 import io.grpc.Status;
 import io.grpc.netty.NettyChannelBuilder;
+import io.grpc.protobuf.ProtoUtils;
+import io.grpc.reflection.v1.ServerReflectionGrpc;
+import io.grpc.reflection.v1.ServerReflectionRequest;
+import io.grpc.reflection.v1.ServerReflectionResponse;
+import io.grpc.stub.ClientCalls;
 import io.skep.harness.Await;
 import java.io.IOException;
 import java.io.InputStream;
@@ -22,7 +35,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
@@ -31,6 +43,7 @@ import java.util.concurrent.locks.LockSupport;
 public final class Client implements AutoCloseable {
   public static final Duration PATIENCE = Duration.ofSeconds(60);
 
+  private static final String GRPC = "gRPC ";
   private static final String BOUNDARY = "--part";
   private static final Metadata.Key<String> AUTHORIZATION =
       Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
@@ -40,6 +53,7 @@ public final class Client implements AutoCloseable {
   private final String address;
   private final ManagedChannel channel;
   private final Runnable newStreamedJob;
+  private ServiceDescriptor service;
 
   /// The status is that of HTTP, also for gRPC.
   public record Answer(int status, String text) {}
@@ -50,12 +64,26 @@ public final class Client implements AutoCloseable {
     channel = NettyChannelBuilder.forAddress("127.0.0.1", grpcPort).usePlaintext().build();
   }
 
-  public static List<String> grpcCalls() {
-    return GatewayGrpc.getServiceDescriptor().getMethods().stream().map(Client::nameOf).toList();
-  }
-
-  private static String nameOf(MethodDescriptor<?, ?> method) {
-    return "gRPC " + method.getBareMethodName();
+  /// Asks the server, because the generated code lacks the newest calls and fields.
+  private synchronized ServiceDescriptor service() {
+    if (service != null) return service;
+    var request =
+        ServerReflectionRequest.newBuilder().setFileContainingSymbol(GatewayGrpc.SERVICE_NAME);
+    ServerReflectionResponse response =
+        ClientCalls.blockingUnaryCall(
+            channel,
+            ServerReflectionGrpc.getServerReflectionInfoMethod(),
+            CallOptions.DEFAULT.withDeadlineAfter(PATIENCE),
+            request.build());
+    try {
+      var file =
+          FileDescriptorProto.parseFrom(
+              response.getFileDescriptorResponse().getFileDescriptorProto(0));
+      service = FileDescriptor.buildFrom(file, new FileDescriptor[0]).getServices().getFirst();
+    } catch (IOException | DescriptorValidationException e) {
+      throw new IllegalStateException(e);
+    }
+    return service;
   }
 
   /// A body with one file.
@@ -77,9 +105,7 @@ public final class Client implements AutoCloseable {
   /// @param patience after which a stream without a message counts as empty
   public Answer send(String token, String call, String body, Duration patience) {
     try {
-      for (MethodDescriptor<?, ?> method : GatewayGrpc.getServiceDescriptor().getMethods()) {
-        if (nameOf(method).equals(call)) return grpc(token, method, body, patience);
-      }
+      if (call.startsWith(GRPC)) return grpc(token, call.substring(GRPC.length()), body, patience);
       return rest(token, call.split(" ", -1), body);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -140,21 +166,27 @@ public final class Client implements AutoCloseable {
     }
   }
 
-  private <Q, R> Answer grpc(
-      String token, MethodDescriptor<Q, R> method, String body, Duration patience)
+  private Answer grpc(String token, String name, String body, Duration patience)
       throws IOException {
-    var marshaller = (MethodDescriptor.PrototypeMarshaller<Q>) method.getRequestMarshaller();
-    Message.Builder request = ((Message) marshaller.getMessagePrototype()).newBuilderForType();
+    var declared = requireNonNull(service().findMethodByName(name), name);
+    MethodDescriptor<Message, Message> method =
+        MethodDescriptor.newBuilder(
+                marshallerOf(declared.getInputType()), marshallerOf(declared.getOutputType()))
+            .setType(declared.isServerStreaming() ? MethodType.SERVER_STREAMING : MethodType.UNARY)
+            .setFullMethodName(
+                MethodDescriptor.generateFullMethodName(GatewayGrpc.SERVICE_NAME, name))
+            .build();
+    Message.Builder request = DynamicMessage.newBuilder(declared.getInputType());
     TextFormat.merge(body, request);
     var headers = new Metadata();
     if (token != null) headers.put(AUTHORIZATION, token);
     var answer = new CompletableFuture<Answer>();
-    ClientCall<Q, R> call =
+    ClientCall<Message, Message> call =
         channel.newCall(method, CallOptions.DEFAULT.withDeadlineAfter(PATIENCE));
     call.start(
         new ClientCall.Listener<>() {
           @Override
-          public void onMessage(R message) {
+          public void onMessage(Message message) {
             answer.complete(new Answer(200, message.toString()));
           }
 
@@ -165,15 +197,19 @@ public final class Client implements AutoCloseable {
         },
         headers);
     call.request(1);
-    call.sendMessage(marshaller.getMessageClass().cast(request.build()));
+    call.sendMessage(request.build());
     call.halfClose();
-    if (method.equals(GatewayGrpc.getStreamActivatedJobsMethod()))
+    if (name.equals("StreamActivatedJobs"))
       feed(answer.completeOnTimeout(new Answer(200, ""), patience.toMillis(), MILLISECONDS));
     try {
       return answer.join();
     } finally {
       call.cancel("enough", null);
     }
+  }
+
+  private static MethodDescriptor.Marshaller<Message> marshallerOf(Descriptor type) {
+    return ProtoUtils.marshaller(DynamicMessage.getDefaultInstance(type));
   }
 
   /// A stream is given only the jobs that are made while it is open.

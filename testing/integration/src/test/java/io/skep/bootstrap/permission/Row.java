@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 /// @param entry the audit entry that the call leaves, empty for none
 public record Row(
     String need, String role, String call, String body, String outcome, String entry) {
+  private static final String FAILS = "none: fails here, otherwise ";
 
   public static List<Row> all() {
     var rows = new ArrayList<Row>();
@@ -32,6 +33,16 @@ public record Row(
       rows.add(new Row(need, role, call, cells[1].strip(), cells[2].strip(), halves[1].strip()));
     }
     return rows;
+  }
+
+  /// Whether the call writes its audit entries only in `AuditEntriesTest`.
+  public boolean failsInTable() {
+    return entry.startsWith(FAILS);
+  }
+
+  /// The audit entries that the manual lists for a successful call.
+  public String listedEntry() {
+    return failsInTable() ? entry.substring(FAILS.length()) : entry;
   }
 
   /// Each of them is enough.
