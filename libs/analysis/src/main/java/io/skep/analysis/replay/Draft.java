@@ -9,6 +9,7 @@ import io.skep.domain.expression.ProcessReader;
 import io.skep.port.in.draft.DraftFiles;
 import io.skep.port.in.query.ReadingException;
 import java.util.List;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// The files of one request of an editor, and the time and memory for working on them. After it has
@@ -18,10 +19,13 @@ public final class Draft implements Sandbox.Room {
   private final DraftFiles draft;
   private final HistoryReader history;
   private final ProcessReader reader;
-  private final long startNanos = System.nanoTime();
+  private final LongSupplier nanoTime;
+  private final long startNanos;
   private @Nullable RuntimeException failure;
 
-  Draft(DraftFiles draft, HistoryReader history, ProcessReader reader) {
+  Draft(DraftFiles draft, HistoryReader history, ProcessReader reader, LongSupplier nanoTime) {
+    this.nanoTime = nanoTime;
+    this.startNanos = nanoTime.getAsLong();
     this.draft = draft;
     this.history = history;
     this.reader = reader.limitedBy(this::limits);
@@ -100,7 +104,7 @@ public final class Draft implements Sandbox.Room {
   private @Nullable RuntimeException refusalOf(long bytes, Share memory) {
     if (history.scope().cancellation().isCancelled())
       return new Sandbox.OutOfRoom("the request was canceled");
-    if (System.nanoTime() - startNanos > Allowance.PER_INSTANCE.toNanos())
+    if (nanoTime.getAsLong() - startNanos > Allowance.PER_INSTANCE.toNanos())
       return new Sandbox.OutOfRoom(
           "it reached the limit of %d seconds".formatted(Allowance.PER_INSTANCE.toSeconds()));
     try {

@@ -12,18 +12,29 @@ import jakarta.inject.Inject;
 import jakarta.inject.Provider;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 
 /// Runs the work on drafts on the replay thread, within the limits of a replay.
 public final class Drafts {
   private final Queries queries;
   private final Provider<ProcessReader> reader;
   private final ReplayThreads threads;
+  private final LongSupplier nanoTime;
 
   @Inject
   Drafts(Queries queries, Provider<ProcessReader> reader, ReplayThreads threads) {
+    this(queries, reader, threads, System::nanoTime);
+  }
+
+  Drafts(
+      Queries queries,
+      Provider<ProcessReader> reader,
+      ReplayThreads threads,
+      LongSupplier nanoTime) {
     this.queries = queries;
     this.reader = reader;
     this.threads = threads;
+    this.nanoTime = nanoTime;
   }
 
   /// Fails with a [QueryRejectedException] if the work runs out of time or memory, and with a
@@ -32,7 +43,8 @@ public final class Drafts {
       TenantScope scope, DraftFiles files, Function<Draft, T> work) {
     return threads.compute(
         memory -> {
-          var draft = new Draft(files, new HistoryReader(queries, scope, memory), reader.get());
+          var draft =
+              new Draft(files, new HistoryReader(queries, scope, memory), reader.get(), nanoTime);
           try {
             // The client may have sent a newer draft while this one was waiting.
             draft.take(0);

@@ -25,9 +25,12 @@ import io.skep.port.in.draft.DraftRuns.Step;
 import io.skep.port.in.draft.DraftRuns.Wait;
 import io.skep.port.in.query.InstanceScenarios.ScenarioFile;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -349,6 +352,28 @@ class DraftRunsTest extends DraftSessions {
             .refusal()
             .contains("more memory"));
     assertEquals(State.COMPLETED, new Session("p", "{}", script("1")).run().state());
+  }
+
+  @Test
+  void shouldEndARunAfterFifteenSeconds() {
+    // given: the time passes just before a run reads the clock for the last time
+    var session = new Session("p", "{}", script("1"));
+    var reads = new AtomicInteger();
+    production.nanoTime = reads::incrementAndGet;
+    session.run();
+    int last = reads.getAndSet(0);
+    var passed = new AtomicLong(Duration.ofSeconds(15).toNanos());
+    production.nanoTime = () -> reads.incrementAndGet() < last ? 0 : passed.get();
+    assertEquals(State.COMPLETED, session.run().state());
+
+    // when
+    reads.set(0);
+    passed.incrementAndGet();
+    String refusal = session.refusal();
+
+    // then: the next run has its own 15 seconds
+    assertTrue(refusal.contains("it reached the limit of 15 seconds"), refusal);
+    assertEquals(State.COMPLETED, session.run().state());
   }
 
   @Test

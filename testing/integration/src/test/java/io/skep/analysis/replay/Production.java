@@ -54,6 +54,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /// An engine with a real history, and the replays of a gateway on that history.
@@ -104,7 +105,12 @@ final class Production implements AutoCloseable, Queries {
           });
   private final ReplayThreads threads = new ReplayThreads(memory);
   final InstanceReplays replays = new InstanceReplaysUseCase(this, () -> reader, threads);
-  final Drafts drafts = new Drafts(this, () -> built.isEmpty() ? BPMN : reader, threads);
+
+  /// The clock for the time limit of drafts.
+  LongSupplier nanoTime = System::nanoTime;
+
+  final Drafts drafts =
+      new Drafts(this, () -> built.isEmpty() ? BPMN : reader, threads, () -> nanoTime.getAsLong());
   private final LocalHistory history;
   private long position;
   private volatile Map<Object, Object> remembered;
