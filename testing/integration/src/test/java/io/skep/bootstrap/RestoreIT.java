@@ -37,12 +37,14 @@ import org.junit.jupiter.api.io.TempDir;
 class RestoreIT {
   private static final Set<String> ALL = Set.of("first", "second", "last");
   private static final String UNFINISHED = "Run 'skep restore' again";
+  private static final String VIEWS = "/v2/saved-views";
 
   @TempDir static Path shared;
   private static String clusterId;
   private static long olderBackup;
   private static long newerBackup;
   private static Instant shipped;
+  private static JsonNode views;
 
   @TempDir Path directory;
   private final Ports ports = Ports.free();
@@ -57,6 +59,8 @@ class RestoreIT {
       cluster.awaitRanges(1);
       cluster.deploy();
       cluster.order("first");
+      saveView(cluster, "In the backup");
+      String deleted = saveView(cluster, "Deleted in the log");
       cluster.awaitShipped();
       skep(cluster.addresses(), List.of("scale", "--partitions", "2")).ok();
       cluster.awaitRanges(2);
@@ -67,12 +71,21 @@ class RestoreIT {
       cluster.send("POST /v2/process-instances/erasure", "{'filter':{'state':'COMPLETED'}}");
       cluster.awaitShipped();
       cluster.order("last");
+      saveView(cluster, "In the log");
+      cluster.send("DELETE %s/%s?version=1".formatted(VIEWS, deleted), "");
+      views = cluster.json("GET " + VIEWS, "").get("items");
       shipped = cluster.awaitShipped();
       List<JsonNode> ranges = cluster.ranges();
       clusterId = ranges.getFirst().get("clusterId").asText();
       olderBackup = ranges.getFirst().at("/end/checkpointId").asLong();
       newerBackup = ranges.getLast().at("/end/checkpointId").asLong();
     }
+  }
+
+  /// Returns the view's key.
+  private static String saveView(BackedUpCluster cluster, String name) {
+    String body = "{'name':'%s','path':'tasks','query':'who=mine'}".formatted(name);
+    return cluster.json("POST " + VIEWS, body).get("savedViewKey").asText();
   }
 
   @BeforeEach
@@ -82,6 +95,29 @@ class RestoreIT {
     var lines = new ArrayList<>(List.of("zeebe.broker.data.directory: " + data));
     BackedUpCluster.settings(store).forEach((key, value) -> lines.add(key + ": " + value));
     config = Files.write(directory.resolve("skep.yaml"), lines);
+  }
+
+  @Test
+  void shouldRestoreSavedViewsFromLogsAndFromASnapshot() throws IOException {
+    // when
+    run("restore --to-time=latest").ok();
+
+    // then
+    try (var cluster = start()) {
+      JsonNode restored = cluster.json("GET " + VIEWS, "").get("items");
+      assertEquals(List.of("In the backup", "In the log"), restored.findValuesAsText("name"));
+      assertEquals(views, restored);
+      cluster.awaitRanges(3);
+    }
+
+    // when: unlike the earlier backups, that of the restored cluster has a snapshot
+    loseDisk();
+    run("restore --to-time=latest").ok();
+
+    // then
+    try (var cluster = start()) {
+      assertEquals(views, cluster.json("GET " + VIEWS, "").get("items"));
+    }
   }
 
   @Test

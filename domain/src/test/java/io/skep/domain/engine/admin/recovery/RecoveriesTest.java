@@ -19,6 +19,14 @@ import io.skep.domain.engine.admin.clustervariable.ClusterVariable;
 import io.skep.domain.engine.admin.clustervariable.ClusterVariableCommand.CreateClusterVariable;
 import io.skep.domain.engine.admin.clustervariable.ClusterVariableCommand.DeleteClusterVariable;
 import io.skep.domain.engine.admin.recovery.RecoveryCommand.BeginRecovery;
+import io.skep.domain.engine.admin.savedview.SavedView;
+import io.skep.domain.engine.admin.savedview.SavedViewCommand;
+import io.skep.domain.engine.admin.savedview.SavedViewCommand.CreateSavedView;
+import io.skep.domain.engine.admin.savedview.SavedViewCommand.DeleteSavedView;
+import io.skep.domain.engine.admin.savedview.SavedViewCommand.UpdateSavedView;
+import io.skep.domain.engine.admin.savedview.ViewContent;
+import io.skep.domain.engine.admin.savedview.ViewOwner;
+import io.skep.domain.engine.admin.savedview.Viewer;
 import io.skep.domain.engine.admin.scale.ScaleCommand.FlushMail;
 import io.skep.domain.engine.admin.scale.ScaleCommand.RetirePartition;
 import io.skep.domain.engine.admin.slot.SlotCommand;
@@ -45,6 +53,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RecoveriesTest {
+  private static final Viewer ADA =
+      new Viewer(new ViewOwner("ada", false, 0, ""), false, List.of(TENANT), List.of());
+
   private final Partitions cluster = new Partitions(3);
   private long recoveryId = EngineFixture.START_MS;
 
@@ -140,6 +151,42 @@ class RecoveriesTest {
     }
     long second = cluster.deploy(order().end("end"));
     assertEquals(2, cluster.get(2).state().processes().get(second).version());
+  }
+
+  @Test
+  void shouldKeepTheSavedViewsThatTheFirstPartitionRecovers() {
+    // given
+    SavedView changed = saveView("Changed");
+    SavedView deleted = saveView("Deleted");
+    var lost = new ArrayList<SavedView>();
+    lostOn(
+        1,
+        () -> {
+          changeView(new UpdateSavedView(ADA, changed.key(), 1, view("Renamed")));
+          changeView(new DeleteSavedView(ADA, deleted.key(), 1));
+          lost.add(saveView("Lost"));
+        });
+
+    // when
+    recover();
+
+    // then
+    assertEquals(List.of(changed, deleted), cluster.get(1).state().savedViews().all());
+    // A link to the lost view must not open another one.
+    assertTrue(saveView("Lost").key() > lost.getFirst().key());
+  }
+
+  private static ViewContent view(String name) {
+    return new ViewContent(name, "tasks", "who=mine", List.of(), null);
+  }
+
+  private SavedView saveView(String name) {
+    return changeView(new CreateSavedView(ADA.self(), view(name)));
+  }
+
+  private SavedView changeView(SavedViewCommand command) {
+    Answer answer = cluster.get(1).process(command).answer();
+    return assertInstanceOf(Answer.SavedViewChanged.class, answer).view();
   }
 
   @Test
