@@ -148,6 +148,23 @@ class TestCommandTest {
   }
 
   @Test
+  void shouldNameASketchAsSuchWhenItIsLeftOut() throws IOException {
+    // given
+    write("a.test.yaml", SMALL);
+    write(
+        "idea.bpmn",
+        "<definitions xmlns='http://www.omg.org/spec/BPMN/20100524/MODEL' targetNamespace='t'><process id='idea' isExecutable='false'><startEvent id='start'/></process></definitions>");
+
+    // when
+    Result result = test();
+
+    // then
+    assertEquals(0, result.code());
+    assertContains("idea.bpmn is left out, because no process in it is executable", result.out());
+    assertFalse(result.out().contains("cannot be deployed"), result::out);
+  }
+
+  @Test
   void shouldSayWhereModelsAreMissing() throws IOException {
     Files.createDirectory(folder.resolve("tests"));
     write("tests/a.test.yaml", SMALL);
