@@ -181,6 +181,7 @@ class LimitsIT {
   }
 
   /// The log was written by commit 3511c162, which acknowledged the start and then ran out of heap.
+  /// `LogReaderTest` bounds the copies of such an entry that the broker holds while it applies it.
   @Test
   void shouldOpenALogWithAnInstanceOf300000Variables() throws IOException {
     // given
