@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -19,9 +20,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// A cluster of a former version keeps working while its brokers are upgraded one at a time, and
-/// while one of them is downgraded again. `.ci/former` builds such a version, and `-Dskep.former`
-/// takes the directories of these builds, separated by commas.
+/// A cluster of a former version keeps working, and keeps its data, while its brokers are upgraded
+/// one at a time, and while one of them is downgraded again. `.ci/former` builds such a version,
+/// and `-Dskep.former` takes the directories of these builds, separated by commas.
 @Tag("slow")
 @Tag("releases")
 @EnabledIfSystemProperty(named = "skep.former", matches = ".+")
@@ -37,47 +38,118 @@ class RollingUpgradeIT {
 
   @ParameterizedTest
   @MethodSource("formerVersions")
-  void shouldKeepWorkingWhileBrokersAreUpgraded(Path former) throws Exception {
+  void shouldKeepWorkingWhileBrokersAreUpgraded(Path formerHome) throws Exception {
     // given
-    try (var cluster =
-            new ProxiedCluster(directory)
-                .withGateway(0)
-                .with(broker -> broker.of(former))
-                .startLastBrokerLate();
+    var former = SkepBuild.in(formerHome);
+    boolean hasNewLogic = SkepBuild.in(SkepProcess.home()).logicVersion() > former.logicVersion();
+    try (var cluster = clusterOf(former).startLastBrokerLate();
         var client = cluster.client();
-        var load = new Load(cluster.client()).withLetters().start()) {
-      awaitMore(load, cluster);
+        var load = new Load(cluster.client()).withLetters()) {
+      var stored = StoredData.create(former, cluster);
+      awaitMore(load.start(), cluster);
 
       // when
       for (SkepProcess broker : cluster.brokers) {
-        assertEquals(0, broker.terminate(), broker::log);
-        broker.of(SkepProcess.home()).start();
+        upgrade(broker);
         awaitMore(load, cluster);
 
         // then
-        if (broker != cluster.brokers.getLast()) assertWaitsForUpgrade(client, cluster);
+        if (broker != cluster.brokers.getLast()) {
+          // Only a new logic version makes deployments wait for the last broker.
+          if (hasNewLogic) assertWaitsForUpgrade(client, cluster);
+          else awaitDeployment(client, cluster, "early", Load::isOutage);
+        }
+        stored.expectDuringUpgrade(client);
         if (broker == cluster.brokers.get(1))
-          stepBackAndForth(broker, former, cluster, client, load);
+          stepBackAndForth(broker, former, cluster, client, load, stored);
       }
-      awaitDeployment(client, cluster);
+      awaitDeployment(client, cluster, "late", _ -> true);
+      stored.expectAfterUpgrade();
       load.check();
     }
   }
 
+  /// The first gateway is already upgraded. From release 0.5 on, a second one stays on the former
+  /// version, and the brokers take snapshots.
+  private ProxiedCluster clusterOf(SkepBuild former) {
+    var cluster =
+        new ProxiedCluster(directory).withGateway(0).with(broker -> broker.of(former.home()));
+    if (former.isAtLeastRelease05()) {
+      cluster.withGateway(1).with(LogCompaction::configure);
+      cluster.gateways.getLast().of(former.home());
+    }
+    return cluster;
+  }
+
+  /// The data that the former version has stored, as far as it offers it.
+  ///
+  /// @param ended `null` before release 0.4
+  /// @param of05 `null` before release 0.5
+  private record StoredData(ProxiedCluster cluster, EndedInstances ended, DataOfRelease05 of05) {
+    static StoredData create(SkepBuild former, ProxiedCluster cluster) {
+      SkepProcess gateway = cluster.gateways.getLast();
+      try (var client = gateway.client()) {
+        var ended = former.isAtLeastRelease04() ? EndedInstances.create(client) : null;
+        if (!former.isAtLeastRelease05()) return new StoredData(cluster, ended, null);
+
+        // One part is only in the former version's snapshots, and the other only in its log.
+        var of05 = DataOfRelease05.create(client, rest(gateway));
+        LogCompaction.dropCurrentLogs(cluster, rest(gateway));
+        of05.change(rest(gateway));
+        return new StoredData(cluster, ended, of05);
+      }
+    }
+
+    /// Before release 0.5, some searches need all brokers to be upgraded.
+    void expectDuringUpgrade(ZeebeClient client) {
+      if (of05 == null) return;
+      // Each broker leads a partition, so the one that has just started answers too.
+      cluster.awaitRest(client);
+      for (SkepProcess gateway : cluster.gateways) {
+        ended.expect(rest(gateway));
+        of05.expect(rest(gateway));
+      }
+    }
+
+    void expectAfterUpgrade() {
+      RestApi api = rest(cluster.gateways.getFirst());
+      if (ended != null) ended.expect(api);
+      if (of05 == null) return;
+      of05.expect(api);
+      of05.expectChangeable(api);
+    }
+  }
+
+  private static RestApi rest(SkepProcess gateway) {
+    return new RestApi(gateway.ports.rest());
+  }
+
+  private static void upgrade(SkepProcess broker) {
+    assertEquals(0, broker.terminate(), broker::log);
+    broker.of(SkepProcess.home()).start();
+  }
+
   /// As `docs/operate/upgrading.md` says. The broker gets its partitions from leaders of both
-  /// versions.
+  /// versions: as a log, or from release 0.5 on, as snapshots that these leaders have written.
   private static void stepBackAndForth(
-      SkepProcess broker, Path former, ProxiedCluster cluster, ZeebeClient client, Load load)
+      SkepProcess broker,
+      SkepBuild former,
+      ProxiedCluster cluster,
+      ZeebeClient client,
+      Load load,
+      StoredData stored)
       throws IOException {
+    if (former.isAtLeastRelease05())
+      LogCompaction.dropCurrentLogs(cluster, rest(cluster.gateways.getFirst()));
     assertEquals(0, broker.terminate(), broker::log);
     Files.move(broker.directory.resolve("data"), broker.directory.resolve("upgraded-data"));
-    broker.of(former).with(READMIT, true).start().without(READMIT);
+    broker.of(former.home()).with(READMIT, true).start().without(READMIT);
     // It leads again as soon as it has caught up.
     cluster.awaitRest(client);
     awaitMore(load, cluster);
+    stored.expectDuringUpgrade(client);
 
-    assertEquals(0, broker.terminate(), broker::log);
-    broker.of(SkepProcess.home()).start();
+    upgrade(broker);
     awaitMore(load, cluster);
   }
 
@@ -110,13 +182,17 @@ class RollingUpgradeIT {
             () -> "Expected a deployment to be refused until all are upgraded\n" + cluster.logs());
   }
 
-  private static void awaitDeployment(ZeebeClient client, ProxiedCluster cluster) {
+  private static void awaitDeployment(
+      ZeebeClient client,
+      ProxiedCluster cluster,
+      String processId,
+      Predicate<ClientStatusException> isTemporary) {
     try {
       Await.within(PATIENCE)
           .every(200)
           .retry(
-              () -> Models.deploy(client, Models.oneTask("late", "late")),
-              e -> e instanceof ClientStatusException);
+              () -> Models.deploy(client, Models.oneTask(processId, processId)),
+              e -> e instanceof ClientStatusException failure && isTemporary.test(failure));
     } catch (ClientStatusException e) {
       throw new AssertionError(cluster.logs(), e);
     }
