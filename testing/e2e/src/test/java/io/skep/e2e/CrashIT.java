@@ -38,7 +38,6 @@ class CrashIT {
             SkepProcess.broker(directory).with("ZEEBE_BROKER_CLUSTER_PARTITIONSCOUNT", 3).start();
         var load = new Load(skep).atFullSpeed().start()) {
       for (int round = 0; round < ROUNDS; round++) {
-        int before = load.createdCount();
         SkepProcess.pause(random.nextLong(100, 2_000));
 
         // when
@@ -46,7 +45,7 @@ class CrashIT {
         skep.start();
 
         // then
-        awaitMoreThan(before, load);
+        awaitNewInstance(load);
       }
       load.check();
     }
@@ -58,7 +57,7 @@ class CrashIT {
     // given
     try (var skep = SkepProcess.broker(directory).start();
         var load = new Load(skep).atFullSpeed().start()) {
-      awaitMoreThan(0, load);
+      awaitNewInstance(load);
       SkepProcess.pause(random.nextLong(100, 2_000));
 
       // when
@@ -68,6 +67,7 @@ class CrashIT {
       assertEquals(0, exitCode, skep::log);
       assertTrue(skep.log().contains("Skep has stopped"), skep::log);
       skep.start();
+      awaitNewInstance(load);
       load.check();
     }
   }
@@ -109,7 +109,10 @@ class CrashIT {
     return answer.getJobs().getFirst();
   }
 
-  private static void awaitMoreThan(int count, Load load) {
+  /// After a restart, this also waits for the client. It pauses between its attempts to connect,
+  /// for up to two thirds of the time that the broker has been down.
+  private static void awaitNewInstance(Load load) {
+    int count = load.createdCount();
     Await.within(Duration.ofSeconds(60)).until("a new instance", () -> load.createdCount() > count);
   }
 }
