@@ -317,12 +317,15 @@ public final class OpenProfile implements ModelProfile {
   private Expression mapping() {
     String target = String.valueOf((char) ('u' + random.nextInt(4)));
     boolean fails = random.nextInt(3) == 0;
+    // If `u` wrapped around to 1, a conditional event whose path maps `u` could trigger itself
+    // forever.
+    int bound = isRepeatable && target.equals("u") ? Integer.MAX_VALUE : 5;
     return FakeExpression.of(
         "{" + target + "}",
         visible ->
             fails && !visible.has("ok")
                 ? new Evaluation.Failure("not ok", List.of())
-                : EngineFixture.json("{\"" + target + "\":" + draw(visible, 1, 5) + "}"));
+                : EngineFixture.json("{\"" + target + "\":" + draw(visible, 1, bound) + "}"));
   }
 
   private TimerDefinition timer() {
