@@ -13,10 +13,13 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,40 +28,69 @@ import org.junit.jupiter.api.io.TempDir;
 /// trial strikes broker 0 or the whole cluster under load; then each broker leads in turn, and all
 /// its answers are compared with those from before, with the others', and with what the load knows.
 /// A document that was uploaded before is read at each gateway.
+///
+/// Starting a cluster is expensive, so a test whose fault is repaired leaves its cluster to the
+/// next one. Each test also works alone, and a failed test leaves no cluster.
 @Tag("slow")
 @Tag("failover")
 @Timeout(420)
+@TestMethodOrder(OrderAnnotation.class)
 class ReplicaAnswersIT {
   private static final byte[] INVOICE = DocumentClient.content(9_000);
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
-  Path directory;
+  static Path directory;
 
-  private ThreeBrokers cluster;
-  private OrderLoad load;
+  private static ThreeBrokers cluster;
+  private static OrderLoad load;
 
   /// The answers from before the fault.
   private SearchAnswers before;
 
-  @BeforeEach
-  void prepare() {
-    cluster = new ThreeBrokers(directory);
-  }
+  /// Set by a test that has passed, and whose cluster the next test can use.
+  private boolean keepsCluster;
 
   @AfterEach
-  void stop() {
-    if (load != null) load.close();
-    cluster.close();
+  void stopUnlessKept() {
+    if (!keepsCluster) stop();
   }
 
-  /// Starts the cluster and fills it. The load runs afterwards.
-  private void startUnderLoad() {
+  @AfterAll
+  static void stop() {
+    if (load != null) load.close();
+    if (cluster != null) cluster.close();
+    load = null;
+    cluster = null;
+  }
+
+  /// Replaces the cluster with a new one, which is not started yet.
+  private static void prepareNewCluster() throws IOException {
+    stop();
+    cluster = new ThreeBrokers(Files.createTempDirectory(directory, "cluster"));
+  }
+
+  /// Continues with the previous test's cluster, or starts and fills a new one. The load runs
+  /// afterwards.
+  private void startUnderLoad() throws IOException {
+    if (cluster == null) prepareNewCluster();
+    if (load == null) startAndFill();
+    else restartStoppedBroker();
+    before = SearchAnswers.of(cluster, 0);
+    load.start();
+  }
+
+  private void startAndFill() {
     load = new OrderLoad(cluster.start());
     load.start().awaitOrders().stop();
     documents(0).keep("invoice", INVOICE);
     new StoredIdentities(cluster.rest()).keep("sales");
-    before = SearchAnswers.of(cluster, 0);
-    load.start();
+  }
+
+  /// [SearchAnswers#ofEach] leaves broker 1 stopped, and does not wait until broker 0 is ready.
+  private static void restartStoppedBroker() {
+    cluster.broker(1).start();
+    cluster.broker(0).awaitReady();
+    cluster.awaitLeader(0);
   }
 
   private DocumentClient documents(int broker) {
@@ -89,7 +121,8 @@ class ReplicaAnswersIT {
   }
 
   @Test
-  void shouldKeepAllOnABrokerThatWasAwayBeyondTheLog() {
+  @Order(2)
+  void shouldKeepAllOnABrokerThatWasAwayBeyondTheLog() throws IOException {
     // given
     startUnderLoad();
 
@@ -104,10 +137,12 @@ class ReplicaAnswersIT {
 
     // then
     assertAllReplicasAnswerAlike(deleted);
+    keepsCluster = true;
   }
 
   @Test
-  void shouldKeepAllOnABrokerThatReturnsWithAnEmptyDisk() {
+  @Order(3)
+  void shouldKeepAllOnABrokerThatReturnsWithAnEmptyDisk() throws IOException {
     // given
     startUnderLoad();
 
@@ -125,9 +160,11 @@ class ReplicaAnswersIT {
 
     // then
     assertAllReplicasAnswerAlike(Set.of());
+    keepsCluster = true;
   }
 
   @Test
+  @Order(1)
   void shouldKeepAllOnABrokerWhoseHistoryFileIsDamaged() throws IOException {
     // given: no log is left from which the file could be rebuilt
     startUnderLoad();
@@ -142,6 +179,7 @@ class ReplicaAnswersIT {
 
     // then
     assertAllReplicasAnswerAlike(Set.of());
+    keepsCluster = true;
   }
 
   /// The header stays whole, so the file opens.
@@ -154,7 +192,9 @@ class ReplicaAnswersIT {
   }
 
   @Test
+  @Order(7)
   void shouldKeepAllOnABrokerWhoseDiskWasFullForAMoment() throws IOException {
+    prepareNewCluster();
     try (var disk = SmallDisk.mount(cluster.data(0).resolve("history"), 64)) {
       // given
       startUnderLoad();
@@ -178,7 +218,8 @@ class ReplicaAnswersIT {
   }
 
   @Test
-  void shouldRestoreAllThatWasAcknowledgedBeforeABackup() {
+  @Order(4)
+  void shouldRestoreAllThatWasAcknowledgedBeforeABackup() throws IOException {
     // given a backup that begins with a snapshot, and orders behind it
     startUnderLoad();
     cluster.outrunTheLog();
@@ -203,7 +244,8 @@ class ReplicaAnswersIT {
   }
 
   @Test
-  void shouldKeepAllOfAPartitionThatIsRemoved() {
+  @Order(5)
+  void shouldKeepAllOfAPartitionThatIsRemoved() throws IOException {
     // given
     startUnderLoad();
     cluster.scale("{\"partitions\":{\"count\":2}}");
@@ -221,9 +263,11 @@ class ReplicaAnswersIT {
 
     // then
     assertAllReplicasAnswerAlike(Set.of());
+    keepsCluster = true;
   }
 
   @Test
+  @Order(6)
   void shouldKeepAllThroughDamagedDocumentsAndARemovedBroker() throws IOException {
     // given
     startUnderLoad();
