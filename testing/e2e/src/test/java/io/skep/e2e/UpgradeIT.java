@@ -21,6 +21,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Every later version opens the data that a version has stored, and all waiting work continues.
+///
+/// Each kind of content is opened in the format of the first release that had it. The formats
+/// between releases are variants.
 @Tag("slow")
 @Tag("storage")
 class UpgradeIT {
@@ -33,7 +36,7 @@ class UpgradeIT {
   /// partition again. That of 66d2e63 got a snapshot while a process kept starting itself by a
   /// signal.
   @ParameterizedTest
-  @ValueSource(strings = {"b8e8248", "7c45524", "113b288", "66d2e63"})
+  @ValueSource(strings = {"b8e8248", "113b288", "66d2e63"})
   void shouldContinueWithDataOfAFormerVersion(String commit) throws IOException {
     // given
     PackedData.resource("/data-of-" + commit + ".zip", directory.resolve("data"));
@@ -45,7 +48,14 @@ class UpgradeIT {
     }
   }
 
+  @Test
+  @Tag("variant")
+  void shouldContinueWithDataOfAnUnreleasedVersion() throws IOException {
+    shouldContinueWithDataOfAFormerVersion("7c45524");
+  }
+
   @ParameterizedTest
+  @Tag("variant")
   @ValueSource(strings = {"df6407c8", "170c750c"})
   void shouldKeepTheDocumentsAndTheHistoryOfAFormerVersion(String commit) throws IOException {
     // given
@@ -60,6 +70,7 @@ class UpgradeIT {
   }
 
   @Test
+  @Tag("variant")
   void shouldKeepTheUsersAndPermissionsOfAFormerVersion() throws IOException {
     // given
     PackedData.resource("/data-of-6396bde9.zip", directory.resolve("data"));
@@ -74,6 +85,7 @@ class UpgradeIT {
   }
 
   @Test
+  @Tag("variant")
   void shouldKeepTheLeasesBusinessIdsAndSecretReferencesOfAFormerVersion() throws IOException {
     // given
     PackedData.resource("/data-of-8d03cdea.zip", directory.resolve("data"));
@@ -84,8 +96,9 @@ class UpgradeIT {
     }
   }
 
+  /// The format of release 0.3. Also checks documents, history, users, permissions and jobs.
   @ParameterizedTest
-  @ValueSource(strings = {"e4e8ed16", "7e0a703a", "b51c5f08"})
+  @ValueSource(strings = "e4e8ed16")
   void shouldKeepTheImportsLimitsAndTracesOfAFormerVersion(String commit) throws IOException {
     // given
     PackedData.resource("/data-of-" + commit + ".zip", directory.resolve("data"));
@@ -95,7 +108,15 @@ class UpgradeIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"693218a1", "9396aca1", "b2070df7", "2cbcb164", "5e8d276a", "1a13aaba"})
+  @Tag("variant")
+  @ValueSource(strings = {"7e0a703a", "b51c5f08"})
+  void shouldKeepTheImportsLimitsAndTracesOfAnUnreleasedVersion(String commit) throws IOException {
+    shouldKeepTheImportsLimitsAndTracesOfAFormerVersion(commit);
+  }
+
+  /// The format of release 0.4.
+  @ParameterizedTest
+  @ValueSource(strings = "1a13aaba")
   void shouldKeepTheIdempotencyKeysAndJobTimeoutsOfAFormerVersion(String commit)
       throws IOException {
     // given
@@ -103,6 +124,14 @@ class UpgradeIT {
 
     // then
     expectAll(directory, true);
+  }
+
+  @ParameterizedTest
+  @Tag("variant")
+  @ValueSource(strings = {"693218a1", "9396aca1", "b2070df7", "2cbcb164", "5e8d276a"})
+  void shouldKeepTheIdempotencyKeysAndJobTimeoutsOfAnUnreleasedVersion(String commit)
+      throws IOException {
+    shouldKeepTheIdempotencyKeysAndJobTimeoutsOfAFormerVersion(commit);
   }
 
   @Test
