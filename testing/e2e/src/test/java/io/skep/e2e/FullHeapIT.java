@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -102,15 +103,15 @@ class FullHeapIT {
 
   /// Publishes messages that nobody waits for and that are kept for an hour.
   ///
-  /// @return how many, more or less
+  /// @return how many were accepted, apart from those still in flight
   private static long publishUntilRefused(SkepProcess skep) throws InterruptedException {
     long deadline = System.nanoTime() + MOST_NANOS;
     var inFlight = new Semaphore(128);
     var refused = new AtomicBoolean();
+    var accepted = new AtomicLong();
     try (ZeebeClient client = skep.client()) {
-      long count = 0;
       // Not polling: it fills the broker as fast as it accepts requests.
-      for (; !refused.get(); count++) {
+      for (long count = 0; !refused.get(); count++) {
         assertTrue(System.nanoTime() < deadline, skep::log);
         inFlight.acquire();
         client
@@ -121,11 +122,12 @@ class FullHeapIT {
             .send()
             .whenComplete(
                 (_, e) -> {
-                  if (e != null && e.getMessage().contains("rejects messages")) refused.set(true);
+                  if (e == null) accepted.incrementAndGet();
+                  else if (e.toString().contains("rejects messages")) refused.set(true);
                   inFlight.release();
                 });
       }
-      return count;
+      return accepted.get();
     }
   }
 
