@@ -42,6 +42,10 @@ class FullStateIT {
   private static final Duration PATIENCE = Duration.ofMinutes(8);
   private static final LargeFiles FILES = new LargeFiles(10_000, 200_000);
 
+  /// A round takes almost 1 MB of heap, and the broker needs three seconds to notice that it is
+  /// full. The pause limits how far a fast machine fills it beyond its limit.
+  private static final int ROUND_PAUSE_MS = 100;
+
   @TempDir Path directory;
   @AutoClose private SkepProcess first;
   @AutoClose private SkepProcess second;
@@ -194,6 +198,7 @@ class FullStateIT {
       assertTrue(System.nanoTime() < deadline, first::log);
       if (kinds.stream().allMatch(kind -> isAccepted(kind, rounds))) rounds++;
       else if (kinds.stream().noneMatch(kind -> isAccepted(kind, rounds))) break;
+      SkepProcess.pause(ROUND_PAUSE_MS);
     }
     assertTrue(rounds > 30, () -> "Only %d rounds: %s".formatted(rounds, first.log()));
   }

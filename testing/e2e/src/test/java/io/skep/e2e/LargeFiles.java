@@ -6,7 +6,7 @@ package io.skep.e2e;
 /// where usual ones would take hundreds of thousands.
 ///
 /// @param fileBytes about how large a file is without its tag
-/// @param tagBytes about how long a version tag is
+/// @param tagBytes about how much heap a version tag takes
 record LargeFiles(int fileBytes, int tagBytes) {
   /// A process that waits for the message `paid` by its variable `key`. The message `begin-ID`
   /// starts it too.
@@ -59,7 +59,9 @@ record LargeFiles(int fileBytes, int tagBytes) {
     return number + "x".repeat(fileBytes);
   }
 
+  /// One letter outside Latin-1 makes Java keep the whole string with two bytes for each character.
+  /// The tag then takes half as much in requests and on disk as in the heap.
   private String tag(String id, int number) {
-    return id + number + "t".repeat(tagBytes);
+    return id + number + "Ω" + "t".repeat(tagBytes / 2);
   }
 }
