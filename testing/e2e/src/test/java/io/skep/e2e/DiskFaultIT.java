@@ -149,8 +149,14 @@ class DiskFaultIT {
     assertEquals(200, skep.page("/ready").statusCode());
   }
 
+  @Test
+  @Tag("variant")
+  void shouldHaveOthersLeadWhenABrokerCannotWrite() throws Exception {
+    shouldHaveOthersLeadWhenTheDiskOfABrokerFails("write");
+  }
+
   @ParameterizedTest
-  @ValueSource(strings = {"sync", "write"})
+  @ValueSource(strings = "sync")
   void shouldHaveOthersLeadWhenTheDiskOfABrokerFails(String operation) throws Exception {
     // given
     var disk = new DiskFault(directory, "broker-0/data/");
