@@ -190,10 +190,11 @@ final class Load implements AutoCloseable {
     creates = false;
     // What they have begun they bring to an end, or complain.
     for (Thread writer : writers) writer.join();
+    // The workers' time to finish must not be spent on waiting for the connection.
+    awaitConnection();
     Await.within(Duration.ofSeconds(30)).every(50).isMet(() -> !isUnfinished());
     works = false;
     for (Thread thread : threads) thread.join();
-    awaitConnection();
     for (long job : history.doubtful()) settle(job);
 
     assertEquals(List.of(), history.violations());
