@@ -12,4 +12,4 @@ jobs:
   gate:
     uses: ./.github/workflows/run.yml
     with:
-      base: ${{ github.event.pull_request.base.sha || github.event.before }}
+      base: ${{ github.event.pull_request.base.sha || github.event.created && 'HEAD' || github.event.before }}

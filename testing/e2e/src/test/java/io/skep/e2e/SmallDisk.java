@@ -1,5 +1,6 @@
 package io.skep.e2e;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
@@ -9,7 +10,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 
 /// A file system of a few megabytes in memory, which really is full when it is. Only root may mount
-/// one; whoever may not skips the test.
+/// one; whoever may not skips the test, or fails it in `.ci/run`.
 final class SmallDisk implements AutoCloseable {
   private static final int BLOCK = 64 << 10;
 
@@ -23,9 +24,12 @@ final class SmallDisk implements AutoCloseable {
 
   static SmallDisk mount(Path directory, int megabytes) throws IOException {
     Files.createDirectories(directory);
-    assumeTrue(
-        run("mount", "-t", "tmpfs", "-o", "size=" + megabytes + "m", "tmpfs", directory.toString()),
-        "This test needs a small file system of its own, and may not mount one");
+    boolean isMounted =
+        run("mount", "-t", "tmpfs", "-o", "size=" + megabytes + "m", "tmpfs", directory.toString());
+    String problem = "This test needs a small file system of its own, and may not mount one";
+    // .ci/run sets this variable, and must not leave a test out.
+    assertTrue(isMounted || System.getenv("RESULTS") == null, problem);
+    assumeTrue(isMounted, problem);
     return new SmallDisk(directory);
   }
 

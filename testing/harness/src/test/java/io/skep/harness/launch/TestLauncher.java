@@ -17,9 +17,12 @@ import org.junit.platform.launcher.core.LauncherFactory;
 
 /// Runs tests without Maven. `.ci/junit` starts it with the stored class path of a module.
 public final class TestLauncher {
+  /// Not 0, with which the code under test could end the JVM before all tests have run.
+  private static final int PASSED = 42;
+
   private TestLauncher() {}
 
-  /// Exits with 0 if no test failed and at least one passed, otherwise with 1.
+  /// Exits with [#PASSED] if no test failed and at least one passed, otherwise with 1.
   ///
   /// @param arguments the file for what the tests print; the file to which [TestResults] appends; a
   ///   JUnit tag expression, or an empty text for all tests; then each `CLASS` or `CLASS#METHOD`
@@ -36,7 +39,7 @@ public final class TestLauncher {
       e.printStackTrace(console);
     } finally {
       // Tests may leave threads behind that would keep the JVM alive.
-      System.exit(hasPassed ? 0 : 1);
+      System.exit(hasPassed ? PASSED : 1);
     }
   }
 
