@@ -33,8 +33,9 @@ groups:
         annotations:
           summary: "Partition {{ $labels.partition }} has no leader: its process instances cannot make progress"
 
-      # Meaning: A replica has stopped because of a disk error, a damaged log entry or a differing outcome, or its disk
-      #   [hangs](../docs/operate/disaster-recovery.md#a-failing-or-hanging-disk).
+      # Meaning: A replica has stopped because of a disk error, a damaged log entry or a differing outcome, its disk
+      #   [hangs](../docs/operate/disaster-recovery.md#a-failing-or-hanging-disk), or it
+      #   [cannot write a checkpoint](../docs/operate/troubleshooting.md#a-checkpoint-fails).
       # Action: Read the cause in `/health` or the broker's log. See [A damaged log](../docs/operate/disaster-recovery.md#a-damaged-log-or-state-file)
       #   and [outcomes](../docs/internals/formats.md#outcome-digests).
       - alert: SkepPartitionUnhealthy

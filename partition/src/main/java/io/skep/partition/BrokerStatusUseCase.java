@@ -79,6 +79,7 @@ final class BrokerStatusUseCase implements NodeStatus {
                     Stream.of(
                             well(),
                             hangingDisk(),
+                            failingCheckpoints(),
                             lateMessages(),
                             heldReplicas(),
                             ClockChecks.of(clock()),
@@ -129,6 +130,18 @@ final class BrokerStatusUseCase implements NodeStatus {
     if (ids.isEmpty()) return Stream.of();
     String detail = "the disk of '%s' is slow or hangs: a sync of partitions %s has not returned";
     return Stream.of(new Check("diskSync", false, detail.formatted(disk.directory(), ids)));
+  }
+
+  private Stream<Check> failingCheckpoints() {
+    var failures = new StringJoiner("; ");
+    partitions
+        .checkpointFailures()
+        .forEach(
+            (id, cause) ->
+                failures.add("partition %d cannot write a checkpoint: %s".formatted(id, cause)));
+    return failures.length() == 0
+        ? Stream.of()
+        : Stream.of(new Check("checkpoint", false, failures.toString()));
   }
 
   @Override

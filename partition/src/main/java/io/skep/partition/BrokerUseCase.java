@@ -45,6 +45,7 @@ import jakarta.inject.Provider;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.StringJoiner;
@@ -292,6 +293,17 @@ final class BrokerUseCase implements Node, PartitionCommands, PartitionStatuses,
       if (replica != null && replica.isDiskHanging()) ids.add(partitionId);
     }
     return ids;
+  }
+
+  @Override
+  public Map<Integer, String> checkpointFailures() {
+    var failures = new TreeMap<Integer, String>();
+    for (int partitionId : replicas.ids()) {
+      PartitionReplica replica = replicas.get(partitionId);
+      String failure = replica == null ? null : replica.log().checkpointFailure();
+      if (failure != null) failures.put(partitionId, failure);
+    }
+    return failures;
   }
 
   @Override

@@ -18,7 +18,9 @@ import io.skep.threads.ThreadWatch;
 import io.skep.threads.status.StartProgress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import org.junit.jupiter.api.Test;
 
@@ -39,6 +41,7 @@ class BrokerStatusUseCaseTest {
       };
   private final FakeMembership membership = new FakeMembership(3, 1);
   private final List<Integer> hanging = new ArrayList<>();
+  private final Map<Integer, String> checkpointFailures = new TreeMap<>();
   private final List<OutboxReport> outboxes = new ArrayList<>();
   private final PartitionStatuses statuses =
       new PartitionStatuses() {
@@ -50,6 +53,11 @@ class BrokerStatusUseCaseTest {
         @Override
         public List<Integer> withHangingDisk() {
           return hanging;
+        }
+
+        @Override
+        public Map<Integer, String> checkpointFailures() {
+          return checkpointFailures;
         }
 
         @Override
@@ -312,6 +320,26 @@ class BrokerStatusUseCaseTest {
         details());
     assertFalse(status.health().isUp());
     assertTrue(status.serving().isUp());
+  }
+
+  @Test
+  void shouldBeUnhealthyWhileACheckpointFails() {
+    // given
+    startAsFollowerOf(1);
+
+    // when
+    checkpointFailures.put(1, "the disk is full");
+
+    // then
+    assertEquals(List.of("partition 1 cannot write a checkpoint: the disk is full"), details());
+    assertFalse(status.health().isUp());
+    assertTrue(status.serving().isUp());
+
+    // when
+    checkpointFailures.clear();
+
+    // then
+    assertTrue(status.health().isUp());
   }
 
   private static PartitionReport partition(int id, String role, boolean healthy) {

@@ -59,6 +59,9 @@ public class RecordingReplica implements Replica {
 
   public volatile boolean wantsCheckpoint;
 
+  /// What checkpoints throw while they are written; `null` if they succeed.
+  public volatile RuntimeException checkpointFault;
+
   /// How many texts may be in memory that no checkpoint has stored.
   volatile int maxUnstored = Integer.MAX_VALUE;
 
@@ -264,6 +267,8 @@ public class RecordingReplica implements Replica {
 
     @Override
     public boolean next(RecordSink sink) {
+      RuntimeException fault = checkpointFault;
+      if (fault != null) throw fault;
       if (next == texts.size()) return false;
       byte[] bytes = bytes(texts.get(next));
       sink.accept(next++, bytes, bytes.length, 0);

@@ -10,8 +10,10 @@ import io.skep.domain.engine.admin.slot.SlotMoves;
 import io.skep.domain.engine.kernel.due.DueIndex;
 import io.skep.domain.engine.kernel.outbox.Mail;
 import io.skep.domain.engine.kernel.outbox.OutboxCommand.ReceiveMessages;
+import io.skep.domain.engine.kernel.outbox.OutboxCommand.ReceivePiece;
 import io.skep.domain.engine.kernel.outbox.OutboxCommand.RefuseMessage;
 import io.skep.domain.engine.kernel.outbox.OutboxCommand.TakeMessage;
+import io.skep.domain.engine.kernel.outbox.PartialMessages;
 import io.skep.domain.engine.operation.batch.BatchCommand.EndBatchItem;
 import io.skep.domain.engine.operation.batch.Batches;
 import io.skep.domain.engine.operation.batch.RunningBatch;
@@ -107,6 +109,25 @@ final class BackgroundWork {
       runner.run(refuse, seed, -1, cause);
     }
     outcome.answer = Mail.received(upToNumber, state.backupMark().backupId());
+  }
+
+  /// Stores a piece, and delivers its message once that is complete. Any other than the expected
+  /// message counts as an empty delivery, whose answer shows the sender where to continue.
+  void receivePiece(ReceivePiece piece, long seed) {
+    List<Command> messages = List.of();
+    if (Mail.isExpected(piece, turn)) {
+      if (!runner.run(piece, seed, -1, -1) || !PartialMessages.of(state).hasAllOf(piece)) return;
+      Command message = runner.inspect(seed, () -> PartialMessages.of(state).join(piece));
+      if (message == null) {
+        outcome.answer =
+            new Rejection(
+                Rejection.Reason.INVALID_ARGUMENT,
+                "Expected the pieces of a command, but they cannot be read: " + outcome.fault);
+        return;
+      }
+      messages = List.of(message);
+    }
+    receiveMessages(new ReceiveMessages(piece.fromPartition(), piece.number(), messages), seed);
   }
 
   /// Runs each parked command in its own turn, so that none is left in the backlog and overtaken.

@@ -131,6 +131,7 @@ public sealed interface Command extends PartitionRequest
       permits TimerCommand.TriggerDue,
           ElementCommand.ContinueFollowUps,
           OutboxCommand.ReceiveMessages,
+          OutboxCommand.ReceivePiece,
           BatchCommand.ContinueBatches,
           ClockCommand.ResetTime,
           SlotCommand.ReleaseParked {}

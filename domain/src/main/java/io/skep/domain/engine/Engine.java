@@ -11,6 +11,7 @@ import io.skep.domain.engine.admin.recovery.Recoveries;
 import io.skep.domain.engine.admin.slot.SlotCommand;
 import io.skep.domain.engine.admin.slot.SlotMoves;
 import io.skep.domain.engine.kernel.outbox.OutboxCommand.ReceiveMessages;
+import io.skep.domain.engine.kernel.outbox.OutboxCommand.ReceivePiece;
 import io.skep.domain.engine.kernel.store.Archive;
 import io.skep.domain.engine.operation.batch.BatchCommand.ContinueBatches;
 import io.skep.domain.engine.operation.batch.Batches;
@@ -199,6 +200,7 @@ public final class Engine {
         case TriggerDue _ -> background.triggerDue(seed);
         case ContinueFollowUps proposed -> runner.continueFollowUps(proposed, seed);
         case ReceiveMessages delivery -> background.receiveMessages(delivery, seed);
+        case ReceivePiece piece -> background.receivePiece(piece, seed);
         case ContinueBatches _ -> background.continueBatches(seed);
         case SlotCommand.ReleaseParked _ -> background.releaseParked(seed);
         case ClockCommand.ResetTime reset -> resetTime(reset, timeMs, seed, request);

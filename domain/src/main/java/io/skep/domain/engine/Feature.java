@@ -497,6 +497,14 @@ public enum Feature {
   /// A decision that a client evaluates, and the timer or condition of a start event, see the
   /// cluster variables of their tenant.
   TENANT_VARIABLES_WITHOUT_INSTANCE(17),
+
+  // Logic version 18: all features of release 0.6.
+
+  /// A step fails if one of its events or answers has a value that cannot be stored or sent.
+  STORABLE_VALUES(18),
+
+  /// A message that is too large for a log entry reaches its partition in pieces.
+  MESSAGES_IN_PIECES(18),
   ;
 
   private final int sinceLogic;

@@ -8,6 +8,7 @@ import io.skep.domain.engine.admin.savedview.SavedViewTable;
 import io.skep.domain.engine.admin.scale.ScaleTable.Scale;
 import io.skep.domain.engine.admin.setting.ClusterSettings;
 import io.skep.domain.engine.kernel.outbox.MailboxTable;
+import io.skep.domain.engine.kernel.outbox.PartialMessages;
 import io.skep.domain.engine.kernel.setting.ClusterSetting;
 import io.skep.domain.engine.operation.batch.BatchTable;
 import io.skep.domain.engine.process.deployment.rollout.RolloutCounts;
@@ -132,7 +133,8 @@ record HeadSection(
                 (s, in) -> s.savedViews().read(in))
             .onlyIf(s -> s.savedViews().count() > 0),
         ofSetting(RecoveryMark.SETTING),
-        ofSetting(RolloutCounts.SETTING));
+        ofSetting(RolloutCounts.SETTING),
+        ofSetting(PartialMessages.SETTING));
   }
 
   /// A section that is encoded at once, because the next turn may change its source.

@@ -30,6 +30,7 @@ import io.skep.domain.engine.kernel.due.DueEvent;
 import io.skep.domain.engine.kernel.due.DueIndex;
 import io.skep.domain.engine.kernel.outbox.MailboxTable;
 import io.skep.domain.engine.kernel.outbox.OutboxEvent;
+import io.skep.domain.engine.kernel.outbox.PartialMessages;
 import io.skep.domain.engine.kernel.setting.SettingChanged;
 import io.skep.domain.engine.kernel.setting.SettingTable;
 import io.skep.domain.engine.kernel.store.Aggregates;
@@ -364,7 +365,7 @@ public final class State {
     mailboxes.goOnFrom(before, new PurgeCommand.SkipMessage());
     for (var sent : event.dropped()) mailboxes.drop(sent.partitionId(), sent.number());
     settings.purge(ClusterSettings.ALL);
-    settings.purge(List.of(RolloutCounts.SETTING));
+    settings.purge(List.of(RolloutCounts.SETTING, PartialMessages.SETTING));
     directory.purged();
     journal.begin();
   }

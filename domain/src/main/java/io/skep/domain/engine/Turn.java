@@ -2,6 +2,7 @@ package io.skep.domain.engine;
 
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.cluster.Slots;
+import io.skep.domain.encoding.NullCheck;
 import io.skep.domain.engine.admin.clock.ClockSetting;
 import io.skep.domain.engine.admin.record.Record;
 import io.skep.domain.engine.admin.record.RecordContext;
@@ -417,6 +418,7 @@ public final class Turn {
 
   /// States a fact, and applies it.
   public void append(Event event) {
+    if (has(Feature.STORABLE_VALUES)) Storable.check(event);
     RecordContext context = recording ? contexts.of(event) : null;
     EndedSpan ended = tracing ? Spans.endedBy(event, this) : null;
     state.apply(event);
@@ -485,8 +487,14 @@ public final class Turn {
 
   /// Tells the sender of the command.
   public void answer(Answer answer) {
-    outcome.answer = answer;
+    outcome.answer = checked(answer);
     answered = true;
+  }
+
+  /// Fails the step if an answer cannot be encoded, as [Storable] does for an event.
+  Answer checked(Answer answer) {
+    if (has(Feature.STORABLE_VALUES)) NullCheck.of(answer);
+    return answer;
   }
 
   /// Leaves the answer to a later turn.
@@ -496,7 +504,7 @@ public final class Turn {
 
   /// Tells the sender of an earlier command.
   public void reply(long request, Answer answer) {
-    outcome.replies.add(new Outcome.Reply(request, answer));
+    outcome.replies.add(new Outcome.Reply(request, checked(answer)));
   }
 
   /// Gives up the request of an earlier command: what it waits for cannot happen any more.

@@ -79,6 +79,7 @@ final class TurnRunner {
               ? outcome.answer
               : Effects.of(
                   dryRun.processInstanceKey(), events, state, lastKey, isUnfinished, turn.sender());
+      answer = turn.checked(answer);
     } catch (ArchiveException e) {
       throw e;
     } catch (RuntimeException bug) {

@@ -11,6 +11,7 @@ import io.skep.domain.engine.kernel.outbox.Mailbox;
 import io.skep.domain.engine.kernel.outbox.MailboxTable;
 import io.skep.domain.engine.kernel.outbox.OutboxCommand.AcknowledgeMessages;
 import io.skep.domain.engine.kernel.outbox.OutboxCommand.ReceiveMessages;
+import io.skep.domain.engine.kernel.outbox.SplitMessage;
 import io.skep.domain.engine.process.slot.Homes;
 import io.skep.partition.log.Effect;
 import io.skep.port.in.LeaderCalls;
@@ -25,14 +26,15 @@ import jakarta.inject.Provider;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
+import org.jspecify.annotations.Nullable;
 
 /// Brings the messages of a partition that this broker leads to the other partitions, again and
 /// again until they are acknowledged. One delivery to each partition is on its way at a time.
 public final class MailSender implements LeaderDuty {
   private static final int MAX_MESSAGES = 64;
 
-  /// A delivery of more than one message is no larger, so that it fits into a log entry whatever
-  /// its messages are.
+  /// A piece, or a delivery of more than one message, is no larger. See [#maxBytes].
   private static final int MAX_BYTES = 1 << 20;
 
   /// With so many messages waiting for one partition no new work should be taken: messages stay in
@@ -51,6 +53,7 @@ public final class MailSender implements LeaderDuty {
   private final Provider<LeaderCalls> leaderCalls;
   private final OperatorLog operatorLog;
   private final DueTrigger.Proposer proposer;
+  private final IntSupplier maxEntryBytes;
 
   /// By partition. Replaced by the partition's thread.
   private volatile Delivery[] deliveries = {};
@@ -80,8 +83,20 @@ public final class MailSender implements LeaderDuty {
   ///
   /// @param backupId the last backup that the sender has marked
   /// @param sinceLead whose they are: a later lead delivers anew
+  /// @param split the first message if it travels in pieces, else `null`
+  /// @param offset how many bytes of that message have arrived
   private record Parcel(
-      int partition, Delivery delivery, ReceiveMessages messages, long backupId, int sinceLead) {}
+      int partition,
+      Delivery delivery,
+      ReceiveMessages messages,
+      long backupId,
+      int sinceLead,
+      @Nullable SplitMessage split,
+      int offset) {
+    Parcel inPieces(SplitMessage message, int from) {
+      return new Parcel(partition, delivery, messages, backupId, sinceLead, message, from);
+    }
+  }
 
   public MailSender(
       int partitionId,
@@ -91,7 +106,8 @@ public final class MailSender implements LeaderDuty {
       Membership membership,
       Provider<LeaderCalls> leaderCalls,
       OperatorLog operatorLog,
-      DueTrigger.Proposer proposer) {
+      DueTrigger.Proposer proposer,
+      IntSupplier maxEntryBytes) {
     this.partitionId = partitionId;
     this.codec = codec;
     this.clock = clock;
@@ -100,6 +116,7 @@ public final class MailSender implements LeaderDuty {
     this.leaderCalls = leaderCalls;
     this.operatorLog = operatorLog;
     this.proposer = proposer;
+    this.maxEntryBytes = maxEntryBytes;
   }
 
   /// Begins anew: as leader, or with another number of partitions.
@@ -170,7 +187,7 @@ public final class MailSender implements LeaderDuty {
       }
       var messages =
           new ReceiveMessages(partitionId, mailbox.firstUnacknowledged(), oldestOf(mailbox));
-      var parcel = new Parcel(partition, delivery, messages, backupId, lead);
+      var parcel = new Parcel(partition, delivery, messages, backupId, lead, null, 0);
       whenCommitted.accept(() -> deliver(parcel));
     }
     fullFor = full;
@@ -179,17 +196,22 @@ public final class MailSender implements LeaderDuty {
   /// The oldest messages, as many as one delivery holds.
   private List<Command> oldestOf(Mailbox mailbox) {
     int count = Math.min(MAX_MESSAGES, mailbox.unacknowledgedCount());
-    // However large: it has to go.
+    // It is not measured: if the receiver finds it too large, it is sent in pieces.
     if (count == 1) return List.of(mailbox.unacknowledged(0));
     List<Command> messages = new ArrayList<>(count);
     long bytes = 0;
     for (int i = 0; i < count; i++) {
       Command message = mailbox.unacknowledged(i);
       bytes += codec.encode(message).length;
-      if (i > 0 && bytes > MAX_BYTES) break;
+      if (i > 0 && bytes > maxBytes()) break;
       messages.add(message);
     }
     return messages;
+  }
+
+  /// So much fits into a log entry of the receiver, with any headers.
+  private int maxBytes() {
+    return Math.min(MAX_BYTES, maxEntryBytes.getAsInt() / 2);
   }
 
   private void deliver(Parcel parcel) {
@@ -199,7 +221,9 @@ public final class MailSender implements LeaderDuty {
       send(parcel, new MarkBackup(parcel.backupId), reply -> marked(parcel, reply));
     else {
       boolean isKnown = isKnownToAll();
-      send(parcel, parcel.messages, reply -> delivered(parcel, reply, isKnown));
+      Command command =
+          parcel.split == null ? parcel.messages : parcel.split.piece(parcel.offset, maxBytes());
+      send(parcel, command, reply -> delivered(parcel, reply, isKnown));
     }
   }
 
@@ -236,9 +260,29 @@ public final class MailSender implements LeaderDuty {
         if (backupId <= parcel.backupId) acknowledge(parcel, upToNumber);
         else propose(parcel, new MarkBackup(backupId), () -> acknowledge(parcel, upToNumber));
       }
-      case Reply.Answered(Rejection _) when !isKnown -> retry(parcel);
-      default -> failed(parcel, reply);
+      case Reply.Answered(Answer.Done(long receivedBytes)) when parcel.split != null ->
+          // Not at once, because a reply from this broker can arrive within the call.
+          scheduler.schedule(0, () -> deliver(parcel.inPieces(parcel.split, (int) receivedBytes)));
+      case Reply.Answered(Rejection rejection) when !isKnown && !isTooLarge(rejection) ->
+          retry(parcel);
+      default -> {
+        SplitMessage split =
+            parcel.split == null && mayBeTooLarge(reply) ? new SplitMessage(parcel.messages) : null;
+        if (split != null && split.size() > maxBytes()) deliver(parcel.inPieces(split, 0));
+        else failed(parcel, reply);
+      }
     }
+  }
+
+  /// Whether the receiver's log, or the connection to it, may have refused a delivery for its size.
+  private static boolean mayBeTooLarge(Reply reply) {
+    return reply instanceof Reply.Refused refused
+        ? refused.reason() == Reply.Reason.MALFORMED
+        : reply instanceof Reply.Answered(Rejection rejection) && isTooLarge(rejection);
+  }
+
+  private static boolean isTooLarge(Rejection rejection) {
+    return rejection.reason() == Rejection.Reason.EXCEEDED_BATCH_RECORD_SIZE;
   }
 
   private void failed(Parcel parcel, Reply reply) {

@@ -79,7 +79,8 @@ final class LeaderAssembly {
             env.membership(),
             env.leaders(),
             env.log(),
-            proposer);
+            proposer,
+            sequencer::maxMessageBytes);
     observer = new EngineObserver(id, env.metrics());
     deferred = new DeferredRequests(id, clock, scheduler, sequencer::leader);
     backups =

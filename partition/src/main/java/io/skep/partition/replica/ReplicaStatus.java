@@ -191,7 +191,11 @@ final class ReplicaStatus {
         progress.committedIndex(),
         progress.appliedIndex(),
         progress.snapshotIndex(),
-        progress.healthy() && isWell() && !status.state().isUnavailable(),
+        // Gossip omits a failing checkpoint, because the replica can still lead.
+        progress.healthy()
+            && isWell()
+            && !status.state().isUnavailable()
+            && log.checkpointFailure() == null,
         // A full disk does not change readiness: a restart would not free any space.
         !broken && !isDiskHanging && isLed(log) && log.hold() == null,
         status,

@@ -3,7 +3,7 @@ package io.skep.partition.state;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Event;
 import io.skep.domain.engine.State;
-import io.skep.domain.engine.kernel.outbox.OutboxCommand.ReceiveMessages;
+import io.skep.domain.engine.kernel.outbox.OutboxCommand;
 import io.skep.domain.engine.kernel.store.LargeAggregates;
 import io.skep.domain.engine.process.deployment.DeploymentCommand;
 import io.skep.domain.limit.Footprint;
@@ -62,7 +62,7 @@ public final class ResidentBytes {
     }
     // Definitions from partition 1 count as if they were not shared: when the log is replayed, the
     // partitions do not reach them at the same time.
-    long received = command instanceof ReceiveMessages ? Footprint.ofDeployed(events) : 0;
+    long received = command instanceof OutboxCommand ? Footprint.ofDeployed(events) : 0;
     ofDefinitions += received;
     long made = Footprint.ofEvents(events) - received;
     add(Math.max(footprint / KEPT_PART, made - Footprint.ORDINARY_BYTES));

@@ -5,10 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.engine.Answer;
+import io.skep.domain.engine.EngineFixture;
 import io.skep.domain.engine.ModelBuilder;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.admin.backup.BackupCommand.MarkBackup;
 import io.skep.domain.engine.kernel.outbox.OutboxCommand.ReceiveMessages;
+import io.skep.domain.engine.kernel.outbox.OutboxCommand.ReceivePiece;
+import io.skep.domain.engine.process.deployment.DeploymentCommand.DeployResources;
 import io.skep.partition.log.Asker;
 import io.skep.partition.replica.BrokerWorld;
 import io.skep.partition.replica.SimulatedPartition;
@@ -18,6 +21,8 @@ import io.skep.port.out.Reply.Reason;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class MailSenderTest {
   private final BrokerWorld world = new BrokerWorld(3, 3);
@@ -142,6 +147,61 @@ class MailSenderTest {
     // then
     assertEquals(5, messages(3).firstNumber());
     assertEquals(1, messages(3).messages().size());
+  }
+
+  @Test
+  void shouldFitADeliveryIntoASmallLogEntry() {
+    // given
+    for (int i = 0; i < 10; i++) deploy();
+
+    // when: an entry has 64 kB
+    world.codec.commandBytes = 10_000;
+    acknowledge(0, 1);
+
+    // then
+    assertEquals(3, messages(2).messages().size());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldSendAMessageInPiecesThatIsTooLarge(boolean isRefusedByTheConnection) {
+    // given
+    var model = ModelBuilder.process("large").start("start").build();
+    var file = world.resources.largeFile("large.bpmn", 70_000, model);
+    partition.submit(new DeployResources(List.of(file), EngineFixture.TENANT));
+    partition.log.settle();
+
+    // when
+    FakeBrokers.Sent whole = world.sent.sent.getFirst();
+    if (isRefusedByTheConnection) whole.refuse(Reason.MALFORMED);
+    else whole.answer(new Rejection(Rejection.Reason.EXCEEDED_BATCH_RECORD_SIZE, "too large"));
+
+    // then
+    assertEquals(0, lastPiece().offset());
+    assertEquals(32_768, lastPiece().bytes().length);
+
+    // when: the next piece gets lost
+    world.sent.last().answer(new Answer.Done(32_768));
+    world.time.pass(1);
+    world.sent.last().refuse(Reason.TIMEOUT);
+    world.time.pass(60);
+
+    // then
+    assertEquals(32_768, lastPiece().offset());
+
+    // when
+    world.sent.last().answer(new Answer.Done(65_536));
+    world.time.pass(1);
+    assertEquals(lastPiece().totalBytes() - 65_536, lastPiece().bytes().length);
+    acknowledge(world.sent.sent.size() - 1, 1);
+
+    // then
+    assertEquals(0, partition.state(0).mailboxes().get(2).unacknowledgedCount());
+    assertEquals(List.of(), world.errors);
+  }
+
+  private ReceivePiece lastPiece() {
+    return (ReceivePiece) world.sent.last().command();
   }
 
   @Test

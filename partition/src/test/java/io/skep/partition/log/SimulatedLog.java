@@ -26,6 +26,9 @@ public final class SimulatedLog {
   /// See [PartitionLog#isWrittenAfterApplying].
   public boolean writtenAfterApplying;
 
+  /// See [PartitionLog#checkpointFailure].
+  public String checkpointFailure;
+
   /// @param proposer who proposed it, and counts on it as long as it leads
   private record Entry(
       byte[] content, Member proposer, PartitionLog.Proposal proposal, long term) {}
@@ -239,6 +242,11 @@ public final class SimulatedLog {
     @Override
     public boolean isWrittenAfterApplying() {
       return writtenAfterApplying;
+    }
+
+    @Override
+    public String checkpointFailure() {
+      return checkpointFailure;
     }
 
     @Override

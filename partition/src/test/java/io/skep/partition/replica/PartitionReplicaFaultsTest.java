@@ -39,6 +39,25 @@ class PartitionReplicaFaultsTest {
   }
 
   @Test
+  void shouldBeUnhealthyButServeWhileItsCheckpointsFail() {
+    // given
+    partition.elect(0);
+
+    // when
+    partition.log.checkpointFailure = "the disk is full";
+
+    // then
+    assertFalse(partition.replica(0).report().healthy());
+    assertTrue(partition.replica(0).report().served());
+
+    // when
+    partition.log.checkpointFailure = null;
+
+    // then
+    assertTrue(partition.replica(0).report().healthy());
+  }
+
+  @Test
   void shouldNotLetAListenerThatFailsHarmOthers() {
     // given
     partition.elect(0);

@@ -4,6 +4,7 @@ import io.skep.domain.cluster.admission.ReplicaHold;
 import io.skep.port.in.NodeStatus.PartitionReport;
 import io.skep.port.in.document.DocumentReport;
 import java.util.List;
+import java.util.Map;
 
 /// Tells what the partitions of this broker do.
 public interface PartitionStatuses {
@@ -35,6 +36,11 @@ public interface PartitionStatuses {
   /// The IDs of the partitions whose log has waited too long for the disk. Cheap, as above.
   default List<Integer> withHangingDisk() {
     return List.of();
+  }
+
+  /// Why the last checkpoint of a partition failed, by ascending partition ID. Cheap, as above.
+  default Map<Integer, String> checkpointFailures() {
+    return Map.of();
   }
 
   /// Whether the broker has started and the cluster has no partition for it.

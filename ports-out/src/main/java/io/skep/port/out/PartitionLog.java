@@ -74,6 +74,12 @@ public interface PartitionLog extends AutoCloseable {
     return 0;
   }
 
+  /// Why the last attempt to write a checkpoint failed; `null` if it succeeded or there was none.
+  /// From any thread.
+  default @Nullable String checkpointFailure() {
+    return null;
+  }
+
   /// Why this replica is held back to protect data, `null` if it is not. From any thread.
   default @Nullable ReplicaHold hold() {
     return null;

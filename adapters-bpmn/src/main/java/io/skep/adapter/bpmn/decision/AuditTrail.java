@@ -50,8 +50,8 @@ final class AuditTrail {
       table.matchedRules().foreach(rule -> rules.add(read(rule, indexes)));
     }
     return new EvaluatedDecision(
-        entry.id(),
-        entry.name(),
+        textOf(entry.id()),
+        textOf(entry.name()),
         type(entry.decisionLogic()),
         feel.json(entry.result().result()),
         List.copyOf(inputs),
@@ -86,7 +86,7 @@ final class AuditTrail {
     return new Output(textOf(output.id()), textOf(name), feel.json(evaluated.value()));
   }
 
-  /// Ids and names of columns and rules may be left out.
+  /// Ids and names may be left out or empty, which the library reads as `null`.
   private static String textOf(String attribute) {
     return attribute == null ? "" : attribute;
   }

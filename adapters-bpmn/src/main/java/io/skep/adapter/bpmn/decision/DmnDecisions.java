@@ -24,7 +24,7 @@ final class DmnDecisions implements DecisionModel {
     this.parameters = parameters;
     this.decisions = List.copyOf(decisions);
     id = definitions.getId();
-    name = definitions.getName();
+    name = definitions.getName() == null ? "" : definitions.getName();
     namespace = definitions.getNamespace() == null ? "" : definitions.getNamespace();
   }
 

@@ -149,8 +149,9 @@ public final class DmnFile {
   private static List<DecisionModel.Decision> decisions(Definitions definitions) {
     var decisions = new ArrayList<DecisionModel.Decision>();
     for (Decision decision : definitions.getChildElementsByType(Decision.class)) {
-      decisions.add(
-          new DecisionModel.Decision(decision.getId(), decision.getName(), versionTag(decision)));
+      // The library reads an empty attribute as null.
+      String name = decision.getName() == null ? "" : decision.getName();
+      decisions.add(new DecisionModel.Decision(decision.getId(), name, versionTag(decision)));
     }
     return decisions;
   }

@@ -28,6 +28,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -420,6 +421,11 @@ public final class SingleReplicaLog implements MemberLog {
   @Override
   public boolean keepsErased() {
     return snapshots.keepsErased();
+  }
+
+  @Override
+  public @Nullable String checkpointFailure() {
+    return snapshots.failure();
   }
 
   @Override

@@ -30,6 +30,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import org.apache.ratis.protocol.RaftGroupId;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -194,6 +195,11 @@ public final class RatisPartitionLog implements MemberLog {
   @Override
   public boolean keepsErased() {
     return snapshots.keepsErased();
+  }
+
+  @Override
+  public @Nullable String checkpointFailure() {
+    return snapshots.failure();
   }
 
   @Override

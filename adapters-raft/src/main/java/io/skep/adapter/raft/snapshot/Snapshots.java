@@ -15,6 +15,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,6 +51,7 @@ public final class Snapshots {
   private volatile long takenAt = System.nanoTime();
   private volatile long notBefore = takenAt;
   private volatile boolean closed;
+  private volatile @Nullable String failure;
 
   /// The index of the last regular checkpoint if extra ones have followed, else the highest number.
   /// Of the writing thread.
@@ -176,6 +178,7 @@ public final class Snapshots {
       CheckpointSize size = store.save(at, checkpoint, rewrites, () -> closed);
       scrubbing.stored(erased, rewrites ? System.nanoTime() - start : 0);
       lastBytes = size.bytes();
+      failure = null;
       LOG.info(
           "Partition {}: wrote a checkpoint as of index {} in {} ms: {} bytes, {} records changed and {} copied; total size {} bytes",
           partitionId,
@@ -187,6 +190,8 @@ public final class Snapshots {
           size.totalBytes());
       saved.accept(Math.min(store.purgeable(), replica.droppableIndex()));
     } catch (SupersededException e) {
+      // The leader's snapshot has replaced the state.
+      failure = null;
       LOG.info("Partition {}: {}", partitionId, e.getMessage());
     } catch (ArchiveException e) {
       if (!closed) broken.accept(e);
@@ -196,22 +201,30 @@ public final class Snapshots {
       else broken.accept(e);
     } catch (RuntimeException e) {
       retryLater(at, e);
+    } catch (Error e) {
+      retryLater(at, e);
+      throw e;
     } finally {
       busy.set(false);
     }
   }
 
-  private void retryLater(TermIndex at, Exception e) {
+  /// See [io.skep.port.out.PartitionLog#checkpointFailure].
+  public @Nullable String failure() {
+    return failure;
+  }
+
+  private void retryLater(TermIndex at, Throwable e) {
     if (closed) return;
+    boolean isFull = e instanceof IOException io && store.isFull(io);
+    failure = isFull ? "the disk is full" : e.toString();
     notBefore = System.nanoTime() + RETRY_NANOS;
     LOG.error(
         "Partition {}: expected to write a checkpoint as of index {} to '{}', but it failed{}. The log is kept, and the checkpoint will be retried",
         partitionId,
         at.getIndex(),
         store.getSnapshotDir(),
-        e instanceof IOException failure && store.isFull(failure)
-            ? " as the disk is full: free some space there"
-            : "",
+        isFull ? " as the disk is full: free some space there" : "",
         e);
     // Due again, however few entries come.
     hasChanged = true;

@@ -9,6 +9,7 @@ import io.skep.domain.engine.Command;
 import io.skep.domain.engine.kernel.outbox.OutboxCommand;
 import io.skep.domain.engine.kernel.outbox.OutboxCommand.AcknowledgeMessages;
 import io.skep.domain.engine.kernel.outbox.OutboxCommand.ReceiveMessages;
+import io.skep.domain.engine.kernel.outbox.OutboxCommand.ReceivePiece;
 import io.skep.domain.engine.kernel.outbox.OutboxCommand.RefuseMessage;
 import io.skep.domain.engine.kernel.outbox.OutboxCommand.TakeMessage;
 import java.util.ArrayList;
@@ -40,7 +41,7 @@ final class OutboxCodec {
               .upToNumber(upToNumber)
               .toPartition(toPartition)
               .limit();
-      case TakeMessage _, RefuseMessage _ -> NamedCodec.encode(command, to, at);
+      case ReceivePiece _, TakeMessage _, RefuseMessage _ -> NamedCodec.encode(command, to, at);
     };
   }
 

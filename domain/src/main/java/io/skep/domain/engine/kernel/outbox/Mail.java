@@ -32,6 +32,7 @@ public final class Mail {
       Turn turn) {
     switch (command) {
       case ReceiveMessages(int from, long firstNumber, _) -> receive(from, firstNumber, turn);
+      case ReceivePiece piece -> turn.answer(new Answer.Done(PartialMessages.add(piece, turn)));
       case TakeMessage(int from, long number, Command message) -> {
         turn.append(new MessageReceived(-1, from, number));
         turn.then(message);
@@ -80,6 +81,19 @@ public final class Mail {
     return taken;
   }
 
+  /// Whether a piece belongs to the message that a partition expects next from another one.
+  public static boolean isExpected(ReceivePiece piece, Turn turn) {
+    int from = piece.fromPartition();
+    return isOther(from, turn)
+        && piece.number() == turn.state().mailboxes().get(from).lastReceived() + 1;
+  }
+
+  private static boolean isOther(int partitionId, Turn turn) {
+    return partitionId != turn.state().partitionId()
+        && partitionId >= 1
+        && partitionId <= turn.partitionCount();
+  }
+
   /// What the sender of a delivery is told.
   ///
   /// @param upToNumber the highest number that was received without a gap
@@ -97,7 +111,7 @@ public final class Mail {
   }
 
   private static void receive(int from, long firstNumber, Turn turn) {
-    if (from == turn.state().partitionId() || from < 1 || from > turn.partitionCount()) {
+    if (!isOther(from, turn)) {
       turn.reject(
           Reason.INVALID_ARGUMENT,
           "Expected messages of another partition, but they are of %d".formatted(from));
@@ -110,6 +124,7 @@ public final class Mail {
               .formatted(firstNumber));
       return;
     }
+    PartialMessages.drop(from, turn);
     turn.answer(new Answer.MessagesReceived(turn.state().mailboxes().get(from).lastReceived()));
   }
 

@@ -2,6 +2,7 @@ package io.skep.domain.engine.kernel.outbox;
 
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
+import io.skep.domain.engine.Feature;
 import java.util.List;
 
 /// How partitions talk to each other: numbered messages, each of which takes effect once.
@@ -13,6 +14,23 @@ public sealed interface OutboxCommand extends Command {
   record ReceiveMessages(int fromPartition, long firstNumber, List<Command> messages)
       implements OutboxCommand, OfEngine {
     private static final CommandKind KIND = CommandKind.ofMembers().endingWork();
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
+  /// A piece of a [SplitMessage]. Until the message is complete, the answer is a `Done` with the
+  /// number of bytes that have arrived. Then it is that of a [ReceiveMessages].
+  ///
+  /// @param number of the message
+  /// @param offset how many bytes of the message precede the piece
+  /// @param totalBytes the size of the whole message
+  record ReceivePiece(int fromPartition, long number, int offset, int totalBytes, byte[] bytes)
+      implements OutboxCommand, OfEngine {
+    private static final CommandKind KIND =
+        CommandKind.ofMembers().endingWork().needing(Feature.MESSAGES_IN_PIECES);
 
     @Override
     public CommandKind kind() {
