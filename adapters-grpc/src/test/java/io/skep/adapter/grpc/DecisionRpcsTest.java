@@ -41,7 +41,7 @@ class DecisionRpcsTest {
       ResourceKind kind, String id, long key, List<DeployedDecision> decisions) {
     var file = new Resource(id + ".x", new byte[0]);
     return new DeployedResource(
-        kind, id, 2, key, "Name", "ns", "", file, "<default>", 7, decisions, false);
+        kind, id, 2, key, "Name", "ns", "", file, "<default>", 7, decisions, false, null);
   }
 
   private static byte[] json(String text) {

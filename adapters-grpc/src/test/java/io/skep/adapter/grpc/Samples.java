@@ -40,7 +40,8 @@ final class Samples {
             "<default>",
             7,
             List.of(decision),
-            false);
+            false,
+            null);
     byte[] value = {'5'};
     var table =
         new EvaluatedDecision(

@@ -40,7 +40,8 @@ class SecretMessagesTest {
   @Test
   void shouldKeepWhatTheOlderMessagesHaveNoRoomFor() {
     var codec = new SbeLogCodec();
-    var process = new DeployedProcess("p", 1, 2, new Resource("p.bpmn", ONE), "t", false, true);
+    var process =
+        new DeployedProcess("p", 1, 2, new Resource("p.bpmn", ONE), "t", false, true, null);
     for (Command command :
         List.of(
             new DistributeDeployment(1, List.of(process)),

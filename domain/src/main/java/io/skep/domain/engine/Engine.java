@@ -16,6 +16,7 @@ import io.skep.domain.engine.kernel.store.Archive;
 import io.skep.domain.engine.operation.batch.BatchCommand.ContinueBatches;
 import io.skep.domain.engine.operation.batch.Batches;
 import io.skep.domain.engine.operation.dryrun.DryRun;
+import io.skep.domain.engine.process.deployment.UpgradeOrigin;
 import io.skep.domain.engine.process.element.ElementCommand.ContinueFollowUps;
 import io.skep.domain.engine.process.timer.TimerCommand.TriggerDue;
 import io.skep.domain.expression.ProcessReader;
@@ -172,9 +173,12 @@ public final class Engine {
   /// @return valid until the next call
   public Outcome process(Command command, int logicVersion, long timeMs, long seed, long request) {
     turn.follow(logicVersion);
+    Command origin =
+        turn.has(Feature.VERSION_RULES) ? UpgradeOrigin.report(state.logicVersion()) : null;
     state.acted(logicVersion);
     runner.setTime(Math.max(nowMs(), timeMs));
     outcome.clear();
+    runAside(origin, seed);
     if (state.commandNumbers().use(command, nowMs()))
       dispatch(Envelopes.withoutNumber(command), timeMs, seed, request);
     else outcome.answer = new Answer.NumberRefused();

@@ -1,6 +1,7 @@
 package io.skep.domain.engine;
 
 import io.skep.domain.engine.process.deployment.DecisionDefinition;
+import io.skep.domain.engine.process.deployment.ProcessDefinition;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.job.secret.SecretPlace;
 import io.skep.domain.expression.DecisionOutcome;
@@ -14,6 +15,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /// Evaluates the expressions and decisions of a [Turn], with the turn's time and seed.
 @NullMarked
@@ -49,21 +51,37 @@ public final class Evaluator {
     }
   }
 
-  /// Evaluates an expression without an instance, with the cluster variables of a tenant.
-  public Evaluation evaluateInTenant(Expression expression, JsonObject variables, String tenantId) {
-    return inTenant(tenantId, () -> evaluate(expression, 0, variables));
+  /// Evaluates an expression of a process without an instance, with the cluster variables of its
+  /// tenant.
+  public Evaluation evaluateInTenant(
+      Expression expression, JsonObject variables, ProcessDefinition process) {
+    return byRules(
+        process.deployed().rules(),
+        () -> inTenant(process.tenantId(), () -> evaluate(expression, 0, variables)));
   }
 
-  /// Like [#evaluateInTenant], for an instance that is about to start.
+  /// Evaluates the condition of a rollout for an instance that is about to start, by the rules of
+  /// the version that is rolled out. It always sees the cluster variables of the tenant.
   ///
   /// @param businessId empty if it has none
   public Evaluation evaluateForStart(
-      Expression expression, JsonObject variables, String tenantId, String businessId) {
+      Expression expression, JsonObject variables, ProcessDefinition candidate, String businessId) {
     context.showBusinessId(businessId);
+    context.showClusterVariables(candidate.tenantId(), null);
     try {
-      return evaluateInTenant(expression, variables, tenantId);
+      return byRules(candidate.deployed().rules(), () -> evaluate(expression, 0, variables));
     } finally {
+      context.showClusterVariables(null, null);
       context.showBusinessId(null);
+    }
+  }
+
+  private <T> T byRules(@Nullable ModelRules stored, Supplier<T> evaluation) {
+    context.useRules(context.rulesOf(stored));
+    try {
+      return evaluation.get();
+    } finally {
+      context.useRules(null);
     }
   }
 
@@ -176,20 +194,26 @@ public final class Evaluator {
 
   /// Evaluates a decision against the variables that are visible in a scope.
   public DecisionOutcome evaluate(DecisionDefinition decision, long scopeKey) {
-    DecisionOutcome result =
-        decision.model().evaluate(decision.decision().id(), context.of(null, scopeKey));
-    ExpressionObserver observer = context.observer();
-    if (observer != null) observer.onResult(result);
-    return result;
+    return byRules(decision.requirements().rules(), () -> decide(decision, scopeKey));
   }
 
   /// Evaluates a decision against variables that belong to no scope.
   public DecisionOutcome evaluate(DecisionDefinition decision, JsonObject variables) {
     context.add(variables);
     try {
-      return inTenant(decision.requirements().tenantId(), () -> evaluate(decision, 0));
+      return byRules(
+          decision.requirements().rules(),
+          () -> inTenant(decision.requirements().tenantId(), () -> decide(decision, 0)));
     } finally {
       context.add(Turn.nothing());
     }
+  }
+
+  private DecisionOutcome decide(DecisionDefinition decision, long scopeKey) {
+    DecisionOutcome result =
+        decision.model().evaluate(decision.decision().id(), context.of(null, scopeKey));
+    ExpressionObserver observer = context.observer();
+    if (observer != null) observer.onResult(result);
+    return result;
   }
 }

@@ -3,6 +3,8 @@ package io.skep.domain.engine;
 /// A change in the behavior of commands, with the logic version that introduced it. A log entry
 /// always runs under the rules of its own version, so that replicas and replays agree. The code for
 /// both behaviors therefore stays, and deciders choose with [Turn#has].
+///
+/// A change of what a model computes belongs to the deployed version: see [ModelRules].
 public enum Feature {
   /// `exp` and `log` return the results of the FEEL library.
   LIBRARY_EXP_AND_LOG(2),
@@ -444,7 +446,7 @@ public enum Feature {
 
   /// The source of a mapping reads what it reads in Camunda, also if an earlier mapping has set a
   /// member of the same variable.
-  MAPPINGS_AS_ONE_CONTEXT(17),
+  MAPPINGS_AS_ONE_CONTEXT(17, Scope.VERSION),
 
   /// A duration around a job or user task counts from the end of the catch-up that withheld it.
   DEADLINES_OF_WITHHELD_WORK(17),
@@ -496,9 +498,21 @@ public enum Feature {
 
   /// A decision that a client evaluates, and the timer or condition of a start event, see the
   /// cluster variables of their tenant.
-  TENANT_VARIABLES_WITHOUT_INSTANCE(17),
+  TENANT_VARIABLES_WITHOUT_INSTANCE(17, Scope.VERSION),
+
+  /// All connectors follow one rule for failures.
+  CONNECTOR_FAILURE_RULE(17, Scope.VERSION),
 
   // Logic version 18: all features of release 0.6.
+
+  /// A version of a process or decision keeps the [ModelRules] under which it was deployed.
+  VERSION_RULES(18),
+
+  /// Expressions give the results of the DMN standard where the FEEL library does not.
+  STANDARD_EXPRESSIONS(18, Scope.VERSION),
+
+  /// Decision tables give the results of the DMN standard where the DMN library does not.
+  STANDARD_DECISIONS(18, Scope.VERSION),
 
   /// A step fails if one of its events or answers has a value that cannot be stored or sent.
   STORABLE_VALUES(18),
@@ -507,10 +521,29 @@ public enum Feature {
   MESSAGES_IN_PIECES(18),
   ;
 
+  /// What decides whether a feature applies.
+  private enum Scope {
+    /// The logic version of the log entry.
+    ENTRY,
+    /// Also the rules of the deployed version.
+    VERSION
+  }
+
   private final int sinceLogic;
+  private final Scope scope;
 
   Feature(int sinceLogic) {
+    this(sinceLogic, Scope.ENTRY);
+  }
+
+  Feature(int sinceLogic, Scope scope) {
     this.sinceLogic = sinceLogic;
+    this.scope = scope;
+  }
+
+  /// Whether a deployed version has this behavior only if its [ModelRules] have it.
+  public boolean belongsToVersion() {
+    return scope == Scope.VERSION;
   }
 
   /// The highest logic version of any feature.

@@ -2,6 +2,7 @@ package io.skep.domain.engine;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.skep.domain.engine.process.deployment.UpgradeOrigin;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.job.secret.SecretPlace;
 import io.skep.domain.engine.process.job.secret.SecretReferences;
@@ -18,6 +19,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /// What expressions see in a scope: its variables and those of the scopes around it, the inner ones
 /// hiding the outer. Where none of them is called `camunda`, that tells about the process instance
@@ -41,6 +43,7 @@ final class ScopeContext implements EvaluationContext {
   private SplittableRandom random;
   private long steps;
   private int logicVersion = Engine.LOGIC_VERSION;
+  private @Nullable ModelRules givenRules;
   private HeapLimits limits = HeapLimits.UNKNOWN;
   private int partitions = 1;
   private final ValueCache valueCache = new ValueCache(limits.valueCacheBytes(1));
@@ -92,7 +95,27 @@ final class ScopeContext implements EvaluationContext {
 
   @Override
   public boolean has(Feature feature) {
-    return feature.isIn(logicVersion);
+    return feature.isIn(logicVersion) && (!feature.belongsToVersion() || rules().has(feature));
+  }
+
+  /// Those of the scope's process, unless others were given. An expression that belongs to no
+  /// version has the current ones.
+  private ModelRules rules() {
+    if (givenRules != null) return givenRules;
+    ElementInstance scope = scopeKey == 0 ? null : state.elements().get(scopeKey);
+    return scope == null ? ModelRules.CURRENT : rulesOf(scope.definition().deployed().rules());
+  }
+
+  /// See [Turn#rulesOf]. Until all brokers know the rules of versions, the entry decides.
+  ModelRules rulesOf(@Nullable ModelRules stored) {
+    return Feature.VERSION_RULES.isIn(logicVersion)
+        ? UpgradeOrigin.of(state).rulesOf(stored)
+        : ModelRules.ofLogic(logicVersion);
+  }
+
+  /// Evaluates by these rules, until it is called again with `null`.
+  void useRules(@Nullable ModelRules rules) {
+    givenRules = rules;
   }
 
   void limitTo(int heapMegabytes, int partitions) {

@@ -32,6 +32,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /// The run to completion of one command. What deciders see of the world, and what they may do in
 /// it.
@@ -238,6 +239,13 @@ public final class Turn {
   /// entry for a later one goes on by the version of that.
   public boolean has(Feature feature) {
     return feature.isIn(logicVersion);
+  }
+
+  /// The rules by which a version of a process or decision runs in this turn.
+  ///
+  /// @param stored those that the version has stored; `null` if it has none
+  public ModelRules rulesOf(@Nullable ModelRules stored) {
+    return context.rulesOf(stored);
   }
 
   /// The logic version of the log entry, for what a file says that it needs. Deciders ask [#has].

@@ -1,6 +1,8 @@
 package io.skep.domain.expression;
 
+import io.skep.domain.engine.ModelRules;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// The compiled decisions of a deployed DMN file, with their dependencies. Stateless and safe to
 /// share between partitions.
@@ -13,6 +15,11 @@ public interface DecisionModel {
 
   /// The namespace of the file's definitions; empty if there is none.
   String namespace();
+
+  /// The rules that the file selects with [ModelRules#PROPERTY]; `null` if it selects none.
+  default @Nullable ModelRules rules() {
+    return null;
+  }
 
   /// The decisions in file order; may be empty.
   List<Decision> decisions();

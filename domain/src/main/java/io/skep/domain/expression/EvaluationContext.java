@@ -45,7 +45,7 @@ public interface EvaluationContext {
   }
 
   /// Whether what is evaluated was written under a logic version that has a feature: results in a
-  /// log of before stay as they were.
+  /// log of before stay as they were. A feature that belongs to a version also needs its rules.
   default boolean has(Feature feature) {
     return true;
   }

@@ -403,7 +403,8 @@ class FormerLogicTest {
             .build();
     var rules = new Camunda7Rules(Map.of());
     var model =
-        new ProcessModel("order", "", plain.elements(), plain.flows(), List.of(), Map.of(), rules);
+        new ProcessModel(
+            "order", "", plain.elements(), plain.flows(), List.of(), Map.of(), rules, null);
     assertInstanceOf(
         Answer.ResourcesDeployed.class, partition.deploy(partition.file("order.bpmn", model)));
     long instance = partition.create("order");

@@ -17,6 +17,7 @@ import io.skep.domain.engine.kernel.trace.ConfigureTracing;
 import io.skep.domain.engine.kernel.trace.Sampling;
 import io.skep.domain.engine.process.businessid.BusinessIdCommand.ConfigureUniqueness;
 import io.skep.domain.engine.process.deployment.DeploymentCommand.DeployResources;
+import io.skep.domain.engine.process.deployment.DeploymentCommand.RaiseUpgradeOrigin;
 import io.skep.domain.engine.process.job.type.JobTypeCommand.PauseJobType;
 import io.skep.domain.engine.process.usertask.listener.GlobalListener;
 import io.skep.domain.engine.process.usertask.listener.GlobalListenerCommand.CreateGlobalListener;
@@ -70,6 +71,12 @@ public record SettingSample(
               Reach.CLUSTER,
               Purge.RESETS,
               need(ResourceType.RESOURCE, PermissionType.CREATE, "*")),
+          new SettingSample(
+              "upgrade-origin",
+              new RaiseUpgradeOrigin(ModelRules.RELEASE_0_4),
+              Reach.CLUSTER,
+              Purge.KEEPS,
+              null),
           new SettingSample(
               "slots", new SlotCommand.MoveSlots(2), Reach.CLUSTER, Purge.KEEPS, null));
 

@@ -16,6 +16,7 @@ import io.skep.domain.engine.admin.recovery.RepairWork;
 import io.skep.domain.engine.admin.slot.SlotWork;
 import io.skep.domain.engine.operation.batch.BatchCommand.ContinueBatches;
 import io.skep.domain.engine.process.businessid.BusinessIdCommand;
+import io.skep.domain.engine.process.deployment.UpgradeOrigin;
 import io.skep.domain.engine.process.element.ElementCommand.ContinueFollowUps;
 import io.skep.domain.engine.process.slot.SlotTable;
 import io.skep.domain.engine.process.usertask.listener.GlobalListenerCommand.ConfigureGlobalListeners;
@@ -184,6 +185,13 @@ public final class LeaderCommands implements LeaderDuty {
     if (partitionId == Routing.DEPLOYMENT_PARTITION
         && GroupNaming.isOutdated(settings.resolvesGroupNames(), state))
       propose(new ConfigureGroupNames(settings.resolvesGroupNames()), _ -> {});
+  }
+
+  /// Records the rules that the partition has run, as soon as all brokers are upgraded. An idle
+  /// partition would otherwise do that only with its next command.
+  public void reportUpgrade(State state) {
+    Command report = UpgradeOrigin.report(state.logicVersion());
+    if (report != null) propose(report, _ -> {});
   }
 
   /// Converts identity data of an earlier release, once all brokers are upgraded.

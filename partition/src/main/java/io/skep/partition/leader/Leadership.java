@@ -54,6 +54,7 @@ public final class Leadership {
     sequencer.lead(term, engine.nowMs(), commands.first(engine.state(), origin));
     for (LeaderDuty duty : duties) duty.start(engine);
     // Before clients learn of the leader, so that none of their commands comes first.
+    commands.reportUpgrade(engine.state());
     commands.configureUniqueness(engine.state());
     announce.run();
     // A new leader has applied committed entries only.

@@ -95,6 +95,10 @@ public final class BpmnFile {
     for (var outline : outlines) SummaryReader.check(outline, summaries);
     if (!summaries.isEmpty())
       objections.add(new Objection(Feature.TASK_SUMMARIES.sinceLogic(), summaries.text(content)));
+    var rules = new Problems();
+    for (var outline : outlines) RulesReader.read(outline, rules);
+    if (!rules.isEmpty())
+      objections.add(new Objection(Feature.VERSION_RULES.sinceLogic(), rules.text(content)));
     if (outlines.stream().anyMatch(ProcessOutline::hasFlowsOutsideTheirScope))
       return new Readable(processes, objections, Feature.FLOWS_OUTSIDE_THEIR_SCOPE.sinceLogic());
     if (outlines.stream().anyMatch(ProcessOutline::hasBoundaryEventsWithoutFlows))

@@ -2,6 +2,7 @@ package io.skep.adapter.bpmn.model;
 
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.HeapLimits;
+import io.skep.domain.engine.ModelRules;
 import io.skep.domain.expression.EvaluationContext;
 import java.util.function.Supplier;
 
@@ -22,7 +23,9 @@ record NoVariables(HeapLimits limits) implements EvaluationContext {
   /// A model is read again after each restart, and its constants must keep their values.
   @Override
   public boolean has(Feature feature) {
-    return feature != Feature.TIMES_WITH_SECONDS && feature != Feature.EQUAL_INSTANTS;
+    return feature != Feature.TIMES_WITH_SECONDS
+        && feature != Feature.EQUAL_INSTANTS
+        && ModelRules.RELEASE_0_5.has(feature);
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.skep.adapter.bpmn.model;
 import io.camunda.zeebe.model.bpmn.instance.zeebe.ZeebeVersionTag;
 import io.skep.adapter.bpmn.model.ProcessOutline.Placed;
 import io.skep.adapter.bpmn.model.ProcessOutline.Role;
+import io.skep.domain.engine.ModelRules;
 import io.skep.domain.engine.process.camunda7.Camunda7Rules;
 import io.skep.domain.engine.process.element.adhoc.AdHocActivation;
 import io.skep.domain.engine.process.element.container.ProcessRoot;
@@ -67,9 +68,17 @@ final class ProcessCompiler {
         problems.isEmpty() ? RetryReader.read(outline, new Problems()) : Map.of();
     Camunda7Rules camunda7 =
         problems.isEmpty() ? Camunda7Reader.read(outline, new Problems()) : null;
+    ModelRules rules = problems.isEmpty() ? RulesReader.read(outline, new Problems()) : null;
     var model =
         new ProcessModel(
-            id, versionTag(), List.copyOf(compiled), allFlows, connectors, retries, camunda7);
+            id,
+            versionTag(),
+            List.copyOf(compiled),
+            allFlows,
+            connectors,
+            retries,
+            camunda7,
+            rules);
     if (problems.isEmpty()) StraightThroughLoops.refuse(model, outline.process(), problems);
     return model;
   }

@@ -18,6 +18,7 @@ import io.skep.domain.engine.process.deployment.DeploymentCommand.DistributeDepl
 import io.skep.domain.engine.process.deployment.DeploymentCommand.DistributeResources;
 import io.skep.domain.engine.process.deployment.DeploymentCommand.EndDistribution;
 import io.skep.domain.engine.process.deployment.DeploymentCommand.NoteDelivery;
+import io.skep.domain.engine.process.deployment.DeploymentCommand.RaiseUpgradeOrigin;
 import io.skep.domain.engine.process.deployment.Resource;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,8 +30,9 @@ final class DeploymentCodec {
 
   static int encode(DeploymentCommand command, MutableDirectBuffer to, int at) {
     return switch (command) {
-      case DeployResources deploy when deploy.isStaged() -> NamedCodec.encode(deploy, to, at);
-      case DeployResources(List<Resource> resources, String tenantId, _) -> {
+      case DeployResources deploy when deploy.isStaged() || !deploy.fileRules().isEmpty() ->
+          NamedCodec.encode(deploy, to, at);
+      case DeployResources(List<Resource> resources, String tenantId, _, _) -> {
         var message = new DeployResourcesEncoder();
         message.wrapAndApplyHeader(to, at, new MessageHeaderEncoder());
         var group = message.resourcesCount(resources.size());
@@ -41,7 +43,8 @@ final class DeploymentCodec {
         yield message.tenantId(tenantId).limit();
       }
       case DistributeDeployment deployment
-          when deployment.processes().stream().anyMatch(DeployedProcess::namesSecrets) ->
+          when deployment.processes().stream()
+              .anyMatch(process -> process.namesSecrets() || process.rules() != null) ->
           NamedCodec.encode(deployment, to, at);
       case DistributeDeployment(long deploymentKey, List<DeployedProcess> processes) -> {
         var message = new DistributeDeploymentEncoder();
@@ -63,7 +66,7 @@ final class DeploymentCodec {
               .wrapAndApplyHeader(to, at, new MessageHeaderEncoder())
               .resourceKey(resourceKey)
               .limit();
-      case DistributeResources _, NoteDelivery _, EndDistribution _ ->
+      case DistributeResources _, NoteDelivery _, EndDistribution _, RaiseUpgradeOrigin _ ->
           NamedCodec.encode(command, to, at);
     };
   }

@@ -15,6 +15,7 @@ import io.skep.domain.engine.kernel.outbox.OutboxCommand.ReceiveMessages;
 import io.skep.domain.engine.kernel.permission.OnlyProcesses;
 import io.skep.domain.engine.operation.batch.BatchWork;
 import io.skep.domain.engine.process.deployment.DeployedProcess;
+import io.skep.domain.engine.process.deployment.DeployedResource;
 import io.skep.domain.engine.process.deployment.DeploymentCommand.DeployResources;
 import io.skep.domain.engine.process.evaluation.EvaluationCommand.EvaluateExpression;
 import io.skep.domain.engine.process.incident.IncidentCommand.ResolveIncident;
@@ -57,7 +58,7 @@ public final class MadeUpMessages {
 
   /// Records without a shorter constructor. Their omitted components are 0, `false` or `null`.
   private static final List<Class<?>> PADDED =
-      List.of(BatchWork.class, ActivatedJob.class, StreamJobs.class, EvaluateExpression.class);
+      List.of(DeployedResource.class, BatchWork.class, ActivatedJob.class, StreamJobs.class, EvaluateExpression.class);
 
   private final MadeUpValues values;
 
@@ -181,6 +182,8 @@ public final class MadeUpMessages {
     if (kind == DeployResources.class) components = Arrays.copyOf(components, 2);
     // A staged one goes by name: StagedAnswerTest has it.
     if (kind == ResourcesDeployed.class) components = Arrays.copyOf(components, 4);
+    // With rules it is longer: PinnedMessagesTest has it.
+    if (kind == DeployedResource.class) components = Arrays.copyOf(components, 12);
     // With a code it has a later version: RejectionCodecTest has it.
     if (kind == Rejection.class) components = Arrays.copyOf(components, 2);
     // Limited ones go by name: NamedCodecTest has them.

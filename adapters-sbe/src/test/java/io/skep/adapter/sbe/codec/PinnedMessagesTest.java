@@ -2,6 +2,7 @@ package io.skep.adapter.sbe.codec;
 
 import static io.skep.adapter.sbe.codec.MadeUpMessages.describe;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -15,6 +16,14 @@ import io.skep.domain.engine.Answer.ResourcesDeployed;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.operation.batch.BatchCommand.CreateBatch;
 import io.skep.domain.engine.process.deployment.DeploymentCommand.DeployResources;
+import io.skep.domain.engine.process.deployment.DeployedProcess;
+import io.skep.domain.engine.process.deployment.DeployedResource;
+import io.skep.domain.engine.process.deployment.DeploymentCommand.DistributeDeployment;
+import io.skep.domain.engine.process.deployment.DeploymentCommand.DistributeResources;
+import io.skep.domain.engine.process.deployment.DeploymentCommand.FileRules;
+import io.skep.domain.engine.process.deployment.ResourceKind;
+import io.skep.domain.engine.ModelRules;
+import java.util.stream.Stream;
 import io.skep.domain.engine.process.deployment.Resource;
 import io.skep.domain.engine.process.instance.InstanceCommand.CancelProcessInstance;
 import io.skep.domain.engine.process.instance.InstanceCommand.CreateProcessInstance;
@@ -366,6 +375,29 @@ class PinnedMessagesTest {
 
     assertPinned("DeployResources@staged", bytes);
     assertEquals(describe(stage), describe(codec.decode(bytes)));
+  }
+
+  @Test
+  void shouldWriteAndReadDeploymentsWithRulesAsEver() {
+    var file = new Resource("a", new byte[] {1});
+    var rules = ModelRules.RELEASE_0_5;
+    var process = new DeployedProcess("p", 1, 2, file, "t", false, false, rules);
+    var decisions =
+        new DeployedResource(
+            ResourceKind.DECISION_REQUIREMENTS, "d", 1, 2, "n", "s", "", file, "t", 3, List.of(), false, rules);
+
+    assertAll(
+        Stream.of(
+                new DeployResources(List.of(file), "t", false, List.of(new FileRules("a", rules))),
+                new DistributeDeployment(3, List.of(process)),
+                new DistributeResources(3, List.of(decisions)))
+            .map(
+                command ->
+                    () -> {
+                      byte[] bytes = codec.encode(command);
+                      assertPinned(command.getClass().getSimpleName() + "@rules", bytes);
+                      assertEquals(describe(command), describe(codec.decode(bytes)));
+                    }));
   }
 
   @Test

@@ -113,7 +113,7 @@ final class SteeredModel {
     // These rules also decide which event catches an error.
     Camunda7Rules rules = model.camunda7() == null ? null : new Camunda7Rules(Map.of());
     return new ProcessModel(
-        model.bpmnProcessId(), "", elements, copy.flows, List.of(), Map.of(), rules);
+        model.bpmnProcessId(), "", elements, copy.flows, List.of(), Map.of(), rules, model.rules());
   }
 
   private Flow flow(Flow flow) {

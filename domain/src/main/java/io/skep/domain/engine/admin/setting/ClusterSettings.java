@@ -16,6 +16,7 @@ import io.skep.domain.engine.kernel.setting.SettingChanged;
 import io.skep.domain.engine.kernel.trace.Sampling;
 import io.skep.domain.engine.process.businessid.UniquenessSwitch;
 import io.skep.domain.engine.process.deployment.Distributions;
+import io.skep.domain.engine.process.deployment.UpgradeOrigin;
 import io.skep.domain.engine.process.deployment.rollout.Rollouts;
 import io.skep.domain.engine.process.job.type.JobTypeTable;
 import io.skep.domain.engine.process.slot.SlotTable;
@@ -39,7 +40,8 @@ public final class ClusterSettings {
           GroupNames.SETTING,
           SlotTable.SETTING,
           ClusterIdentity.SETTING,
-          Rollouts.SETTING);
+          Rollouts.SETTING,
+          UpgradeOrigin.SETTING);
 
   private ClusterSettings() {}
 

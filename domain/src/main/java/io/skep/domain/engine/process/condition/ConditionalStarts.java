@@ -110,8 +110,7 @@ public final class ConditionalStarts {
     var event = (ConditionStartEvent) start.definition().model().element(start.event());
     return Conditions.isTrue(
         turn.evaluator()
-            .evaluateInTenant(
-                event.condition().condition(), variables, start.definition().tenantId()));
+            .evaluateInTenant(event.condition().condition(), variables, start.definition()));
   }
 
   /// Checks the processes whose start conditions hold.

@@ -1,7 +1,10 @@
 package io.skep.domain.engine.process.deployment;
 
+import io.skep.domain.encoding.Numbered;
 import io.skep.domain.encoding.StateReader;
 import io.skep.domain.encoding.StateWriter;
+import io.skep.domain.engine.ModelRules;
+import org.jspecify.annotations.Nullable;
 
 /// A version of a process.
 ///
@@ -10,6 +13,7 @@ import io.skep.domain.encoding.StateWriter;
 /// @param duplicate whether the deployment found it unchanged, so that no new version was made
 /// @param namesSecrets whether its input mappings have `camunda.secrets.NAME`. Not of one that was
 ///   deployed before there were secrets: there such a path stays `null`
+/// @param rules `null` if it has those of the cluster's [UpgradeOrigin]
 public record DeployedProcess(
     String bpmnProcessId,
     int version,
@@ -17,14 +21,16 @@ public record DeployedProcess(
     Resource resource,
     String tenantId,
     boolean duplicate,
-    boolean namesSecrets) {
+    boolean namesSecrets,
+    @Nullable ModelRules rules) {
   private static final byte[] NOTHING = {};
 
   // Bits of what was once a flag.
   private static final int DUPLICATE = 1;
   private static final int NAMES_SECRETS = 2;
+  private static final int HAS_RULES = 4;
 
-  /// One that names no secrets.
+  /// One that names no secrets, and has stored no rules.
   public DeployedProcess(
       String bpmnProcessId,
       int version,
@@ -32,16 +38,17 @@ public record DeployedProcess(
       Resource resource,
       String tenantId,
       boolean duplicate) {
-    this(bpmnProcessId, version, key, resource, tenantId, duplicate, false);
+    this(bpmnProcessId, version, key, resource, tenantId, duplicate, false, null);
   }
 
   DeployedProcess asDuplicate() {
-    return new DeployedProcess(bpmnProcessId, version, key, resource, tenantId, true, namesSecrets);
+    return new DeployedProcess(
+        bpmnProcessId, version, key, resource, tenantId, true, namesSecrets, rules);
   }
 
   DeployedProcess with(Resource file) {
     return new DeployedProcess(
-        bpmnProcessId, version, key, file, tenantId, duplicate, namesSecrets);
+        bpmnProcessId, version, key, file, tenantId, duplicate, namesSecrets, rules);
   }
 
   /// Without the file's content, for those who only want to know of it.
@@ -57,7 +64,11 @@ public record DeployedProcess(
         .writeText(resource.name())
         .writeBytes(resource.content())
         .writeText(tenantId)
-        .writeByte((duplicate ? DUPLICATE : 0) | (namesSecrets ? NAMES_SECRETS : 0));
+        .writeByte(
+            (duplicate ? DUPLICATE : 0)
+                | (namesSecrets ? NAMES_SECRETS : 0)
+                | (rules == null ? 0 : HAS_RULES));
+    if (rules != null) out.writeByte(rules.number());
   }
 
   public static DeployedProcess read(StateReader in) {
@@ -68,6 +79,13 @@ public record DeployedProcess(
     String tenantId = in.readText();
     int bits = in.readByte();
     return new DeployedProcess(
-        id, version, key, resource, tenantId, (bits & DUPLICATE) != 0, (bits & NAMES_SECRETS) != 0);
+        id,
+        version,
+        key,
+        resource,
+        tenantId,
+        (bits & DUPLICATE) != 0,
+        (bits & NAMES_SECRETS) != 0,
+        (bits & HAS_RULES) == 0 ? null : Numbered.of(in.readByte(), ModelRules.values()));
   }
 }

@@ -1,8 +1,10 @@
 package io.skep.domain.engine.process.deployment;
 
 import io.skep.domain.encoding.RecordForm;
+import io.skep.domain.engine.ModelRules;
 import io.skep.domain.expression.ProcessReader;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// A version of a deployed file that is not a process. Stored and sent in the format of
 /// [io.skep.domain.encoding.RecordForm].
@@ -15,6 +17,8 @@ import java.util.List;
 /// @param deploymentKey the key of the deployment that created this version
 /// @param decisions the decisions of decision requirements, in file order
 /// @param duplicate whether the deployment found the file unchanged and created no new version
+/// @param rules of decision requirements; `null` for other kinds, and if it has those of the
+///   cluster's [UpgradeOrigin]
 public record DeployedResource(
     ResourceKind kind,
     String id,
@@ -27,14 +31,16 @@ public record DeployedResource(
     String tenantId,
     long deploymentKey,
     List<DeployedDecision> decisions,
-    boolean duplicate) {
+    boolean duplicate,
+    @Nullable ModelRules rules) {
   static final RecordForm<DeployedResource> FORM = RecordForm.of(DeployedResource.class);
 
   private static final byte[] NOTHING = {};
 
-  /// A copy without the file's content, for callers that need only the metadata.
+  /// A copy without the file's content, for callers that need only the metadata. It has no rules,
+  /// because gateways of earlier releases could not read them.
   public DeployedResource withoutContent() {
-    return with(new Resource(resource.name(), NOTHING), duplicate);
+    return with(new Resource(resource.name(), NOTHING), duplicate, null);
   }
 
   /// The decision with an id, or `null` if there is none.
@@ -45,14 +51,14 @@ public record DeployedResource(
   }
 
   DeployedResource asDuplicate() {
-    return with(resource, true);
+    return with(resource, true, rules);
   }
 
   DeployedResource sharedBy(ProcessReader reader) {
-    return with(reader.share(resource), duplicate);
+    return with(reader.share(resource), duplicate, rules);
   }
 
-  private DeployedResource with(Resource resource, boolean duplicate) {
+  private DeployedResource with(Resource resource, boolean duplicate, @Nullable ModelRules rules) {
     return new DeployedResource(
         kind,
         id,
@@ -65,6 +71,7 @@ public record DeployedResource(
         tenantId,
         deploymentKey,
         decisions,
-        duplicate);
+        duplicate,
+        rules);
   }
 }

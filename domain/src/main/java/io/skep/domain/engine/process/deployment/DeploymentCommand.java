@@ -5,6 +5,7 @@ import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
 import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.ModelRules;
 import io.skep.domain.engine.kernel.audit.Act;
 import io.skep.domain.engine.kernel.audit.Subject;
 import io.skep.domain.engine.kernel.audit.Verb;
@@ -19,7 +20,9 @@ public sealed interface DeploymentCommand extends Command {
   ///
   /// @param tenantId whose they are, `<default>` if there are no tenants
   /// @param isStaged whether the new versions are withheld until they are rolled out or promoted
-  record DeployResources(List<Resource> resources, String tenantId, boolean isStaged)
+  /// @param fileRules for the files that are to get certain rules, unless they select their own
+  record DeployResources(
+      List<Resource> resources, String tenantId, boolean isStaged, List<FileRules> fileRules)
       implements DeploymentCommand {
     private static final CommandKind KIND =
         CommandKind.<DeployResources>to(
@@ -40,9 +43,29 @@ public sealed interface DeploymentCommand extends Command {
       this(resources, tenantId, false);
     }
 
+    /// A deployment that requests no rules.
+    public DeployResources(List<Resource> resources, String tenantId, boolean isStaged) {
+      this(resources, tenantId, isStaged, List.of());
+    }
+
     @Override
     public CommandKind kind() {
       return isStaged ? STAGED : KIND;
+    }
+  }
+
+  /// The rules that a deployment requests for one of its files.
+  record FileRules(String resourceName, ModelRules rules) {}
+
+  /// Records that a partition has run these rules before the upgrade: see [UpgradeOrigin]. Also a
+  /// message between partitions.
+  record RaiseUpgradeOrigin(ModelRules origin) implements DeploymentCommand {
+    private static final CommandKind KIND =
+        CommandKind.ofMembers().endingWork().needing(Feature.VERSION_RULES);
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
     }
   }
 

@@ -28,6 +28,7 @@ public final class Deployments {
       case NoteDelivery(int partitionId, long upToNumber) ->
           Distributions.noteDelivery(partitionId, upToNumber, turn);
       case EndDistribution(long key) -> Distributions.end(key, turn);
+      case RaiseUpgradeOrigin raise -> UpgradeOrigin.raise(raise, turn);
     }
   }
 
@@ -80,11 +81,12 @@ public final class Deployments {
       Turn turn) {
     // The key is drawn once nothing can be rejected.
     long deploymentKey = turn.lastKey() + 1;
-    var byDefault = new Versioning(deploymentKey, command.tenantId(), false, turn);
+    var rules = new RulesChoice(command.fileRules(), command.tenantId(), turn);
+    var byDefault = new Versioning(deploymentKey, command.tenantId(), false, rules, turn);
     boolean isDefault = byDefault.isUnchanged(files);
     boolean stages = command.isStaged() && !isDefault;
     var versioning =
-        stages ? new Versioning(deploymentKey, command.tenantId(), true, turn) : byDefault;
+        stages ? new Versioning(deploymentKey, command.tenantId(), true, rules, turn) : byDefault;
     boolean unchanged = isDefault || (stages && versioning.isUnchanged(files));
     Rollouts staged =
         stages && !unchanged

@@ -114,6 +114,12 @@ public final class ProcessTable implements Journal.Undoable, IndexedTable {
     return stored(key).deployed();
   }
 
+  /// Like [#deployed(long)], by the version's number; `null` if there is none.
+  DeployedProcess deployed(String bpmnProcessId, int version, String tenantId) {
+    long key = versions.of(Tenants.qualify(bpmnProcessId, tenantId), version);
+    return key == 0 ? null : deployed(key);
+  }
+
   StoredProcess stored(long key) {
     ProcessDefinition resident = resident(key);
     if (resident != null) return new StoredProcess(resident.deployed(), resident.deploymentKey());

@@ -12,12 +12,13 @@ import java.util.stream.LongStream;
 
 /// Assigns versions and keys to deployed resources, or finds the existing ones of unchanged files.
 ///
-/// A file is unchanged if the default version has the same name and content, and no later version
-/// was deleted. If one file of a deployment has changed, all its files get a new version.
+/// A file is unchanged if the default version has the same name, content and rules, and no later
+/// version was deleted. If one file of a deployment has changed, all its files get a new version.
 ///
 /// @param includesWithheld whether files are compared with the newest versions instead, which a
 ///   staged deployment does as well
-record Versioning(long deploymentKey, String tenantId, boolean includesWithheld, Turn turn) {
+record Versioning(
+    long deploymentKey, String tenantId, boolean includesWithheld, RulesChoice rules, Turn turn) {
 
   boolean isUnchanged(DeploymentFiles files) {
     return files.processes().stream().allMatch(this::isUnchanged)
@@ -42,6 +43,7 @@ record Versioning(long deploymentKey, String tenantId, boolean includesWithheld,
     return latest != null
         && processes.version(id, processes.nextVersion(id, tenantId) - 1, tenantId) != null
         && isSame(latest.deployed().resource(), process.file())
+        && !rules.differs(process.model().rules(), process.file(), latest.deployed().rules())
         && (latest.deployed().namesSecrets() || !namesSecrets(process));
   }
 
@@ -61,6 +63,8 @@ record Versioning(long deploymentKey, String tenantId, boolean includesWithheld,
     return latest != null
         && resources.version(resource.kind(), resource.id(), next - 1, tenantId) != null
         && isSame(latest.resource(), resource.file())
+        && (resource.decisions() == null
+            || !rules.differs(resource.decisions().rules(), resource.file(), latest.rules()))
         && (includesWithheld || !Rollouts.of(turn.state()).withholdsPartOf(latest.deploymentKey()))
         && (!turn.has(Feature.REDEPLOYED_DECISIONS)
             || resources.hasNewestDecisions(latest, includesWithheld));
@@ -102,7 +106,8 @@ record Versioning(long deploymentKey, String tenantId, boolean includesWithheld,
             turn.reader().share(process.file()),
             tenantId,
             false,
-            namesSecrets(process));
+            namesSecrets(process),
+            rules.of(process));
     Deployments.add(new ProcessDefinition(deployed, process.model(), deploymentKey), turn);
     return deployed;
   }
@@ -124,7 +129,8 @@ record Versioning(long deploymentKey, String tenantId, boolean includesWithheld,
             tenantId,
             deploymentKey,
             decisions,
-            false);
+            false,
+            rules.of(resource));
     Deployments.add(deployed, turn);
     return deployed;
   }

@@ -63,8 +63,7 @@ public final class StartTimers {
   static Timer.Start set(TimerStartEvent event, ProcessDefinition definition, Turn turn) {
     TimerDefinition timer = event.timer();
     Evaluation evaluation =
-        turn.evaluator()
-            .evaluateInTenant(timer.expression(), Turn.nothing(), definition.tenantId());
+        turn.evaluator().evaluateInTenant(timer.expression(), Turn.nothing(), definition);
     if (!(evaluation instanceof Evaluation.Value value)) return null;
     try {
       return Timers.set(

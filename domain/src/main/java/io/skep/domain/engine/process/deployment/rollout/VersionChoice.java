@@ -31,15 +31,17 @@ public final class VersionChoice {
     long position =
         businessId.isEmpty() ? nextInTurn(rollout, turn) : hash(businessId, rollout.candidateKey());
     if (Math.unsignedMultiplyHigh(position, Rollout.ALL) >= rollout.share()) return null;
-    if (!rollout.condition().isEmpty()
+    ProcessDefinition candidate = turn.state().processes().get(rollout.candidateKey());
+    if (candidate != null
+        && !rollout.condition().isEmpty()
         && !Conditions.isTrue(
             turn.evaluator()
                 .evaluateForStart(
                     rollouts.conditionOf(rollout, turn.reader()),
                     variables,
-                    current.tenantId(),
+                    candidate,
                     businessId))) return null;
-    return turn.state().processes().get(rollout.candidateKey());
+    return candidate;
   }
 
   private static long nextInTurn(Rollout rollout, Turn turn) {

@@ -1,5 +1,6 @@
 package io.skep.domain.engine.process.element.model;
 
+import io.skep.domain.engine.ModelRules;
 import io.skep.domain.engine.process.camunda7.Camunda7Rules;
 import io.skep.domain.engine.process.element.event.BoundaryEvent;
 import io.skep.domain.engine.process.element.event.SubscribedStartEvent;
@@ -28,6 +29,7 @@ public final class ProcessModel {
   private final List<ConnectorElement> connectors;
   private final Map<String, RetryPolicy> retryPolicies;
   private final @Nullable Camunda7Rules camunda7;
+  private final @Nullable ModelRules rules;
   private final Set<String> summaryVariables;
 
   /// A process without connectors.
@@ -47,10 +49,11 @@ public final class ProcessModel {
       List<Flow> flows,
       List<ConnectorElement> connectors,
       Map<String, RetryPolicy> retryPolicies) {
-    this(bpmnProcessId, versionTag, elements, flows, connectors, retryPolicies, null);
+    this(bpmnProcessId, versionTag, elements, flows, connectors, retryPolicies, null, null);
   }
 
   /// @param camunda7 see [#camunda7]
+  /// @param rules see [#rules]
   public ProcessModel(
       String bpmnProcessId,
       String versionTag,
@@ -58,7 +61,9 @@ public final class ProcessModel {
       List<Flow> flows,
       List<ConnectorElement> connectors,
       Map<String, RetryPolicy> retryPolicies,
-      @Nullable Camunda7Rules camunda7) {
+      @Nullable Camunda7Rules camunda7,
+      @Nullable ModelRules rules) {
+    this.rules = rules;
     this.camunda7 = camunda7;
     this.retryPolicies = retryPolicies;
     this.connectors = connectors;
@@ -115,6 +120,11 @@ public final class ProcessModel {
   /// `null` unless the process follows Camunda 7's rules for variables.
   public @Nullable Camunda7Rules camunda7() {
     return camunda7;
+  }
+
+  /// The rules that the process selects with [ModelRules#PROPERTY]; `null` if it selects none.
+  public @Nullable ModelRules rules() {
+    return rules;
   }
 
   public Element element(int index) {
