@@ -1,5 +1,8 @@
 package io.skep.adapter.bpmn;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.skep.domain.encoding.SavedText;
 import io.skep.domain.engine.process.deployment.ResourceKind;
 import io.skep.domain.expression.ProcessReader.Document;
 import io.skep.domain.expression.ProcessReader.Reading;
@@ -25,9 +28,10 @@ final class JsonDocument {
     } catch (JsonSyntaxException e) {
       if (isUtf16(content))
         return new Unreadable("Expected a file in UTF-8, but it is in UTF-16: save it as UTF-8");
-      // Without a place it is JSON, though no object.
-      return new Unreadable(e.hasPlace() ? e.getMessage() : NO_ID);
+      return new Unreadable(e.problem() == null ? NO_ID : "Invalid JSON: " + e.problem());
     }
+    if (document.isEmpty() && new String(SavedText.unmarked(content), UTF_8).isBlank())
+      return new Unreadable("Expected a JSON object at line 1, but the file is empty");
     String id = text(document, "id");
     if (id == null) return new Unreadable(NO_ID);
     if (id.isBlank()) return new Unreadable("Expected the 'id' to be filled, but it is blank");

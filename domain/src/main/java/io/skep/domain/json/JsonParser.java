@@ -140,9 +140,10 @@ final class JsonParser {
     skipSpace();
     if (at < in.length && in[at] == close) return false;
     if (at == in.length || in[at] != ',') throw failure("',' or '" + close + "'");
-    at++;
+    int comma = at++;
     skipSpace();
-    if (at < in.length && in[at] == close) throw failure("a further element");
+    if (at < in.length && in[at] == close)
+      throw JsonSyntaxException.trailingComma(in, comma, close);
     return true;
   }
 

@@ -32,7 +32,7 @@ final class DmnXml extends Dmn {
     try {
       return readModelFromStream(new ByteArrayInputStream(content));
     } catch (ModelException e) {
-      throw UnreadableModelException.of(e);
+      throw UnreadableModelException.of(e, "DMN", content);
     }
   }
 

@@ -33,7 +33,7 @@ class RefusedFilesTest {
       quoteCharacter = '`',
       value = {
         "hello | Content is not allowed in prolog",
-        "`` | Premature end of file",
+        "`` | Expected a BPMN model, but the file is empty",
         "<definitions> | Line=1",
         "<?xml version='1.0'?><html/> | Cannot find the declaration of element 'html'",
         "<!DOCTYPE a [<!ENTITY x SYSTEM 'file:///etc/hostname'>]><a>&x;</a> | DOCTYPE is disallowed",

@@ -99,7 +99,16 @@ class CheckTest {
 
     String out = check().out();
 
-    assertTrue(out.contains("a.bpmn:1: error: Premature end of file."), out);
+    assertTrue(out.contains("a.bpmn:1: error: Expected a BPMN model, but the file is empty"), out);
+  }
+
+  @Test
+  void shouldPrintTheCauseOfAMalformedFormInOneLine() throws IOException {
+    Files.writeString(folder.resolve("a.form"), "{\n  \"id\": \"ask\",\n}");
+
+    String out = check().out();
+
+    assertTrue(out.contains("a.form:2: error: Invalid JSON: Expected no comma before '}'"), out);
   }
 
   @Test

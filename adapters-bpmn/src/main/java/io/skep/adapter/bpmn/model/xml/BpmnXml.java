@@ -29,7 +29,7 @@ public final class BpmnXml {
         return PARSER.parseModelFromStream(new ByteArrayInputStream(content));
       }
     } catch (ModelException e) {
-      throw UnreadableModelException.of(e);
+      throw UnreadableModelException.of(e, "BPMN", content);
     }
   }
 

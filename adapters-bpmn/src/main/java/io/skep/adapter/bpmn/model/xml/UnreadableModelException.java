@@ -1,15 +1,30 @@
 package io.skep.adapter.bpmn.model.xml;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.skep.domain.encoding.SavedText;
+import java.util.regex.Pattern;
+
 /// A file that is no model, or none that can be run. The message says what is wrong and where.
 public final class UnreadableModelException extends Exception {
   private static final long serialVersionUID = 1L;
+
+  /// White space, declarations and comments.
+  private static final Pattern WITHOUT_ELEMENTS =
+      Pattern.compile("(?:\\s++|<\\?.*?\\?>|<!--.*?-->)*+", Pattern.DOTALL);
 
   public UnreadableModelException(String message) {
     super(message);
   }
 
   /// @param e what the XML parser threw: its innermost cause knows the line
-  public static UnreadableModelException of(Throwable e) {
+  /// @param language what the file should contain, such as `BPMN`
+  public static UnreadableModelException of(Throwable e, String language, byte[] content) {
+    var text = new String(SavedText.unmarked(content), ISO_8859_1);
+    if (WITHOUT_ELEMENTS.matcher(text).matches())
+      return new UnreadableModelException(
+          "Error: Line=1: Expected a %s model, but the file %s"
+              .formatted(language, text.isBlank() ? "is empty" : "has no XML element"));
     var cause = e;
     while (cause.getCause() != null && cause.getCause().getMessage() != null)
       cause = cause.getCause();
