@@ -117,7 +117,7 @@ final class ResourceReader implements ProcessReader {
     try {
       return new Decisions(DmnFile.read(content));
     } catch (UnreadableModelException e) {
-      return new Unreadable(e.getMessage());
+      return e.reading();
     }
   }
 }

@@ -91,7 +91,7 @@ final class Models {
 
   static Optional<String> refusalOf(Resource resource) {
     return switch (read(resource.name(), resource.content())) {
-      case ProcessReader.Unreadable(String problems) -> Optional.of(problems);
+      case ProcessReader.Unreadable(String problems, _) -> Optional.of(problems);
       case ProcessReader.Readable model ->
           model.objections().stream().map(ProcessReader.Objection::text).findFirst();
       default -> Optional.empty();

@@ -519,6 +519,10 @@ public enum Feature {
 
   /// A message that is too large for a log entry reaches its partition in pieces.
   MESSAGES_IN_PIECES(18),
+
+  /// A file that lacks a part which the model libraries need is rejected, instead of causing a
+  /// fault.
+  INCOMPLETE_FILES_REJECTED(18),
   ;
 
   /// What decides whether a feature applies.

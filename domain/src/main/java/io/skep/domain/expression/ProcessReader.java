@@ -129,5 +129,10 @@ public interface ProcessReader {
   }
 
   /// @param problems text for the person who deployed it: each problem with the id of its element
-  record Unreadable(String problems) implements Reading {}
+  /// @param sinceLogic the first logic version that rejects the file; earlier ones meet a fault
+  record Unreadable(String problems, int sinceLogic) implements Reading {
+    public Unreadable(String problems) {
+      this(problems, 1);
+    }
+  }
 }

@@ -98,7 +98,7 @@ final class Models implements ProcessReader {
   private static Reading generateBpmn(SplittableRandom random) {
     var models = ModelGenerator.portable(FROM_BPMN, random, JOB_TYPE, OpenProfile.CALLED);
     Reading reading = BpmnFile.read(BpmnWriter.write(models).getBytes(UTF_8));
-    if (reading instanceof Unreadable(String problems)) throw new AssertionError(problems);
+    if (reading instanceof Unreadable(String problems, _)) throw new AssertionError(problems);
     return reading;
   }
 

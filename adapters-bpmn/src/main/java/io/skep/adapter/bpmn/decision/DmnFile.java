@@ -22,7 +22,6 @@ import org.camunda.bpm.model.dmn.instance.InformationItem;
 import org.camunda.bpm.model.dmn.instance.ItemDefinition;
 import org.camunda.bpm.model.dmn.instance.NamedElement;
 import org.camunda.bpm.model.dmn.instance.Text;
-import org.camunda.bpm.model.xml.ModelException;
 import org.camunda.dmn.DmnEngine;
 import org.camunda.dmn.parser.DmnParser;
 import org.camunda.dmn.parser.ParsedDmn;
@@ -59,11 +58,8 @@ public final class DmnFile {
   public static DecisionModel read(byte[] content) throws UnreadableModelException {
     try {
       return new DmnFile(DmnXml.parse(content)).compile(content);
-    } catch (ClassCastException | ModelException e) {
-      // The library resolves references with casts.
-      throw new UnreadableModelException(
-          "Expected references to lead to decisions and knowledge models of this file: "
-              + e.getMessage());
+    } catch (RuntimeException e) {
+      throw MissingParts.explain(e, content);
     } catch (StackOverflowError e) {
       throw new UnreadableModelException("Expected elements to be nested less deeply");
     }
@@ -113,7 +109,7 @@ public final class DmnFile {
     }
     String failure = result.left().toOption().get().message();
     // The library says neither in which decision nor in which column.
-    boolean isExplained = false;
+    boolean isExplained = MissingParts.check(model, problems);
     for (DecisionTable table : model.getModelElementsByType(DecisionTable.class))
       isExplained |= TableColumns.check(table, problems);
     if (!isExplained) problems.add(model.getDefinitions(), withoutClassNames(failure));
@@ -143,7 +139,8 @@ public final class DmnFile {
 
   /// The library names elements by their Java objects, which differ from one replica to the next.
   private static String withoutClassNames(String failure) {
-    return failure.replaceAll("[\\w.]+\\.(\\w+?)(Impl)?@[0-9a-f]+", "$1");
+    // The message can quote a long word, in which a match must not start again at each character.
+    return failure.replaceAll("(?<![\\w.])(?:\\w++\\.)++(\\w+?)(Impl)?@[0-9a-f]+", "$1");
   }
 
   private static List<DecisionModel.Decision> decisions(Definitions definitions) {

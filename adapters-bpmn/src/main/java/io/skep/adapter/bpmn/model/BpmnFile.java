@@ -32,8 +32,7 @@ public final class BpmnFile {
       return readInEitherOrder(content);
     } catch (ClassCastException | ModelException e) {
       // The library resolves references with casts.
-      return new Unreadable(
-          "Expected references to lead to elements of the right kind: " + e.getMessage());
+      return new Unreadable(WrongReferences.explain(e, content));
     } catch (StackOverflowError e) {
       return new Unreadable("Expected elements to be nested less deeply");
     }

@@ -82,7 +82,12 @@ final class DesignChecks {
     // Who may see a form is not the engine's concern, and processes that have such forms run.
     if (result.getMessage().contains("'publicAccess'")) return;
     if (result.getType() == ValidationResultType.ERROR)
-      problems.add(result.getElement(), result.getMessage());
+      problems.add(result.getElement(), withoutNulls(result.getMessage()));
+  }
+
+  /// The library prints a missing or empty attribute as `null`.
+  private static String withoutNulls(String message) {
+    return message.replaceAll("'null'|(?<=outputElement:|outputCollection:)null\\b", "''");
   }
 
   private boolean isWithinRefused(DomElement element) {

@@ -1,5 +1,6 @@
 package io.skep.adapter.bpmn.model;
 
+import io.skep.adapter.bpmn.model.xml.LongTexts;
 import io.skep.adapter.bpmn.model.xml.SourceLines;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -21,7 +22,11 @@ public final class Problems {
   private boolean isBroken;
 
   public void add(ModelElementInstance element, String text) {
-    addAt(new Place("Element", element.getDomElement()), text);
+    add(element.getDomElement(), text);
+  }
+
+  public void add(DomElement element, String text) {
+    addAt(new Place("Element", element), text);
   }
 
   void add(Element element, String text) {
@@ -41,7 +46,7 @@ public final class Problems {
   }
 
   private void addAt(Place place, String text) {
-    byPlace.computeIfAbsent(place, _ -> new LinkedHashSet<>()).add(text);
+    byPlace.computeIfAbsent(place, _ -> new LinkedHashSet<>()).add(LongTexts.shorten(text));
   }
 
   public boolean isEmpty() {
@@ -89,7 +94,7 @@ public final class Problems {
   /// Its id; without one the way to it from the nearest element that has one.
   private static String name(DomElement element) {
     var id = element.getAttribute("id");
-    if (id != null && !id.isEmpty()) return id;
+    if (id != null && !id.isEmpty()) return LongTexts.shorten(id);
     var parent = element.getParentElement();
     return parent == null ? element.getLocalName() : name(parent) + " > " + element.getLocalName();
   }

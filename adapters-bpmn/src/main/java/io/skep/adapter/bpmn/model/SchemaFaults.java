@@ -2,6 +2,7 @@ package io.skep.adapter.bpmn.model;
 
 import io.camunda.zeebe.model.bpmn.BpmnModelInstance;
 import io.skep.adapter.bpmn.model.xml.BpmnXml;
+import io.skep.adapter.bpmn.model.xml.LongTexts;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -44,7 +45,10 @@ final class SchemaFaults {
   private void add(SAXParseException fault) {
     var missing = NO_SUCH_ID.matcher(fault.getMessage());
     if (missing.matches()) missingIds.add(missing.group(1));
-    else texts.add("Error: Line=%d: %s".formatted(fault.getLineNumber(), fault.getMessage()));
+    else
+      texts.add(
+          "Error: Line=%d: %s"
+              .formatted(fault.getLineNumber(), LongTexts.shorten(fault.getMessage())));
   }
 
   /// What could be read of the file.

@@ -61,7 +61,7 @@ record ThrowEventReader(Expressions expressions, EventReader events, Problems pr
     problems.add(
         from.node(),
         "Expected a link catch event with the name '%s' in the same process or sub-process, but there is none"
-            .formatted(link.getName()));
+            .formatted(link.getName() == null ? "" : link.getName()));
     return from.index();
   }
 }

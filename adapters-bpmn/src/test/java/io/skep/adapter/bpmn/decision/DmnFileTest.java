@@ -106,7 +106,7 @@ class DmnFileTest {
 
     // when / then
     assertTrue(refusal(unknown).contains("nowhere"), refusal(unknown));
-    assertTrue(refusal(service).startsWith("Expected references to lead to"), refusal(service));
+    assertTrue(refusal(service).contains("a decision of this file, but it is '#s'"));
   }
 
   @Test

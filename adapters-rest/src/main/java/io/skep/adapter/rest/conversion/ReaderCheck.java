@@ -12,7 +12,7 @@ public record ReaderCheck(ProcessReader reader) implements DeploymentCheck {
   @Override
   public Optional<String> refusalOf(Resource resource) {
     return switch (reader.read(resource.name(), resource.content())) {
-      case ProcessReader.Unreadable(String problems) -> Optional.of(problems);
+      case ProcessReader.Unreadable(String problems, _) -> Optional.of(problems);
       case ProcessReader.Readable model ->
           model.objections().stream().map(ProcessReader.Objection::text).reduce(String::concat);
       case ProcessReader.Decisions _, ProcessReader.Document _ -> Optional.empty();

@@ -152,7 +152,7 @@ final class TestModels {
 
   private static @Nullable String problemOf(ProcessReader.Reading reading) {
     return switch (reading) {
-      case ProcessReader.Unreadable(String problems) -> problems;
+      case ProcessReader.Unreadable(String problems, _) -> problems;
       case ProcessReader.Readable model ->
           model.objections().isEmpty() ? null : model.objections().getFirst().text();
       case ProcessReader.Decisions _, ProcessReader.Document _ -> null;

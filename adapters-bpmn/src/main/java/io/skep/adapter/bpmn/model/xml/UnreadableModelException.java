@@ -3,6 +3,7 @@ package io.skep.adapter.bpmn.model.xml;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.skep.domain.encoding.SavedText;
+import io.skep.domain.expression.ProcessReader.Unreadable;
 import java.util.regex.Pattern;
 
 /// A file that is no model, or none that can be run. The message says what is wrong and where.
@@ -13,8 +14,21 @@ public final class UnreadableModelException extends Exception {
   private static final Pattern WITHOUT_ELEMENTS =
       Pattern.compile("(?:\\s++|<\\?.*?\\?>|<!--.*?-->)*+", Pattern.DOTALL);
 
+  private final int sinceLogic;
+
   public UnreadableModelException(String message) {
+    this(message, 1);
+  }
+
+  /// @param sinceLogic as in [Unreadable]
+  public UnreadableModelException(String message, int sinceLogic) {
     super(message);
+    this.sinceLogic = sinceLogic;
+  }
+
+  /// The same as the result of reading a file.
+  public Unreadable reading() {
+    return new Unreadable(getMessage(), sinceLogic);
   }
 
   /// @param e what the XML parser threw: its innermost cause knows the line
@@ -28,6 +42,7 @@ public final class UnreadableModelException extends Exception {
     var cause = e;
     while (cause.getCause() != null && cause.getCause().getMessage() != null)
       cause = cause.getCause();
-    return new UnreadableModelException(cause.getMessage().replace("URI=null ", ""));
+    return new UnreadableModelException(
+        LongTexts.shorten(cause.getMessage().replace("URI=null ", "")));
   }
 }

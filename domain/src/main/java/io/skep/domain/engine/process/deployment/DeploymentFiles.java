@@ -74,7 +74,11 @@ final class DeploymentFiles {
       return;
     }
     switch (turn.reader().read(file.name(), file.content())) {
-      case Unreadable(String text) -> refuse(file, text);
+      case Unreadable(String text, int sinceLogic) -> {
+        // Unlike a rejection, a fault takes no position, so a replay has to meet it again.
+        if (turn.logicVersion() < sinceLogic) throw new IllegalArgumentException(text);
+        refuse(file, text);
+      }
       case Readable(var models, var objections, int sinceLogic) -> {
         for (Objection objection : objections)
           if (turn.logicVersion() >= objection.sinceLogic()) refuse(file, objection.text());
