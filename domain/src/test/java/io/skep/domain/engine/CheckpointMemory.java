@@ -66,7 +66,7 @@ public final class CheckpointMemory implements Archive {
     given.clear();
   }
 
-  void begin(Engine engine) {
+  public void begin(Engine engine) {
     if (isEmpty()) engine.use(this);
     begin(new OfEngine(engine.checkpoint()));
   }
