@@ -14,7 +14,7 @@ import io.skep.adapter.history.store.DrainingDefinitions;
 import io.skep.adapter.history.store.ElementDictionary;
 import io.skep.adapter.history.store.EventProperties;
 import io.skep.adapter.history.store.FileSpace;
-import io.skep.adapter.history.store.InheritedSize;
+import io.skep.adapter.history.store.InheritedHistory;
 import io.skep.adapter.history.store.Retention;
 import io.skep.adapter.history.store.Row;
 import io.skep.adapter.history.store.RunningItems;
@@ -164,7 +164,7 @@ final class IndexWriter implements AutoCloseable {
     writer = new BatchWriter(connection);
     retention = new Retention(connection, settings.postgres() != null, closed);
     inTransaction(retention::removeMarked);
-    InheritedSize.store(closed);
+    InheritedHistory.store(closed);
     sums = new ItemSums(connection);
     space = new FileSpace(connection);
     space.upgrade(database);

@@ -8,9 +8,10 @@ import io.skep.adapter.history.store.Database;
 import io.skep.adapter.history.store.ExpiredRows;
 import io.skep.adapter.history.store.ExpiredRows.AuditEntries;
 import io.skep.adapter.history.store.ExpiredRows.Found;
-import io.skep.adapter.history.store.InheritedSize;
+import io.skep.adapter.history.store.InheritedHistory;
 import io.skep.adapter.history.store.Removal;
 import io.skep.adapter.history.store.Removals;
+import io.skep.adapter.history.store.pack.Packer;
 import io.skep.adapter.history.store.segment.SegmentPlanner;
 import io.skep.adapter.history.store.segment.Segments;
 import io.skep.domain.engine.admin.history.Expiry;
@@ -27,6 +28,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -69,6 +71,9 @@ final class LocalRetention implements HistoryRetention, RetentionShortfalls {
   /// expired segment takes disk space beyond the limit.
   private static final int LEAST_SEGMENTS = 4;
 
+  /// More than the empty tables and indexes that an upgrade adds to a history.
+  private static final long UPGRADE_BYTES = 1 << 20;
+
   /// The pause after planning a segment, as a multiple of the time that planning took.
   private static final int PAUSE_PER_PLAN = 30;
 
@@ -96,6 +101,9 @@ final class LocalRetention implements HistoryRetention, RetentionShortfalls {
 
   /// By partition, the [System#nanoTime] before which no segment is planned.
   private final Map<Integer, Long> planAtNanos = new ConcurrentHashMap<>();
+
+  /// The partitions for which the log says that inherited data exceeds their share of the disk.
+  private final Set<Integer> warnedOfInherited = ConcurrentHashMap.newKeySet();
 
   /// How many ended instances are beyond a limit, 0 or less if none are.
   ///
@@ -186,12 +194,13 @@ final class LocalRetention implements HistoryRetention, RetentionShortfalls {
     int limit = isMoved ? MOVED_AT_ONCE : DROPPED_AT_ONCE;
     int instanceLimit = !isMoved && rows.areRowsAtMost(limit) ? PACKED_AT_ONCE : limit;
     long beforeMs = nowMs - settings.keepFor().toMillis();
-    Overflow overflow = byDisk(partitionId, files, !isMoved, limit);
+    boolean isPacking = isPacking(files);
+    Overflow overflow = isPacking ? Overflow.NONE : byDisk(partitionId, files, !isMoved, limit);
     Surplus surplus =
         overflow
             .surplus
             .orLarger(byCount(partitionId, rows, written, !isMoved))
-            .orLarger(bySize(rows, !isMoved));
+            .orLarger(isPacking ? Surplus.NONE : bySize(files, !isMoved));
     int mostInstances = Math.clamp(rows.instancesIn(BYTES_AT_ONCE), LEAST_AT_ONCE, instanceLimit);
     Found instances =
         rows.instances(
@@ -238,6 +247,13 @@ final class LocalRetention implements HistoryRetention, RetentionShortfalls {
     return postgres.move(partitionId, leaving, removals, reading(partitionId)).thenApply(_ -> due);
   }
 
+  /// Whether the writer is packing a segment of rows. Size limits wait for the packed size.
+  private static boolean isPacking(Segments files) throws SQLException {
+    return Packer.closedAtMs(files.live()) != 0
+        && files.catalog().written().stream()
+            .anyMatch(segment -> !segment.isClosed() || segment.isUnconverted());
+  }
+
   /// Planning scans an index of the ended instances, so it runs less often than the checks.
   private long segmentCut(int partitionId, Connection connection) throws SQLException, IOException {
     long startNanos = System.nanoTime();
@@ -262,29 +278,55 @@ final class LocalRetention implements HistoryRetention, RetentionShortfalls {
 
   /// Computes two cutoff times that would each free enough space: one for instances, and one for
   /// standalone decisions and messages. The earlier applies to both, so the oldest data goes first.
+  ///
+  /// While the disk is above its reserve, inherited data is removed only as its release would have.
   private Overflow byDisk(int partitionId, Segments files, boolean withRoots, int limit)
       throws SQLException, IOException {
-    if (!settings.keepSize().followsDisk()) return Overflow.NONE;
+    SizeLimit size = settings.keepSize();
+    if (!size.followsDisk()) return Overflow.NONE;
     var rows = new ExpiredRows(files);
     HistoryDisk disk = disk(partitionId);
-    long share = settings.keepSize().shareOf(disk, InheritedSize.bytes(files));
+    InheritedHistory inherited = InheritedHistory.of(files);
+    long share = size.shareOf(disk, inherited.bytes());
+    if (rows.usedBytes() <= share) return Overflow.NONE;
+    boolean keepsInherited = size.isAboveReserve(disk) && inherited.remainsIn(rows, withRoots);
+    if (keepsInherited) {
+      warnOfInherited(partitionId, files, share);
+      share = Math.max(share, SizeLimit.withGrowth(inherited.bytes()));
+    }
     long excess = rows.usedBytes() - share;
     if (excess <= 0) return Overflow.NONE;
     long atOnce = Math.clamp(disk.freeBytes() / FREE_PER_DROPPED / disk.files(), 1, BYTES_AT_ONCE);
     int most = Math.clamp(rows.instancesIn(atOnce), 1, limit);
     long surplus = rows.instancesIn(excess);
+    String cause =
+        "its history has reached the size limit of %d MB, its share of the disk, which also limits decision instances and messages. Enlarge the disk, or set a larger skep.broker.history.keepSize if all its brokers have the disk space"
+            .formatted(share >> 20);
+    boolean isUrgent = excess > share / URGENT_PART;
+    if (keepsInherited && inherited.isBeforeDiskShare()) {
+      long unspared = Math.min(surplus, rows.surplus(size.sparedInstances(), withRoots));
+      return unspared <= 0
+          ? Overflow.NONE
+          : new Overflow(
+              new Surplus(unspared, cause), Long.MIN_VALUE, Long.MIN_VALUE, most, isUrgent);
+    }
     var instances = rows.instances(0, surplus, withRoots, most).rows();
     var alone = rows.aloneIn((int) Math.min(excess, atOnce), limit).rows();
     long instancesMs = instances.isEmpty() ? Long.MAX_VALUE : instances.getLast().endMs();
     long aloneMs = alone.isEmpty() ? Long.MAX_VALUE : alone.getLast().endMs();
     if (instances.isEmpty() && alone.isEmpty()) return Overflow.NONE;
-    String cause =
-        "its history has reached the size limit of %d MB, its share of the disk, which also limits decision instances and messages. Enlarge the disk, or set a larger skep.broker.history.keepSize if all its brokers have the disk space"
-            .formatted(share >> 20);
-    boolean isUrgent = excess > share / URGENT_PART;
     return aloneMs < instancesMs
         ? new Overflow(new Surplus(0, cause), aloneMs, aloneMs + 1, most, isUrgent)
         : new Overflow(new Surplus(surplus, cause), Long.MIN_VALUE, instancesMs, most, isUrgent);
+  }
+
+  /// Warns once, but not before the packed size is known.
+  private void warnOfInherited(int partitionId, Segments files, long share) throws SQLException {
+    if (Packer.closedAtMs(files.live()) == 0 || !warnedOfInherited.add(partitionId)) return;
+    LOG.warn(
+        "The history of partition {} exceeds its share of the disk, {} MB, because it has data from before an upgrade. It shrinks to its share when that data is gone or the disk is full. To keep more, enlarge the disk or set skep.broker.history.keepSize",
+        partitionId,
+        share >> 20);
   }
 
   private Surplus byCount(int partitionId, ExpiredRows rows, long written, boolean withRoots)
@@ -301,12 +343,15 @@ final class LocalRetention implements HistoryRetention, RetentionShortfalls {
   }
 
   /// Estimates the surplus from the average size of an instance. The next check corrects it.
-  private Surplus bySize(ExpiredRows rows, boolean withRoots) throws SQLException, IOException {
+  private Surplus bySize(Segments files, boolean withRoots) throws SQLException {
+    var rows = new ExpiredRows(files);
     SizeLimit limit = settings.keepSize();
     if (limit.equals(SizeLimit.NONE) || rows.surplus(limit.sparedInstances(), false) <= 0)
       return Surplus.NONE;
     long maxBytes = limit.maxBytes();
     long excess = rows.usedBytes() - maxBytes;
+    if (excess > 0 && InheritedHistory.of(files).remainsIn(rows, withRoots))
+      excess -= UPGRADE_BYTES;
     if (excess <= 0) return Surplus.NONE;
     return new Surplus(
         Math.min(rows.instancesIn(excess), rows.surplus(limit.sparedInstances(), withRoots)),

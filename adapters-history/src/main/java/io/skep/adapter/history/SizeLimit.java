@@ -30,6 +30,10 @@ public record SizeLimit(
   /// Such a history may also grow by its size divided by this number: an upgrade may add indexes.
   private static final int INHERITED_GROWTH = 10;
 
+  /// After rejecting commands, a broker waits for the reserve plus the reserve divided by this
+  /// number.
+  private static final int RESERVE_MARGIN = 20;
+
   /// A configured size in bytes.
   public static SizeLimit of(long maxBytes) {
     return new SizeLimit(maxBytes, 0, false, 0);
@@ -45,14 +49,23 @@ public record SizeLimit(
   /// A partition's share of a disk in bytes, if [#followsDisk]. It is [Long#MAX_VALUE] if other
   /// data has filled the disk so far that commands would be rejected even without any history.
   ///
-  /// @param inheritedBytes see [io.skep.adapter.history.store.InheritedSize]
+  /// @param inheritedBytes see [io.skep.adapter.history.store.InheritedHistory]
   long shareOf(HistoryDisk disk, long inheritedBytes) {
     long room = disk.availableBytes() - reservedBytes;
     if (room <= 0) return Long.MAX_VALUE;
     long forAll = room / INHERITED_SHARE;
     long most = Math.max(forAll / disk.files(), forAll - disk.otherBytes());
-    return Math.clamp(
-        inheritedBytes + inheritedBytes / INHERITED_GROWTH, room / DISK_SHARE / disk.files(), most);
+    return Math.clamp(withGrowth(inheritedBytes), room / DISK_SHARE / disk.files(), most);
+  }
+
+  /// The bytes to which a history of an earlier release may grow.
+  static long withGrowth(long inheritedBytes) {
+    return inheritedBytes + inheritedBytes / INHERITED_GROWTH;
+  }
+
+  /// Whether a broker with this disk accepts commands, even if it has just rejected some.
+  boolean isAboveReserve(HistoryDisk disk) {
+    return disk.freeBytes() >= reservedBytes + reservedBytes / RESERVE_MARGIN;
   }
 
   /// The size that a new history reaches on a disk, if [#followsDisk].

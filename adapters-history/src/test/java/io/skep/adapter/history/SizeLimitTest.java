@@ -4,13 +4,20 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.adapter.history.TurnQueue.Turn;
 import io.skep.adapter.history.sql.Statements;
+import io.skep.adapter.history.store.Database;
+import io.skep.adapter.history.store.ExpiredRows;
 import io.skep.domain.engine.EngineFixture;
 import io.skep.domain.engine.FakeDecisions;
 import io.skep.domain.engine.ModelBuilder;
+import io.skep.domain.engine.ModelRules;
 import io.skep.domain.engine.process.decision.DecisionCommand.EvaluateDecision;
+import io.skep.domain.engine.process.deployment.DeploymentCommand.RaiseUpgradeOrigin;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.view.Entity;
+import io.skep.harness.Await;
+import io.skep.port.out.SystemTime;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -21,6 +28,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Retention by size, and the report of limits that cut `keepFor` short.
 @Tag("slow")
@@ -32,12 +41,14 @@ class SizeLimitTest {
   @TempDir private Path directory;
   private final List<Object> keys = new ArrayList<>();
 
+  private static HistorySettings settings(Path directory, long keepInstances, SizeLimit size) {
+    var audit = new HistorySettings.AuditLimits(KEEP_FOR, 1_000);
+    return new HistorySettings(true, directory, KEEP_FOR, keepInstances, size, null, audit);
+  }
+
   /// Has about 6 MB of ended instances, and then one that runs.
   private HistoryFixture filled(long keepInstances, SizeLimit size) {
-    var audit = new HistorySettings.AuditLimits(KEEP_FOR, 1_000);
-    var fixture =
-        new HistoryFixture(
-            new HistorySettings(true, directory, KEEP_FOR, keepInstances, size, null, audit));
+    var fixture = new HistoryFixture(settings(directory, keepInstances, size));
     fixture.engine.deploy(ModelBuilder.process("order").start("start").task("pay").end("end"));
     for (int i = 0; i < ENDED; i++) {
       keys.add(fixture.engine.create("order", "{\"text\":\"%s\"}".formatted("x".repeat(500_000))));
@@ -100,25 +111,162 @@ class SizeLimitTest {
     }
   }
 
-  @Test
-  void shouldLetTheHistoryOfAnEarlierReleaseTakeHalfOfTheDisk() throws Exception {
+  /// Like [#leave], on a disk that is above its reserve and has two other large histories.
+  private static void share(HistoryFixture fixture, long megabytes) {
+    long bytes = megabytes << 20;
+    fixture.gauge = (_, _) -> new HistoryDisk(GB + 3 * bytes, 3, 2 * GB, 2 * bytes);
+  }
+
+  /// Restarts the history with the rows of `progress` that an earlier release leaves.
+  private static void upgradeFrom(String release, HistoryFixture fixture) throws Exception {
+    fixture.all(Entity.PROCESS_INSTANCE);
+    try (Connection file = fixture.history().database(1).openForInspecting()) {
+      Statements.execute(file, "DELETE FROM progress WHERE id IN (11, 12)");
+      if (release.equals("0.4")) Statements.execute(file, "DELETE FROM progress WHERE id = 8");
+    }
+    fixture.restart();
+    fixture.engine.pass(Duration.ofSeconds(1));
+    fixture.engine.publish("news", "upgraded", "{}");
+    fixture.all(Entity.PROCESS_INSTANCE);
+  }
+
+  /// Ends instances of 0.5 MB each.
+  private void add(HistoryFixture fixture, int instances) {
+    fixture.engine.deploy(ModelBuilder.process("letter").start("start").end("end"));
+    for (int i = 0; i < instances; i++) {
+      fixture.engine.pass(Duration.ofSeconds(1));
+      keys.add(fixture.engine.create("letter", "{\"text\":\"%s\"}".formatted("x".repeat(500_000))));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"0.4", "0.5"})
+  void shouldKeepAnInheritedHistoryUntilTheDiskReachesItsReserve(String release) throws Exception {
     try (var fixture = filled(Long.MAX_VALUE, SizeLimit.ofDisk(GB))) {
       // given
-      fixture.all(Entity.PROCESS_INSTANCE);
-      try (Connection file = fixture.history().database(1).openForInspecting()) {
-        Statements.execute(file, "DELETE FROM progress WHERE id = 8");
-      }
-      fixture.restart();
-      keys.add(fixture.engine.create("order"));
+      upgradeFrom(release, fixture);
+
+      // when the history takes most of its part of the disk, then
+      share(fixture, 8);
+      assertEquals(keys, kept(fixture));
+
+      // when the broker would not accept commands again, then half of the space is freed
+      fixture.gauge = (_, _) -> new HistoryDisk(GB + (8 << 20), 1, GB + GB / 21, 0);
+      int kept = kept(fixture).size();
+      assertTrue(kept > 3 && kept < 10, kept + " instances");
+    }
+  }
+
+  @Test
+  void shouldDisplaceDataOfRelease04OnlyBeyondTheSparedInstances() throws Exception {
+    try (var fixture = filled(Long.MAX_VALUE, new SizeLimit(GB, ENDED + 6, true, GB))) {
+      // given
+      fixture.engine.publish("news", "old", "{}", Duration.ZERO);
+      upgradeFrom("0.4", fixture);
+      share(fixture, 8);
 
       // when, then
-      leave(fixture, 20);
+      add(fixture, 6);
       assertEquals(keys, kept(fixture));
 
       // when, then
-      leave(fixture, 8);
+      add(fixture, 2);
+      assertEquals(keys.subList(2, keys.size()), kept(fixture));
+      assertEquals(2, fixture.all(Entity.MESSAGE).size());
+    }
+  }
+
+  @Test
+  void shouldDisplaceDataOfRelease05BeyondItsSizeAtTheUpgrade() throws Exception {
+    try (var fixture = filled(Long.MAX_VALUE, SizeLimit.ofDisk(GB))) {
+      // given
+      upgradeFrom("0.5", fixture);
+      share(fixture, 8);
+
+      // when
+      add(fixture, 6);
+
+      // then
+      List<Object> kept = kept(fixture);
+      assertTrue(kept.size() > ENDED && kept.size() < ENDED + 4, kept.size() + " instances");
+      assertEquals(keys.subList(keys.size() - kept.size(), keys.size()), kept);
+    }
+  }
+
+  @Test
+  void shouldApplyTheShareOnceTheInheritedDataHasExpired() throws Exception {
+    try (var fixture = filled(Long.MAX_VALUE, SizeLimit.ofDisk(GB))) {
+      // given
+      upgradeFrom("0.4", fixture);
+      share(fixture, 8);
+      fixture.engine.pass(KEEP_FOR.minusHours(1));
+      add(fixture, ENDED);
+      assertEquals(keys, kept(fixture));
+
+      // when
+      fixture.engine.pass(Duration.ofHours(2));
+
+      // then
       int kept = kept(fixture).size();
       assertTrue(kept > 3 && kept < 10, kept + " instances");
+    }
+  }
+
+  @Test
+  void shouldNotCountTheTablesThatAnUpgradeAddsTowardAConfiguredSize() throws Exception {
+    try (var fixture = filled(Long.MAX_VALUE, SizeLimit.NONE)) {
+      // given a history that was at its limit without 20 new tables and indexes
+      upgradeFrom("0.4", fixture);
+      long bytes;
+      try (Connection file = fixture.history().database(1).openAlone()) {
+        bytes =
+            new ExpiredRows(file).usedBytes() - 20 * Statements.number(file, "PRAGMA page_size");
+      }
+
+      // when
+      fixture.restart(settings(directory, Long.MAX_VALUE, SizeLimit.of(bytes)));
+      fixture.engine.publish("news", "restarted", "{}");
+
+      // then
+      assertEquals(keys, kept(fixture));
+      add(fixture, 4);
+      assertFalse(kept(fixture).contains(keys.getFirst()));
+    }
+  }
+
+  @Test
+  void shouldPackWithoutANewInstanceBeforeASizeLimitApplies() throws Exception {
+    HistorySettings tiny = settings(directory.resolve("upgraded"), Long.MAX_VALUE, SizeLimit.of(1));
+    var history = new LocalHistory(tiny, new SystemTime(), DescribedFiles.READER);
+    Database database = history.database(1);
+    try (var fixture = new SegmentedFixture(directory, KEEP_FOR, Long.MAX_VALUE, false);
+        var writer =
+            new IndexWriter(1, database, database.openForWriting(), tiny, DescribedFiles.READER)) {
+      // given a segment of rows
+      for (int i = 0; i < 3; i++) fixture.complete("x".repeat(5_000));
+      fixture.closeSegment();
+      for (Turn turn : fixture.log) writer.take(turn);
+      writer.write(false);
+      Await.within(Duration.ofMinutes(2)).every(5).until("the segment", () -> !writer.tidy());
+      var retention = new LocalRetention(tiny, history);
+
+      // when the leader records the upgrade
+      fixture.upgrade();
+      fixture.engine.process(new RaiseUpgradeOrigin(ModelRules.RELEASE_0_4));
+      writer.take(fixture.log.getLast());
+      writer.write(false);
+
+      // then
+      assertTrue(writer.isConverting());
+      assertTrue(SegmentedFixture.await(retention.due(1, 0, 0)).expiry().isEmpty());
+      Await.within(Duration.ofMinutes(2))
+          .every(5)
+          .until("the blocks", () -> !writer.tidy() && !writer.isConverting());
+      assertEquals(3, SegmentedFixture.number(database, "SELECT sum(instances) FROM block"));
+      assertFalse(SegmentedFixture.await(retention.due(1, 0, 0)).expiry().isEmpty());
+    } finally {
+      database.segments().reset();
+      history.stop();
     }
   }
 
