@@ -14,7 +14,7 @@ public final class JsonMembers {
 
   /// The numbers that are put in order, in the syntax of both Java and PostgreSQL. Databases cannot
   /// calculate with all that JSON can write.
-  public static final String NUMBER = "^-?[0-9]{1,100}([.][0-9]{1,100})?([eE][-+]?[0-9]{1,2})?$";
+  public static final String NUMBER = "^-?[0-9]{1,100}([.][0-9]{1,100})?([eE][-+]?[0-9]{1,3})?$";
 
   private static final Pattern IS_NUMBER = Pattern.compile(NUMBER);
 

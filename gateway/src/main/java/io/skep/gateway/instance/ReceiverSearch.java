@@ -19,6 +19,7 @@ import io.skep.domain.access.ResourceType;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.problem.ProblemCode;
+import io.skep.domain.search.NumberTexts;
 import io.skep.domain.search.Page;
 import io.skep.domain.search.Search;
 import io.skep.domain.view.Entity;
@@ -117,7 +118,7 @@ final class ReceiverSearch {
               scopeKey,
               Condition.all(
                   VariableFields.NAME.equalTo(values.name(i)),
-                  VariableFields.VALUE.equalTo(new String(values.value(i), UTF_8)))));
+                  VariableFields.VALUE.in(NumberTexts.of(new String(values.value(i), UTF_8))))));
   }
 
   /// Waits while more receivers are wanted and may come, and returns the plan.

@@ -2,10 +2,12 @@ package io.skep.gateway.privacy;
 
 import io.skep.domain.engine.admin.erasure.SearchedValues;
 import io.skep.domain.search.JsonMembers;
+import io.skep.domain.search.NumberTexts;
 import io.skep.domain.view.ProcessInstanceFields;
 import io.skep.domain.view.VariableFields;
 import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Operator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -58,7 +60,10 @@ final class FilterValues {
           .map(text -> text.indexOf('*') < 0 && text.indexOf('?') < 0 ? text : UNSEARCHABLE);
     if (!isEquality(compare)) return Stream.empty();
     if (!isJson) return texts;
-    return texts
+    // A filter has all texts of a number, the given one first. Spellings adds the others again.
+    var byValue = new LinkedHashMap<String, String>();
+    texts.forEachOrdered(json -> byValue.putIfAbsent(NumberTexts.normalized(json), json));
+    return byValue.values().stream()
         .filter(json -> JsonMembers.isText(json) || JsonMembers.isNumber(json))
         .map(json -> JsonMembers.isText(json) ? JsonMembers.content(json) : json);
   }

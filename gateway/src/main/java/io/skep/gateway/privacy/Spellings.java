@@ -3,11 +3,13 @@ package io.skep.gateway.privacy;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.skep.domain.engine.admin.erasure.SearchedValues;
+import io.skep.domain.search.NumberTexts;
 import java.text.Normalizer;
 import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /// Expands the values of an erasure to the forms in which applications commonly store them.
 final class Spellings {
@@ -16,6 +18,10 @@ final class Spellings {
 
   /// JSON in a document, in a variable's string, and in such a string as the input of a decision.
   private static final List<String> BACKSLASHES = List.of("\\", "\\".repeat(2), "\\".repeat(4));
+
+  /// Excludes texts such as `0042` and `4711e3`, which are more likely identifiers than numbers.
+  private static final Pattern NUMBER =
+      Pattern.compile("-?(0|[1-9][0-9]*)([.][0-9]+([eE][-+]?[0-9]+)?)?");
 
   private Spellings() {}
 
@@ -26,6 +32,7 @@ final class Spellings {
   }
 
   /// The text itself, with composed and decomposed accents, with JSON escapes, and percent-encoded.
+  /// For a number, also the texts of equal numbers in variables, unless they are too short.
   private static Set<String> of(String text) {
     String composed = Normalizer.normalize(text, Normalizer.Form.NFC);
     var all =
@@ -36,6 +43,9 @@ final class Spellings {
     String inUrl = percentEncoded(composed);
     all.add(inUrl);
     all.add(inUrl.replace("%20", "+"));
+    if (NUMBER.matcher(text).matches())
+      for (String equal : NumberTexts.of(text))
+        if (SearchedValues.problemOf(equal) == null) all.add(equal);
     return all;
   }
 

@@ -10,6 +10,7 @@ import static io.skep.domain.view.VariableFields.SCOPE_KEY;
 import static io.skep.domain.view.VariableFields.VALUE;
 import static java.util.Objects.requireNonNull;
 
+import io.skep.domain.search.NumberTexts;
 import io.skep.domain.search.Tally;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.field.Condition;
@@ -20,6 +21,7 @@ import io.skep.port.in.query.TimeStatistics.GroupKind;
 import io.skep.port.in.query.TimeStatistics.Selection;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +31,13 @@ record VariableGroups(Selection selection, String name) {
 
   /// The instances of one group.
   record Part(GroupKind kind, @Nullable String value, Selection selection) {}
+
+  /// How often a value occurs, with one of its texts.
+  private record Counted(String text, long count) {
+    Counted plus(Counted other) {
+      return new Counted(text, count + other.count);
+    }
+  }
 
   /// Counts the values of the instances that ran during the period.
   Tally values() {
@@ -52,15 +61,23 @@ record VariableGroups(Selection selection, String name) {
   ///
   /// @param values the result of [#values]
   List<Part> parts(List<Tally.Group> values) {
-    List<String> frequent =
-        values.stream()
-            .sorted(Comparator.comparingLong(Tally.Group::count).reversed())
+    var byValue = new LinkedHashMap<String, Counted>();
+    for (Tally.Group group : values) {
+      String text = requireNonNull(VALUE.typed(group.values().getFirst()));
+      byValue.merge(NumberTexts.normalized(text), new Counted(text, group.count()), Counted::plus);
+    }
+    List<Counted> first =
+        byValue.values().stream()
+            .sorted(Comparator.comparingLong(Counted::count).reversed())
             .limit(TimeStatistics.MAX_GROUP_VALUES)
-            .map(group -> requireNonNull(VALUE.typed(group.values().getFirst())))
             .toList();
     var parts = new ArrayList<Part>();
-    for (String value : frequent)
-      parts.add(part(GroupKind.VALUE, value, hasVariable(VALUE.equalTo(value))));
+    var frequent = new ArrayList<String>();
+    for (Counted value : first) {
+      List<String> texts = NumberTexts.of(value.text);
+      frequent.addAll(texts);
+      parts.add(part(GroupKind.VALUE, value.text, hasVariable(VALUE.in(texts))));
+    }
     Condition.Related exists = hasVariable(Condition.ALWAYS);
     Condition isRare = new Condition.Unrelated(hasVariable(VALUE.in(frequent)));
     parts.add(part(GroupKind.OTHER, null, Condition.all(exists, isRare)));

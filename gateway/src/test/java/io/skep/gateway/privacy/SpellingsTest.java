@@ -22,6 +22,14 @@ class SpellingsTest {
           Andr            | Andr\\u00e9                   | PART
           Andr            | Andr%C3%A9                    | PART
           1042            | -1042                         | PART
+          1042            | {"n":1042.0}                  | WORD
+          1042            | 1042.05                       | PART
+          12345678        | [1.2345678E7]                 | WORD
+          1.2345678E7     | 12345678                      | WORD
+          1042.50         | 1042.5                        | WORD
+          42.0            | 42                            | NONE
+          4711e3          | 4711000                       | NONE
+          01042           | 1042                          | NONE
           Jörg Weiß       | {"n":"J\\u00f6rg Wei\\u00df"} | WORD
           Jörg Weiß       | J\\\\u00F6rg Wei\\\\u00DF     | WORD
           Jörg Weiß       | ?n=J%C3%B6rg+Wei%C3%9F&a=1    | WORD

@@ -148,8 +148,9 @@ final class PostgresDialect implements Dialect {
   }
 
   @Override
-  public String number(String json) {
-    return "CASE WHEN %1$s ~ '%2$s' THEN %1$s::numeric END".formatted(json, JsonMembers.NUMBER);
+  public void compareNumber(Sql sql, String json, String sign, String bound) {
+    sql.add("CASE WHEN %1$s ~ '%2$s' THEN %1$s::numeric END".formatted(json, JsonMembers.NUMBER));
+    sql.add(sign).add("CAST(").bind(bound).add(" AS NUMERIC)");
   }
 
   @Override

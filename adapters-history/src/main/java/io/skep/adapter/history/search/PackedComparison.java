@@ -24,7 +24,10 @@ import org.jspecify.annotations.Nullable;
 /// [ConditionCheck#compare].
 final class PackedComparison implements PackedCondition {
   /// A longer list of values would match nearly every filter by chance.
-  private static final int MOST_PROBES = 64;
+  private static final int MOST_KEY_PROBES = 64;
+
+  /// The filters of texts are more selective, and a number has several texts.
+  private static final int MOST_TEXT_PROBES = 150;
 
   private final Field field;
   private final PackedField source;
@@ -57,7 +60,8 @@ final class PackedComparison implements PackedCondition {
     members = new HashSet<>(with);
     sortedNumbers =
         with.stream().filter(Long.class::isInstance).mapToLong(Long.class::cast).sorted().toArray();
-    if (operator != Operator.IN || !source.isFiltered() || with.size() > MOST_PROBES) probes = null;
+    int mostProbes = field.type() == FieldType.KEY ? MOST_KEY_PROBES : MOST_TEXT_PROBES;
+    if (operator != Operator.IN || !source.isFiltered() || with.size() > mostProbes) probes = null;
     else if (field.type() == FieldType.KEY) probes = sortedNumbers;
     else probes = with.stream().mapToLong(text -> ValueFilter.hash((String) text)).toArray();
     literal = operator == Operator.LIKE ? literalOf((String) with.getFirst()) : "";

@@ -67,6 +67,7 @@ public final class Searcher {
     ErrorPatternFunction.addTo(connection);
     PatchFunction.addTo(connection);
     FoldFunction.addTo(connection);
+    NumberOrderFunction.addTo(connection);
     WildcardFunction.addTo(connection, () -> interruption.cancellation().isCancelled());
     ContainsFunction.addTo(connection, () -> interruption.cancellation().isCancelled());
   }

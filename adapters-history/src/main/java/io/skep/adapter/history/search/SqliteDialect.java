@@ -54,6 +54,9 @@ record SqliteDialect(
   /// Longer lists are bound as one JSON array, because SQLite limits the number of parameters.
   private static final int FEW = 50;
 
+  /// Far more than the relative error with which SQLite converts a text to a float.
+  private static final double FLOAT_ERROR = 1e-12;
+
   /// Chooses the dialect for a query whose number of hits is not known yet.
   static SqliteDialect of(Condition condition) {
     return new SqliteDialect(false, isOfRunning(condition), false, false);
@@ -198,9 +201,16 @@ record SqliteDialect(
     sql.bind("$.\"" + String.join("\".\"", path) + '"').add(" END");
   }
 
+  /// Floats decide unless a number is close to the bound, because they are much faster.
   @Override
-  public String number(String json) {
-    return "CASE WHEN %1$s GLOB '[-0-9]*' THEN CAST(%1$s AS NUMERIC) END".formatted(json);
+  public void compareNumber(Sql sql, String json, String sign, String bound) {
+    double near = Math.clamp(Double.parseDouble(bound), -Double.MAX_VALUE, Double.MAX_VALUE);
+    double margin = Math.abs(near) * FLOAT_ERROR + Double.MIN_NORMAL;
+    sql.add("CASE WHEN " + json + " NOT GLOB '[-0-9]*' THEN NULL");
+    sql.add(" WHEN CAST(" + json + " AS REAL) < ").bind(near - margin).add(" THEN -1");
+    sql.add(" WHEN CAST(" + json + " AS REAL) > ").bind(near + margin).add(" THEN 1");
+    sql.add(" ELSE " + NumberOrderFunction.NAME + "(" + json + ", ").bind(bound);
+    sql.add(") END" + sign + "0");
   }
 
   /// Tests a field of `place` on that small table, and then finds the items by their place index.

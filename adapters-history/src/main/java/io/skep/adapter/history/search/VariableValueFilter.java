@@ -10,8 +10,9 @@ import java.util.stream.Collectors;
 
 /// Recognizes filters on a variable's name and value, which [ValueIndex] answers fast.
 final class VariableValueFilter {
-  /// With more combinations of names and values, scanning all variables is just as fast.
-  private static final int FEW = 20;
+  /// With more combinations of names and values, scanning all variables is just as fast. A number
+  /// counts once for each of its [io.skep.domain.search.NumberTexts].
+  private static final int FEW = 50;
 
   private VariableValueFilter() {}
 

@@ -161,7 +161,7 @@ public record ConditionSql(Sql sql, Dialect dialect) {
           "substr(%1$s, 1, 1) = '\"' AND substr(%1$s, 2, abs(length(%1$s) - 2))".formatted(json));
       sql.add(sign).bind(dialect.parameter(JsonMembers.content(bound)));
     } else if (JsonMembers.isNumber(bound)) {
-      sql.add(dialect.number(json)).add(sign).add("CAST(").bind(bound).add(" AS NUMERIC)");
+      dialect.compareNumber(sql, json, sign, bound);
     } else {
       sql.add("FALSE");
     }

@@ -73,8 +73,11 @@ public interface Dialect {
   /// @param path as in [Condition.Member], with at least one name
   void member(Sql sql, String json, List<String> path);
 
-  /// The expression that converts a JSON text to a number, or to `NULL` if it is not a number.
-  String number(String json);
+  /// Adds the exact comparison of a JSON text with a number, which is `NULL` for other texts.
+  ///
+  /// @param sign see [ConditionSql#sign]
+  /// @param bound a [io.skep.domain.search.JsonMembers#NUMBER]
+  void compareNumber(Sql sql, String json, String sign, String bound);
 
   /// Whether related items are better tested with `EXISTS` than gathered with `IN`.
   boolean prefersExists();

@@ -8,6 +8,7 @@ import io.skep.domain.engine.Tenants;
 import io.skep.domain.json.Json;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.limit.Limit;
+import io.skep.domain.search.NumberTexts;
 import io.skep.domain.search.Order;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.VariableFields;
@@ -217,7 +218,7 @@ final class Filters {
         scope,
         Condition.all(
             VariableFields.NAME.equalTo(name),
-            VariableFields.VALUE.equalTo(new String(json, UTF_8))));
+            VariableFields.VALUE.in(NumberTexts.of(new String(json, UTF_8)))));
   }
 
   /// Adds a condition if a flag is true.

@@ -163,8 +163,9 @@ public final class ComparisonReader {
   }
 
   private Object bound(JsonNode value, String at) {
-    Object bound = values(value, at).getFirst();
-    if (isVariable && !JsonMembers.isNumber((String) bound) && !JsonMembers.isText((String) bound))
+    if (!isVariable) return ValueReader.read(field, value, at);
+    String bound = VariableTexts.bound(given(value, at));
+    if (!JsonMembers.isNumber(bound) && !JsonMembers.isText(bound))
       throw SearchProblems.property(at, "a number or a string", value);
     return bound;
   }
@@ -172,9 +173,12 @@ public final class ComparisonReader {
   /// What one given value may stand for.
   private List<Object> values(JsonNode value, String at) {
     if (!isVariable) return List.of(ValueReader.read(field, value, at));
+    return VariableTexts.of(given(value, at));
+  }
+
+  private static String given(JsonNode value, String at) {
     boolean isJson = value.isNumber() || value.isBoolean();
-    return VariableTexts.of(
-        isJson ? value.toString() : ValueReader.text(value, "the value as JSON text", at));
+    return isJson ? value.toString() : ValueReader.text(value, "the value as JSON text", at);
   }
 
   private Condition like(String pattern) {
