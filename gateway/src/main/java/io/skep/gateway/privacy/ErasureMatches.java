@@ -11,12 +11,15 @@ import io.skep.domain.access.Grants;
 import io.skep.domain.engine.admin.erasure.ErasureRecord;
 import io.skep.domain.engine.admin.erasure.ErasureRecord.Item;
 import io.skep.domain.engine.admin.erasure.SearchedValues;
+import io.skep.domain.search.Hits;
+import io.skep.domain.search.Search;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.VariableFields;
 import io.skep.domain.view.VariableValueFields;
 import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Field;
 import io.skep.domain.view.field.Hit;
+import io.skep.domain.view.field.Operator;
 import io.skep.gateway.query.MatchReasons;
 import io.skep.port.in.TenantScope;
 import io.skep.port.in.query.Preview;
@@ -31,10 +34,13 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 
 /// Lists what an erasure has selected and why, for its dry run. Serves one call, which blocks.
 final class ErasureMatches {
   private static final int MAX_REASONS = 10;
+  private static final int MAX_LISTED_REASONS = Preview.MAX_MATCHES * MAX_REASONS;
   private static final List<String> CONTAINS = List.of("contains a value");
 
   private final Queries queries;
@@ -84,31 +90,60 @@ final class ErasureMatches {
     List<Field> fields = ValueFields.of(entity).erasing();
     Field owner = entity.processInstanceField();
     if (fields.isEmpty() || owner == null || entity == Entity.MESSAGE) return;
-    Condition containing = ValueFields.containing(fields, values);
+    Condition listed = new Condition.Compare(owner, Operator.IN, List.copyOf(reasons.keySet()));
+    // One match in a field gives the reason, so later pages skip the items that would repeat it.
+    Field subject =
+        switch (entity) {
+          case VARIABLE -> VariableFields.VARIABLE_KEY;
+          case VARIABLE_VALUE -> VariableValueFields.VARIABLE_KEY;
+          default -> owner;
+        };
+    var explained = new LinkedHashMap<Field, Set<Long>>();
+    for (Field field : fields) explained.put(field, new HashSet<>());
+    Function<Search, CompletionStage<Hits>> pages =
+        search ->
+            queries.search(
+                among, search.with(Condition.all(listed, unexplained(subject, explained, values))));
     await(
-        new Scan(search -> queries.search(among, search), entity, containing, true)
+        new Scan(pages, entity, listed, true)
             .forEachPage(
                 hits -> {
                   for (Hit hit : hits)
-                    if (hit.value(owner) instanceof Long key && reasons.containsKey(key))
-                      explain(key, entity, hit, values);
+                    explained.forEach(
+                        (field, keys) -> {
+                          if (explain(entity, field, hit, values) && keys.size() < MAX_LISTED_REASONS)
+                            keys.add((Long) requireNonNull(hit.value(subject)));
+                        });
                   return completedFuture(null);
                 }));
   }
 
-  private void explain(long key, Entity entity, Hit hit, SearchedValues values) {
-    for (Field field : ValueFields.of(entity).erasing()) {
-      if (ValueFields.match(List.of(field), hit, values) != SearchedValues.Match.WORD) continue;
-      switch (entity) {
-        case PROCESS_INSTANCE -> add(key, field.name());
-        case VARIABLE -> add(key, "variable " + VariableFields.NAME.of(hit));
-        case VARIABLE_VALUE -> {
-          if (changedVariables.size() < Preview.MAX_MATCHES * MAX_REASONS)
-            changedVariables.add(VariableValueFields.VARIABLE_KEY.of(hit));
-        }
-        default -> add(key, entity.path() + "." + field.name());
+  private static Condition unexplained(
+      Field subject, Map<Field, Set<Long>> explained, SearchedValues values) {
+    var any = new ArrayList<Condition>();
+    explained.forEach(
+        (field, keys) ->
+            any.add(
+                Condition.all(
+                    ValueFields.except(subject, keys),
+                    ValueFields.containing(List.of(field), values))));
+    return new Condition.Any(any);
+  }
+
+  /// Adds a reason and returns `true` if a field of the hit has one of the values.
+  private boolean explain(Entity entity, Field field, Hit hit, SearchedValues values) {
+    if (ValueFields.match(List.of(field), hit, values) != SearchedValues.Match.WORD) return false;
+    long key = (Long) requireNonNull(hit.value(requireNonNull(entity.processInstanceField())));
+    switch (entity) {
+      case PROCESS_INSTANCE -> add(key, field.name());
+      case VARIABLE -> add(key, "variable " + VariableFields.NAME.of(hit));
+      case VARIABLE_VALUE -> {
+        if (changedVariables.size() < MAX_LISTED_REASONS)
+          changedVariables.add(VariableValueFields.VARIABLE_KEY.of(hit));
       }
+      default -> add(key, entity.path() + "." + field.name());
     }
+    return true;
   }
 
   private void add(long instanceKey, String reason) {

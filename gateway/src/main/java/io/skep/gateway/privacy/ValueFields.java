@@ -36,6 +36,7 @@ import io.skep.port.in.ErasureReceipt.Reason;
 import io.skep.port.in.TenantScope;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// The fields of an entity that can contain text from users. Fields that only repeat a deployed
@@ -193,6 +194,14 @@ record ValueFields(List<Field> erasing, List<Field> reported, Reason reason) {
       }
     }
     return new Condition.Any(any);
+  }
+
+  /// Holds for the items that have none of these keys in a field. Put it before [#containing], so
+  /// that the values of the other items are not read.
+  static Condition except(Field field, Set<Long> keys) {
+    return keys.isEmpty()
+        ? Condition.ALWAYS
+        : new Condition.Compare(field, Operator.NOT_IN, List.copyOf(keys));
   }
 
   /// Whether [#containing] has found a hit only because it resembles a value in Base64.

@@ -13,6 +13,7 @@ import io.skep.domain.engine.admin.erasure.SearchedValues;
 import io.skep.domain.engine.admin.erasure.SearchedValues.Match;
 import io.skep.domain.engine.admin.erasure.StateSearch;
 import io.skep.domain.engine.operation.batch.BatchType;
+import io.skep.domain.search.Search;
 import io.skep.domain.view.DecisionInstanceFields;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.MessageFields;
@@ -72,7 +73,7 @@ final class ValueMatches {
     Condition containing = ValueFields.containing(fields, values);
     TenantScope among = ValueFields.scopeFor(entity, scope);
     await(
-        new Scan(search -> queries.search(among, search), entity, containing, true)
+        new Scan(search -> queries.search(among, unmatched(search)), entity, containing, true)
             .forEachPage(
                 hits -> {
                   for (Hit hit : hits)
@@ -81,6 +82,13 @@ final class ValueMatches {
                     InstanceSelection.checkCount(each.size());
                   return completedFuture(null);
                 }));
+  }
+
+  /// One match selects an instance, so later pages skip its other items.
+  private Search unmatched(Search search) {
+    Field owner = search.entity().processInstanceField();
+    if (owner == null || search.entity() == Entity.MESSAGE) return search;
+    return search.with(Condition.all(ValueFields.except(owner, instanceKeys), search.condition()));
   }
 
   private void add(Entity entity, Hit hit) {
