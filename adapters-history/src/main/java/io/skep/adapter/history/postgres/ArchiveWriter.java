@@ -6,7 +6,6 @@ import io.skep.adapter.history.sql.Sql;
 import io.skep.adapter.history.sql.Statements;
 import io.skep.adapter.history.store.ArchiveBatch;
 import io.skep.adapter.history.store.Removal;
-import io.skep.domain.view.Entity;
 import io.skep.port.in.query.HistoryMoves.MoveReport;
 import io.skep.port.out.TrustedClock;
 import java.sql.SQLException;
@@ -73,8 +72,8 @@ final class ArchiveWriter {
         connection -> {
           PostgresWriter.TimeCheck times = partitions.begin(connection, leaving);
           // Delete first: archived rows may have ended just after a purge, with the same time.
-          new PostgresDeletions(connection, partitionId).delete(removals, clock.nowMs());
-          new PostgresWriter(connection, partitionId, local, times).add(leaving);
+          new PostgresDeletions(connection, connections.tables(), partitionId).delete(removals, clock.nowMs());
+          new PostgresWriter(connection, connections.tables(), partitionId, local, times).add(leaving);
         });
   }
 
@@ -82,8 +81,8 @@ final class ArchiveWriter {
     return change(
         PostgresConnections.LONG_MS,
         connection -> {
-          for (Entity entity : PostgresTable.ENTITIES) {
-            Sql sql = new Sql().add("UPDATE " + PostgresTable.name(entity) + " SET onPartition = ");
+          for (String table : connections.tables().all()) {
+            Sql sql = new Sql().add("UPDATE " + table + " SET onPartition = ");
             sql.add(PostgresTable.HANDED_OVER).add(" WHERE onPartition = ").add(partitionId);
             Statements.update(connection, sql);
           }
@@ -172,7 +171,7 @@ final class ArchiveWriter {
               TIMEOUT_MS,
               connection -> {
                 PostgresConnections.lock(connection, partitionId);
-                return new PostgresDeletions(connection, partitionId)
+                return new PostgresDeletions(connection, connections.tables(), partitionId)
                     .removeOld(endMs, from, REMOVED_AT_ONCE, files);
               });
     }

@@ -61,7 +61,7 @@ final class Overlap {
       this.entity = entity;
       this.here = here;
       this.there = there;
-      from = " FROM " + PostgresTable.name(entity) + " t WHERE " + which + " AND ";
+      from = " FROM " + PostgresTable.usualName(entity) + " t WHERE " + which + " AND ";
     }
 
     /// Returns the kinds of rows that determine whether an entity's items are archived.
@@ -314,7 +314,7 @@ final class Overlap {
       throws SQLException {
     if (ids.isEmpty()) return List.of();
     String id = PostgresTable.id(entity);
-    Sql sql = new Sql().add("SELECT " + id + " FROM " + PostgresTable.name(entity) + " WHERE ");
+    Sql sql = new Sql().add("SELECT " + id + " FROM " + PostgresTable.usualName(entity) + " WHERE ");
     postgres.dialect().in(sql, id, List.copyOf(ids));
     return postgres.numbers(sql);
   }

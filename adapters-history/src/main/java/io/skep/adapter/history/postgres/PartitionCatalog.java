@@ -2,6 +2,7 @@ package io.skep.adapter.history.postgres;
 
 import io.skep.adapter.history.sql.Sql;
 import io.skep.adapter.history.sql.Statements;
+import io.skep.domain.view.Entity;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -12,17 +13,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// Reads from PostgreSQL's catalog how the archive's tables are partitioned, and who uses them.
-record PartitionCatalog(Connection connection) {
-  /// All tables that are partitioned by time, process instances first.
-  static final List<String> TABLES =
-      PostgresTable.ENTITIES.stream().map(PostgresTable::name).toList();
-
-  static final String INSTANCES = TABLES.getFirst();
-
-  /// A query prefix that defines `t` as the tables' rows in `pg_class`.
-  private static final String WITH_TABLES =
-      "WITH t AS (SELECT * FROM pg_class WHERE oid = ANY('{%s}'::regclass[])) "
-          .formatted(String.join(",", TABLES));
+record PartitionCatalog(Connection connection, TableNames tables) {
+  static final String INSTANCES = PostgresTable.usualName(Entity.PROCESS_INSTANCE);
 
   private static final Pattern BOUNDS =
       Pattern.compile("FOR VALUES FROM \\('?(-?\\d+|MINVALUE)'?\\) TO \\('?(-?\\d+|MAXVALUE)'?\\)");
@@ -64,7 +56,7 @@ record PartitionCatalog(Connection connection) {
   /// The partitioned tables. An earlier release converts only the tables that it knows.
   List<String> partitioned() throws SQLException {
     List<String> found = texts("SELECT relname FROM t WHERE relkind = 'p'");
-    return TABLES.stream().filter(found::contains).toList();
+    return tables.all().stream().filter(found::contains).toList();
   }
 
   /// The tables that have their partition for a range. A user may have detached some, and an
@@ -75,15 +67,15 @@ record PartitionCatalog(Connection connection) {
             "SELECT t.relname FROM t JOIN pg_inherits i ON i.inhparent = t.oid JOIN pg_class c"
                 + " ON c.oid = i.inhrelid AND c.relname = t.relname || '%s'"
                     .formatted(range.partitionOf("")));
-    return TABLES.stream().filter(found::contains).toList();
+    return tables.all().stream().filter(found::contains).toList();
   }
 
   /// The total size of the tables without indexes, in bytes. Missing tables count as 0.
-  long bytes(List<String> tables) throws SQLException {
+  long bytes(List<String> names) throws SQLException {
     return Statements.number(
         connection,
         "SELECT sum(pg_table_size(to_regclass(name))) FROM unnest('{%s}'::text[]) name"
-            .formatted(String.join(",", tables)));
+            .formatted(String.join(",", names)));
   }
 
   /// Whether the database user owns all tables, and may create more.
@@ -125,7 +117,8 @@ record PartitionCatalog(Connection connection) {
   /// Returns the first column of a query, in which `t` contains the tables' rows in `pg_class`.
   List<String> texts(String query) throws SQLException {
     var texts = new ArrayList<String>();
-    Statements.query(connection, WITH_TABLES + query, row -> texts.add(row.getString(1)));
+    String prefix = "WITH t AS (SELECT * FROM pg_class WHERE oid = ANY('{%s}'::regclass[])) ".formatted(String.join(",", tables.all()));
+    Statements.query(connection, prefix + query, row -> texts.add(row.getString(1)));
     return texts;
   }
 }

@@ -13,7 +13,7 @@ import java.util.List;
 
 /// Drops the table partitions of an expired time range, within the open transaction. Called
 /// instances whose root has not expired are copied to the default partitions.
-record PartitionDrop(Connection connection, TimeRange range) {
+record PartitionDrop(Connection connection, TableNames names, TimeRange range) {
   /// The most instances that are copied, because the tables are locked meanwhile.
   static final int MOST_COPIED = 1_000;
 
@@ -25,18 +25,18 @@ record PartitionDrop(Connection connection, TimeRange range) {
   boolean run(long endMs, boolean mustBeEmpty) throws SQLException {
     if (!PostgresConnections.tryLockUpkeep(connection)
         || !PostgresConnections.tryCloseRange(connection, range)) return false;
-    List<String> tables = new PartitionCatalog(connection).tablesWith(range);
+    List<String> tables = new PartitionCatalog(connection, names).tablesWith(range);
     if (!tables.contains(INSTANCES) || (mustBeEmpty && !areEmpty(tables))) return false;
     List<Long> kept = kept(endMs);
     if (kept.size() > MOST_COPIED) return false;
     // The deletion may take long, so it comes before the lock that blocks searches.
     Savepoint beforeDeletion = connection.setSavepoint();
-    for (String table : PartitionCatalog.TABLES)
+    for (String table : names.all())
       if (!tables.contains(table)) deleteRows(table, kept);
     var changes = new TableChanges(connection);
     var partitions = new ArrayList<>(tables.stream().map(range::partitionOf).toList());
     tables.forEach(table -> partitions.add(PartitionCatalog.otherOf(table)));
-    changes.lock(partitions);
+    changes.lock(names, partitions);
     if (mustBeEmpty && !areEmpty(tables)) {
       connection.rollback(beforeDeletion);
       return false;
@@ -44,7 +44,7 @@ record PartitionDrop(Connection connection, TimeRange range) {
     for (String table : tables) {
       String partition = range.partitionOf(table);
       changes.execute("ALTER TABLE %s DETACH PARTITION %s".formatted(table, partition));
-      if (!kept.isEmpty() && !table.equals(PostgresTable.name(Entity.AUDIT_LOG))) {
+      if (!kept.isEmpty() && !table.equals(names.of(Entity.AUDIT_LOG))) {
         Sql copy = new Sql().add("INSERT INTO " + table + " SELECT * FROM " + partition);
         copy.add(" WHERE " + PostgresTable.INSTANCE + " = ANY(").bind(kept.toArray(Long[]::new));
         Statements.update(connection, copy.add(")"));
@@ -59,7 +59,7 @@ record PartitionDrop(Connection connection, TimeRange range) {
   private void deleteRows(String table, List<Long> kept) throws SQLException {
     Sql sql = new Sql().add("DELETE FROM " + table + " WHERE instanceEnd >= ").bind(range.fromMs());
     sql.add(" AND instanceEnd < ").bind(range.toMs());
-    if (!table.equals(PostgresTable.name(Entity.AUDIT_LOG))) {
+    if (!table.equals(names.of(Entity.AUDIT_LOG))) {
       sql.add(" AND coalesce(" + PostgresTable.INSTANCE + ", 0) <> ALL(");
       sql.bind(kept.toArray(Long[]::new)).add(")");
     }

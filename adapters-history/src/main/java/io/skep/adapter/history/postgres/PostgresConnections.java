@@ -1,5 +1,7 @@
 package io.skep.adapter.history.postgres;
 
+import static java.util.Objects.requireNonNull;
+
 import io.skep.adapter.history.sql.Statements;
 import io.skep.port.out.history.Cancellation;
 import java.sql.Connection;
@@ -79,6 +81,8 @@ final class PostgresConnections implements AutoCloseable {
   /// The quoted name of the tables' schema, once they are prepared.
   private volatile String schema = "";
 
+  private volatile @Nullable TableNames tables;
+
   private boolean isClosed;
   private @Nullable SQLException lastFailure;
   private long failedNanos;
@@ -134,6 +138,11 @@ final class PostgresConnections implements AutoCloseable {
     return schema;
   }
 
+  /// The names of the tables, once the first transaction has begun.
+  TableNames tables() {
+    return requireNonNull(tables);
+  }
+
   /// Reads in a transaction, all of whose statements see the same state.
   <T> T read(Cancellation cancellation, Work<T> work) throws SQLException {
     return use(READING, cancellation, work);
@@ -176,7 +185,7 @@ final class PostgresConnections implements AutoCloseable {
     begin(connection, WRITING, LONG_MS);
     PostgresSchema.check(connection);
     lock(connection, 0);
-    PostgresSchema.prepare(connection, settings.isPartitioned());
+    tables = PostgresSchema.prepare(connection, settings.isPartitioned());
     Statements.query(
         connection, "SELECT quote_ident(current_schema())", row -> schema = row.getString(1));
     connection.commit();

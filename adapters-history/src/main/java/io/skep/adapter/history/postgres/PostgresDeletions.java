@@ -14,7 +14,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Deletes archived rows of a partition from PostgreSQL, within the open transaction.
-record PostgresDeletions(Connection connection, int partitionId) {
+record PostgresDeletions(Connection connection, TableNames tables, int partitionId) {
 
   /// A cursor over the instances, in the order of their end times.
   record Progress(long endMs, long key) {
@@ -66,12 +66,12 @@ record PostgresDeletions(Connection connection, int partitionId) {
   /// @param column may be prefixed with conditions and `AND`
   private void remove(Entity entity, String column, List<Long> keys) throws SQLException {
     if (keys.isEmpty()) return;
-    Sql sql = new Sql().add("DELETE FROM " + PostgresTable.name(entity) + " WHERE " + column);
+    Sql sql = new Sql().add("DELETE FROM " + tables.of(entity) + " WHERE " + column);
     Statements.update(connection, sql.add(" = ANY(").bind(keys.toArray(Long[]::new)).add(")"));
   }
 
   private void removeEnded(Entity entity, String comparison, long endMs) throws SQLException {
-    Sql sql = new Sql().add("DELETE FROM " + PostgresTable.name(entity) + " t WHERE ");
+    Sql sql = new Sql().add("DELETE FROM " + tables.of(entity) + " t WHERE ");
     sql.add(PostgresTable.isOf(partitionId, "t")).add(" AND " + comparison).add(endMs);
     Statements.update(connection, sql);
   }

@@ -34,9 +34,15 @@ final class PostgresDialect implements Dialect {
   private static final int[] CHANGED_BY_FOLDING =
       IntStream.range(0x80, 0x20000).filter(point -> CaseFolding.fold(point) != point).toArray();
 
+  private final TableNames tables;
+
+  PostgresDialect(TableNames tables) {
+    this.tables = tables;
+  }
+
   @Override
   public @Nullable String table(Entity entity) {
-    return PostgresTable.ENTITIES.contains(entity) ? PostgresTable.name(entity) : null;
+    return PostgresTable.ENTITIES.contains(entity) ? tables.of(entity) : null;
   }
 
   @Override

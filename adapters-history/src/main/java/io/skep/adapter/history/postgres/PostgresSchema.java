@@ -17,10 +17,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Creates missing tables, and adds new columns and indexes. A database user without the right to
 /// change tables works too, if the tables exist.
 final class PostgresSchema {
+  private static final Logger LOG = LoggerFactory.getLogger(PostgresSchema.class);
+
   private static final String COLUMNS =
       "SELECT column_name FROM information_schema.columns"
           + " WHERE table_schema = current_schema() AND table_name = ?";
@@ -54,24 +58,31 @@ final class PostgresSchema {
   /// adds the primary keys of existing tables.
   ///
   /// @param mayPartition whether an empty schema gets partitioned tables
-  static void prepare(Connection connection, boolean mayPartition) throws SQLException {
-    List<TimeRange> ranges = ranges(connection, mayPartition);
+  static TableNames prepare(Connection connection, boolean mayPartition) throws SQLException {
+    TableNames tables = TableNames.read(connection);
+    List<TimeRange> ranges = ranges(connection, tables, mayPartition);
     for (Entity entity : PostgresTable.ENTITIES) {
-      String table = PostgresTable.name(entity);
+      String table = tables.of(entity);
       String key =
           ranges == null ? PostgresTable.primaryKey(entity) : PostgresTable.partitionedKey(entity);
       boolean isNew = prepareTable(connection, table, PostgresTable.columns(entity), key, ranges);
       if (isNew && entity == Entity.TASK) copyUserTasks(connection);
-      prepareIndexes(connection, table, PostgresTable.indexes(entity));
+      if (isNew && !table.equals(PostgresTable.usualName(entity)))
+        LOG.info(
+            "Creating the table {} in PostgreSQL, because the schema has other objects named after {}",
+            table,
+            PostgresTable.usualName(entity));
+      prepareIndexes(connection, table, PostgresTable.indexes(entity, table));
     }
     prepareTable(connection, Tombstones.TABLE, Tombstones.columns(), Tombstones.PRIMARY_KEY, null);
+    return tables;
   }
 
   /// The ranges for a new table, copied from an existing table; `null` for a plain table.
-  private static @Nullable List<TimeRange> ranges(Connection connection, boolean mayPartition)
+  private static @Nullable List<TimeRange> ranges(Connection connection, TableNames tables, boolean mayPartition)
       throws SQLException {
-    var catalog = new PartitionCatalog(connection);
-    for (String table : PartitionCatalog.TABLES)
+    var catalog = new PartitionCatalog(connection, tables);
+    for (String table : tables.all())
       if (!names(connection, COLUMNS, table).isEmpty()) return catalog.ranges(table);
     // A replication subscriber would lack the tables for the partitions.
     return mayPartition && !catalog.publishesNewTables() ? List.of() : null;
@@ -142,10 +153,11 @@ final class PostgresSchema {
       Connection connection, String table, Map<String, String> indexes) throws SQLException {
     Set<String> there = names(connection, INDEXES, table);
     for (var index : indexes.entrySet())
-      if (!there.contains(index.getKey()))
+      if (there.stream().noneMatch(name -> TableNames.isChoiceFor(index.getKey(), name)))
         Statements.execute(
             connection,
-            "CREATE INDEX %s ON %s(%s)".formatted(index.getKey(), table, index.getValue()));
+            "CREATE INDEX %s ON %s(%s)"
+                .formatted(TableNames.free(connection, index.getKey()), table, index.getValue()));
   }
 
   static Set<String> names(Connection connection, String sql, String table) throws SQLException {

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// Describes the archive table of an [Entity] in PostgreSQL. It has the same name as the local
-/// table, but a column for every field: archived items never change, so reading them needs no
+/// Describes the archive table of an [Entity] in PostgreSQL. Unlike the local table,
+/// it has a column for every field: archived items never change, so reading them needs no
 /// lookups in other tables.
 final class PostgresTable {
   /// The column with the end time of the row's process instance, in epoch milliseconds. For a
@@ -61,7 +61,8 @@ final class PostgresTable {
     };
   }
 
-  static String name(Entity entity) {
+  /// The name of the local table, which the archive's table has unless [TableNames] differs.
+  static String usualName(Entity entity) {
     return Table.of(entity).name();
   }
 
@@ -129,8 +130,7 @@ final class PostgresTable {
   }
 
   /// The secondary indexes: their column lists by index name.
-  static Map<String, String> indexes(Entity entity) {
-    String table = name(entity);
+  static Map<String, String> indexes(Entity entity, String table) {
     var indexes = new LinkedHashMap<String, String>();
     if (!id(entity).equals(INSTANCE)) indexes.put(table + "_by_instance", INSTANCE);
     switch (entity) {

@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
 ///
 /// @param local reads the files
 /// @param times is called before a row without an instance is written
-record PostgresWriter(Connection connection, int partitionId, LocalRows local, TimeCheck times) {
+record PostgresWriter(Connection connection, TableNames tables, int partitionId, LocalRows local, TimeCheck times) {
   private static final Logger LOG = LoggerFactory.getLogger(PostgresWriter.class);
   private static final int BUFFER_CHARS = 1 << 16;
 
@@ -92,7 +92,7 @@ record PostgresWriter(Connection connection, int partitionId, LocalRows local, T
         new Sql()
             .add(
                 "SELECT %s, instanceEnd FROM %s WHERE %s = ANY("
-                    .formatted(id, PostgresTable.name(entity), id))
+                    .formatted(id, tables.of(entity), id))
             .bind(ids.toArray(Long[]::new))
             .add(")"),
         row -> there.add(new Alone(row.getLong(1), row.getLong(2))));
@@ -134,7 +134,7 @@ record PostgresWriter(Connection connection, int partitionId, LocalRows local, T
       missing.add(each);
       if (there != null) replaced.add(each.key());
     }
-    new PostgresDeletions(connection, partitionId).removeInstances(replaced);
+    new PostgresDeletions(connection, tables, partitionId).removeInstances(replaced);
     return missing;
   }
 
@@ -190,7 +190,7 @@ record PostgresWriter(Connection connection, int partitionId, LocalRows local, T
             connection
                 .unwrap(PGConnection.class)
                 .getCopyAPI()
-                .copyIn("COPY %s(%s) FROM STDIN".formatted(PostgresTable.name(entity), names));
+                .copyIn("COPY %s(%s) FROM STDIN".formatted(tables.of(entity), names));
       }
       byte[] bytes = text.take();
       copy.writeToCopy(bytes, 0, bytes.length);

@@ -66,8 +66,8 @@ final class PrimaryKeys {
   }
 
   /// Returns whether the table has a primary key now.
-  private static boolean add(Connection connection, Entity entity) throws SQLException {
-    String table = PostgresTable.name(entity);
+  private boolean add(Connection connection, Entity entity) throws SQLException {
+    String table = connections.tables().of(entity);
     if (!PostgresConnections.tryLockUpkeep(connection)) return false;
     if (!PostgresSchema.names(connection, KEYS, table).isEmpty()) return true;
     LOG.info("Adding a primary key to the table {} in PostgreSQL", table);

@@ -29,9 +29,9 @@ record TableChanges(Connection connection) {
   ///
   /// @throws SQLException a transient one, see [#isPassing], if other sessions hold the tables
   ///   longer
-  void lock(List<String> partitions) throws SQLException {
+  void lock(TableNames tables, List<String> partitions) throws SQLException {
     String all =
-        Stream.concat(PartitionCatalog.TABLES.stream(), partitions.stream())
+        Stream.concat(tables.all().stream(), partitions.stream())
             .collect(joining(", ONLY ", "LOCK TABLE ONLY ", " IN "));
     try {
       // This blocks no search, and waits long enough for autovacuum to give way.

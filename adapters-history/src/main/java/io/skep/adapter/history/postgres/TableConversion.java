@@ -1,7 +1,6 @@
 package io.skep.adapter.history.postgres;
 
 import static io.skep.adapter.history.postgres.PartitionCatalog.INSTANCES;
-import static io.skep.adapter.history.postgres.PartitionCatalog.TABLES;
 import static io.skep.adapter.history.postgres.PostgresConnections.LONG_MS;
 import static io.skep.adapter.history.postgres.PostgresConnections.SHORT_MS;
 
@@ -85,7 +84,7 @@ final class TableConversion {
     }
     long boundMs = connections.write(SHORT_MS, this::bound);
     try {
-      for (String table : TABLES) {
+      for (String table : connections.tables().all()) {
         String validate =
             "ALTER TABLE %s VALIDATE CONSTRAINT %s%d".formatted(table, BOUND, boundMs);
         connections.change(LONG_MS, connection -> Statements.execute(connection, validate));
@@ -94,7 +93,7 @@ final class TableConversion {
       if (connections.write(SHORT_MS, connection -> replace(connection, boundMs)))
         LOG.info("The tables in PostgreSQL are partitioned now");
     } catch (SQLException e) {
-      if (!TableChanges.isPassing(e)) connections.change(SHORT_MS, TableConversion::dropBounds);
+      if (!TableChanges.isPassing(e)) connections.change(SHORT_MS, this::dropBounds);
       throw e;
     }
   }
@@ -104,8 +103,12 @@ final class TableConversion {
     return reported;
   }
 
+  private PartitionCatalog catalog(Connection connection) {
+    return new PartitionCatalog(connection, connections.tables());
+  }
+
   private boolean claim(Connection connection) throws SQLException {
-    var catalog = new PartitionCatalog(connection);
+    var catalog = catalog(connection);
     if (catalog.ranges(INSTANCES) != null) return false;
     if (!PostgresConnections.tryLockUpkeep(connection)) return false;
     if (!settings.isPartitioned() || hasObstacles(catalog)) {
@@ -147,15 +150,15 @@ final class TableConversion {
   }
 
   /// Removes what an unfinished conversion has left.
-  private static void undo(Connection connection) throws SQLException {
+  private void undo(Connection connection) throws SQLException {
     dropBounds(connection);
-    for (String table : TABLES)
+    for (String table : connections.tables().all())
       Statements.execute(connection, "DROP INDEX IF EXISTS " + table + NEW_KEY);
     Statements.execute(connection, "DROP TABLE " + LEASE);
   }
 
   private void buildKey(Entity entity) throws SQLException {
-    String table = PostgresTable.name(entity);
+    String table = connections.tables().of(entity);
     String index = table + NEW_KEY;
     if (connections.write(SHORT_MS, connection -> isBuilt(connection, table, index))) return;
     connections.executeAlone(
@@ -164,7 +167,7 @@ final class TableConversion {
   }
 
   /// Whether the index exists and is valid. Drops an index whose build has failed.
-  private static boolean isBuilt(Connection connection, String table, String index)
+  private boolean isBuilt(Connection connection, String table, String index)
       throws SQLException {
     if (!exists(connection, index)) return false;
     // The server may still build it for a broker that was killed.
@@ -175,7 +178,7 @@ final class TableConversion {
     String valid =
         "SELECT 1 FROM pg_index WHERE indisvalid AND indexrelid = '%s'::regclass".formatted(index);
     if (Statements.number(connection, valid) > 0) return true;
-    new TableChanges(connection).lock(List.of());
+    new TableChanges(connection).lock(connections.tables(), List.of());
     Statements.execute(connection, "DROP INDEX " + index);
     return false;
   }
@@ -185,7 +188,7 @@ final class TableConversion {
   /// @return the constraint's time, epoch milliseconds
   private long bound(Connection connection) throws SQLException {
     List<String> names = bounds(connection, "conname");
-    if (names.size() == TABLES.size() && names.stream().distinct().count() == 1) {
+    if (names.size() == PostgresTable.ENTITIES.size() && names.stream().distinct().count() == 1) {
       long boundMs = Long.parseLong(names.getFirst().substring(BOUND.length()));
       if (boundMs > clock.nowMs() + TimeRange.DAY_MS) return boundMs;
     }
@@ -198,7 +201,7 @@ final class TableConversion {
                 + " (SELECT max(instanceEnd) FROM audit_log))");
     long leastMs = Math.min(Math.max(newestMs, clock.nowMs()), TimeRange.LAST_MS) + LEAD_MS;
     long boundMs = Math.ceilDiv(leastMs, TimeRange.DAY_MS) * TimeRange.DAY_MS;
-    for (String table : TABLES)
+    for (String table : connections.tables().all())
       Statements.execute(
           connection,
           "ALTER TABLE %1$s ADD CONSTRAINT %2$s%3$d CHECK (instanceEnd < %3$d::bigint) NOT VALID"
@@ -207,23 +210,23 @@ final class TableConversion {
   }
 
   /// Locks the tables, and removes the constraints.
-  private static void dropBounds(Connection connection) throws SQLException {
-    new TableChanges(connection).lock(List.of());
+  private void dropBounds(Connection connection) throws SQLException {
+    new TableChanges(connection).lock(connections.tables(), List.of());
     for (String drop :
         bounds(connection, "'ALTER TABLE ' || relname || ' DROP CONSTRAINT ' || conname"))
       Statements.execute(connection, drop);
   }
 
-  private static List<String> bounds(Connection connection, String column) throws SQLException {
-    return new PartitionCatalog(connection)
+  private List<String> bounds(Connection connection, String column) throws SQLException {
+    return catalog(connection)
         .texts(
             "SELECT %s FROM t JOIN pg_constraint ON conrelid = t.oid WHERE conname ~ '^%s[0-9]+$'"
                 .formatted(column, BOUND));
   }
 
   private boolean replace(Connection connection, long boundMs) throws SQLException {
-    new TableChanges(connection).lock(List.of());
-    if (!renew(connection) || hasObstacles(new PartitionCatalog(connection))) return false;
+    new TableChanges(connection).lock(connections.tables(), List.of());
+    if (!renew(connection) || hasObstacles(catalog(connection))) return false;
     var range = new TimeRange(Long.MIN_VALUE, boundMs);
     for (Entity entity : PostgresTable.ENTITIES) replace(connection, entity, range);
     Statements.execute(connection, "DROP TABLE " + LEASE);
@@ -231,13 +234,13 @@ final class TableConversion {
   }
 
   /// The new table also takes the index names, or earlier releases would build the indexes again.
-  private static void replace(Connection connection, Entity entity, TimeRange range)
+  private void replace(Connection connection, Entity entity, TimeRange range)
       throws SQLException {
     var changes = new TableChanges(connection);
-    String table = PostgresTable.name(entity);
+    String table = connections.tables().of(entity);
     String oldest = range.partitionOf(table);
     String own = " WHERE t.relname = '" + table + "' AND ";
-    var catalog = new PartitionCatalog(connection);
+    var catalog = catalog(connection);
     String key =
         catalog
             .texts(

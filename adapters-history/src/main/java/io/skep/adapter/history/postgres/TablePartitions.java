@@ -1,7 +1,6 @@
 package io.skep.adapter.history.postgres;
 
 import static io.skep.adapter.history.postgres.PartitionCatalog.INSTANCES;
-import static io.skep.adapter.history.postgres.PartitionCatalog.TABLES;
 
 import io.skep.adapter.history.sql.Statements;
 import io.skep.adapter.history.store.ArchiveBatch;
@@ -27,9 +26,6 @@ final class TablePartitions {
 
   /// PostgreSQL scans the default partitions under a lock when a range is added.
   private static final long MOST_OTHER_BYTES = 256L << 20;
-
-  private static final List<String> OTHERS =
-      TABLES.stream().map(PartitionCatalog::otherOf).toList();
 
   /// Autovacuum analyzes partitions, but joins are planned with the statistics of their table.
   private static final String GROWN =
@@ -86,7 +82,7 @@ final class TablePartitions {
   /// @throws MissingRange if a row's range must be added first; the returned check also throws it
   PostgresWriter.TimeCheck begin(Connection connection, ArchiveBatch leaving) throws SQLException {
     List<TimeRange> ranges =
-        leaving.isEmpty() ? null : new PartitionCatalog(connection).ranges(INSTANCES);
+        leaving.isEmpty() ? null : catalog(connection).ranges(INSTANCES);
     if (ranges == null) return _ -> {};
     PostgresWriter.TimeCheck check =
         timeMs -> {
@@ -130,21 +126,26 @@ final class TablePartitions {
     }
   }
 
+  private PartitionCatalog catalog(Connection connection) {
+    return new PartitionCatalog(connection, connections.tables());
+  }
+
   private List<TimeRange> ranges(Connection connection) throws SQLException {
-    List<TimeRange> ranges = new PartitionCatalog(connection).ranges(INSTANCES);
+    List<TimeRange> ranges = catalog(connection).ranges(INSTANCES);
     return ranges == null ? List.of() : ranges;
   }
 
   private void add(Connection connection, TimeRange range) throws SQLException {
-    var catalog = new PartitionCatalog(connection);
+    var catalog = catalog(connection);
     if (!catalog.mayChangeTables()) throw refusal(TableConversion.NOT_OWNER);
-    if (catalog.bytes(OTHERS) > MOST_OTHER_BYTES)
+    List<String> others = catalog.tables().all().stream().map(PartitionCatalog::otherOf).toList();
+    if (catalog.bytes(others) > MOST_OTHER_BYTES)
       throw refusal(
           "the default partitions have more than %d MB, which PostgreSQL would read under a lock"
               .formatted(MOST_OTHER_BYTES >> 20));
     var changes = new TableChanges(connection);
     List<String> tables = catalog.partitioned();
-    changes.lock(tables.stream().map(PartitionCatalog::otherOf).toList());
+    changes.lock(catalog.tables(), tables.stream().map(PartitionCatalog::otherOf).toList());
     // Another broker may have been quicker. If its range differs, the move asks again.
     for (TimeRange other : ranges(connection))
       if (other.fromMs() < range.toMs() && range.fromMs() < other.toMs()) return;
@@ -164,12 +165,12 @@ final class TablePartitions {
           // Add the next range early: a backup may block it for hours when it is needed.
           long movedMs = movedUpToMs.get();
           if (movedMs >= 0) add(Math.min(movedMs, TimeRange.LAST_MS) + periodMs / 2);
-          connections.change(PostgresConnections.LONG_MS, TablePartitions::analyze);
+          connections.change(PostgresConnections.LONG_MS, this::analyze);
         });
   }
 
-  private static void analyze(Connection connection) throws SQLException {
-    var catalog = new PartitionCatalog(connection);
+  private void analyze(Connection connection) throws SQLException {
+    var catalog = catalog(connection);
     List<String> grown = catalog.texts(GROWN);
     if (grown.isEmpty() || !catalog.mayChangeTables()) return;
     if (PostgresConnections.tryLockUpkeep(connection))
@@ -186,7 +187,7 @@ final class TablePartitions {
     return connections.write(
         PostgresConnections.SHORT_MS,
         connection -> {
-          var catalog = new PartitionCatalog(connection);
+          var catalog = catalog(connection);
           for (TimeRange range : ranges(connection))
             if (range.fromMs() < endMs && awaitsDrop(range, endMs, catalog)) return range.fromMs();
           return endMs;
@@ -198,7 +199,7 @@ final class TablePartitions {
     return settings.isPartitioned()
         && range.isWithin(periodMs)
         && endMs - periodMs < range.toMs()
-        && catalog.bytes(TABLES.stream().map(range::partitionOf).toList()) >= settings.largeBytes()
+        && catalog.bytes(catalog.tables().all().stream().map(range::partitionOf).toList()) >= settings.largeBytes()
         && catalog.mayChangeTables()
         && !catalog.areDeletionsWatched();
   }
@@ -221,10 +222,10 @@ final class TablePartitions {
     if (failure != null) throw failure;
   }
 
-  private static boolean drop(Connection connection, TimeRange range, long endMs)
+  private boolean drop(Connection connection, TimeRange range, long endMs)
       throws SQLException {
-    var catalog = new PartitionCatalog(connection);
+    var catalog = catalog(connection);
     return catalog.mayChangeTables()
-        && new PartitionDrop(connection, range).run(endMs, catalog.areDeletionsWatched());
+        && new PartitionDrop(connection, catalog.tables(), range).run(endMs, catalog.areDeletionsWatched());
   }
 }

@@ -94,26 +94,89 @@ class PostgresOperationTest {
   }
 
   @Test
-  void shouldLeaveATableOfAUserWithTheSameNameUnchanged() throws Exception {
+  void shouldLeaveAUsersTableWithTheNameOfAnOriginalOneUnchanged() throws Exception {
     // given
-    server.execute("CREATE TABLE note(text text); INSERT INTO note VALUES ('Mine')");
+    server.execute("CREATE TABLE job(text text); INSERT INTO job VALUES ('Mine')");
 
     // when
     archive.open();
 
     // then
-    await(() -> archive.problems().contains("the table 'note' to be Skep's"));
+    await(() -> archive.problems().contains("the table 'job' to be Skep's"));
     assertEquals(
         1,
         server.number(
             "SELECT count(*) FROM information_schema.columns"
-                + " WHERE table_schema = current_schema() AND table_name = 'note'"));
+                + " WHERE table_schema = current_schema() AND table_name = 'job'"));
 
     // when
-    server.execute("ALTER TABLE note RENAME TO my_note");
+    server.execute("ALTER TABLE job RENAME TO my_job");
 
     // then
-    await(() -> server.number("SELECT count(to_regclass('note'))") == 1);
+    await(() -> server.number("SELECT count(to_regclass('job'))") == 1);
+  }
+
+  /// Archives an instance with a cause and a note, whose keys follow its own.
+  private void moveWithCauseAndNote(long key) throws SQLException {
+    String insert = "INSERT INTO %s(id, processInstanceKey) VALUES(%d, %d)";
+    archive.execute(insert.formatted("cause", key + 2, key));
+    archive.execute(insert.formatted("note", key + 3, key));
+    archive.move(archive.instance(key, 1, 2, "a"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "CREATE MATERIALIZED VIEW note AS SELECT 1",
+        "CREATE TYPE note AS ENUM ('A')",
+        "CREATE SEQUENCE note_by_id",
+        "CREATE TABLE note_other()",
+        "CREATE TABLE note(); CREATE TABLE skep_note()"
+      })
+  void shouldArchiveBesideUsersObjectsWithTheNamesThatAnUpgradeAdds(String note) throws Exception {
+    // given the tables of release 0.4, and a user's objects
+    archive.move(archive.instance(10, 1, 2, "a"));
+    server.execute(
+        """
+        DROP TABLE cause, note; DROP INDEX incident_by_job; CREATE TABLE incident_by_job(); %s;
+        CREATE TABLE cause AS SELECT 20 AS processInstanceKey, 2 AS instanceEnd
+        """
+            .formatted(note));
+
+    // when
+    restart(server.settings(null));
+    moveWithCauseAndNote(20);
+    moveWithCauseAndNote(30);
+    archive.delete(Kind.PROCESS_INSTANCE, 20);
+    archive.postgres.handOver(1).join();
+
+    // then
+    assertEquals(List.of(32L), archive.found(Entity.CAUSE));
+    assertEquals(List.of(33L), archive.found(Entity.NOTE));
+    assertEquals(1, server.number("SELECT count(*) FROM cause c WHERE c::text = '(20,2)'"));
+
+    // when the name becomes free, then the tables and indexes stay
+    server.execute("DROP TABLE cause, incident_by_job");
+    restart(server.settings(null));
+    assertEquals(List.of(32L), archive.found(Entity.CAUSE));
+    assertEquals(List.of(33L), archive.found(Entity.NOTE));
+    assertEquals(0, server.number("SELECT count(to_regclass('incident_by_job'))"));
+  }
+
+  @Test
+  void shouldKeepTheNamesOfItsTablesBesideAUsersCopy() throws Exception {
+    // given
+    moveWithCauseAndNote(10);
+    server.execute("CREATE TABLE skep_note AS SELECT * FROM note");
+
+    // when
+    restart(server.settings(null));
+    moveWithCauseAndNote(20);
+
+    // then
+    assertEquals(2, server.number("SELECT count(*) FROM note"));
+    assertEquals(2, server.number("SELECT count(*) FROM cause"));
+    assertEquals(1, server.number("SELECT count(*) FROM skep_note"));
   }
 
   private long tablesWithoutKey() throws SQLException {

@@ -181,7 +181,7 @@ class PostgresPartitionsTest {
   }
 
   private boolean dropAndCommit(Connection connection) throws SQLException {
-    boolean isDropped = new PartitionDrop(connection, today).run(today.toMs(), true);
+    boolean isDropped = new PartitionDrop(connection, TableNames.read(connection), today).run(today.toMs(), true);
     connection.commit();
     return isDropped;
   }
@@ -327,6 +327,31 @@ class PostgresPartitionsTest {
           expire(settings("skep", 0), todayMs + 10 * DAY_MS);
           return rows("variable") == 1;
         });
+  }
+
+  @Test
+  void shouldConvertAndExpireBesideAUsersTableWithTheNameOfANewOne() throws Exception {
+    // given a user's table with Skep's time column, and a view that would prevent its conversion
+    server.execute(
+        "CREATE TABLE cause AS SELECT 5 AS instanceEnd; CREATE VIEW why AS SELECT * FROM cause");
+    archive.execute("INSERT INTO cause(id, processInstanceKey) VALUES(12, 10), (22, 20)");
+    plainTables();
+
+    // when
+    awaitConversion(settings("skep", 0));
+    archive.move(archive.instance(20, 1, todayMs + 30 * DAY_MS, "a"));
+    assertEquals(2, rows("skep_cause"));
+    await(
+        () -> {
+          expire(settings("skep", 0), todayMs + 10 * DAY_MS);
+          return rows("variable") == 1;
+        });
+
+    // then
+    assertEquals(List.of(22L), archive.found(Entity.CAUSE));
+    assertEquals(0, rows("skep_cause_other"));
+    assertEquals(1, rows("why"));
+    assertFalse(exists("cause_other"));
   }
 
   @Test

@@ -57,7 +57,6 @@ class PostgresSearcherTest {
     try (var server = new PostgresServer();
         Connection connection = server.connect()) {
       connection.setAutoCommit(false);
-      PostgresSchema.prepare(connection, true);
       run(new RandomSearch(random), connection, isOfMembers);
     } catch (Exception e) {
       throw new AssertionError(e);
@@ -67,6 +66,7 @@ class PostgresSearcherTest {
   private static void run(RandomSearch draw, Connection connection, boolean isOfMembers)
       throws Exception {
     // given
+    TableNames tables = PostgresSchema.prepare(connection, true);
     var items = new RandomItems(draw);
     var model = new SearchModel();
     Map<Entity, List<Hit>> all = new EnumMap<>(Entity.class);
@@ -92,6 +92,7 @@ class PostgresSearcherTest {
             .toList();
     new PostgresWriter(
             connection,
+            tables,
             1,
             (entity, _, _, taker) -> {
               for (Hit hit : all.get(entity)) taker.take(hit);
@@ -100,7 +101,7 @@ class PostgresSearcherTest {
         .add(new ArchiveBatch(leaving, List.of(), LongStream.range(0, ITEMS).boxed().toList()));
     var searcher =
         new PostgresSearcher(
-            new ResultReader(connection, new PostgresDialect(), new Cancellation()),
+            new ResultReader(connection, new PostgresDialect(tables), new Cancellation()),
             new Reach.Archive(
                 List.of(new ArchiveShare(1, -1, 2, ITEMS, List.of(), List.of())), true));
 
