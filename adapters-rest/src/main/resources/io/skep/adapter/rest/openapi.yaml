@@ -7232,7 +7232,7 @@ components:
         $or: {type: array, items: {$ref: '#/components/schemas/TaskFilter'}}
     ProcessDefinition:
       type: object
-      required: [processDefinitionKey, processDefinitionId, name, version, versionTag, resourceName, hasStartForm, state, tenantId]
+      required: [processDefinitionKey, processDefinitionId, name, version, versionTag, resourceName, hasStartForm, state, tenantId, rules]
       properties:
         processDefinitionKey: {type: string, pattern: '^-?[0-9]+$'}
         processDefinitionId: {type: string}
@@ -7243,6 +7243,7 @@ components:
         hasStartForm: {type: boolean}
         state: {type: [string, 'null'], enum: [ACTIVE, DRAINING, DELETED, null]}
         tenantId: {type: string}
+        rules: {type: string}
     ProcessDefinitionPage:
       type: object
       required: [items, page]
@@ -7275,6 +7276,7 @@ components:
         isLatestVersion: {$ref: '#/components/schemas/Comparison'}
         tenantId: {$ref: '#/components/schemas/Comparison'}
         isWithheld: {$ref: '#/components/schemas/Comparison'}
+        rules: {$ref: '#/components/schemas/Comparison'}
         $or: {type: array, items: {$ref: '#/components/schemas/ProcessDefinitionFilter'}}
     MessageSubscription:
       type: object
@@ -7460,7 +7462,7 @@ components:
         $or: {type: array, items: {$ref: '#/components/schemas/DecisionInstanceFilter'}}
     DecisionDefinition:
       type: object
-      required: [decisionDefinitionKey, decisionDefinitionId, name, version, decisionRequirementsId, decisionRequirementsKey, decisionRequirementsName, decisionRequirementsVersion, tenantId]
+      required: [decisionDefinitionKey, decisionDefinitionId, name, version, decisionRequirementsId, decisionRequirementsKey, decisionRequirementsName, decisionRequirementsVersion, tenantId, rules]
       properties:
         decisionDefinitionKey: {type: string, pattern: '^-?[0-9]+$'}
         decisionDefinitionId: {type: string}
@@ -7471,6 +7473,7 @@ components:
         decisionRequirementsName: {type: string}
         decisionRequirementsVersion: {type: integer, format: int64}
         tenantId: {type: string}
+        rules: {type: string}
     DecisionDefinitionPage:
       type: object
       required: [items, page]
@@ -7502,10 +7505,11 @@ components:
         decisionRequirementsName: {$ref: '#/components/schemas/Comparison'}
         decisionRequirementsVersion: {$ref: '#/components/schemas/Comparison'}
         tenantId: {$ref: '#/components/schemas/Comparison'}
+        rules: {$ref: '#/components/schemas/Comparison'}
         $or: {type: array, items: {$ref: '#/components/schemas/DecisionDefinitionFilter'}}
     DecisionRequirements:
       type: object
-      required: [decisionRequirementsKey, decisionRequirementsId, decisionRequirementsName, version, resourceName, tenantId]
+      required: [decisionRequirementsKey, decisionRequirementsId, decisionRequirementsName, version, resourceName, tenantId, rules]
       properties:
         decisionRequirementsKey: {type: string, pattern: '^-?[0-9]+$'}
         decisionRequirementsId: {type: string}
@@ -7513,6 +7517,7 @@ components:
         version: {type: integer, format: int64}
         resourceName: {type: string}
         tenantId: {type: string}
+        rules: {type: string}
     DecisionRequirementsPage:
       type: object
       required: [items, page]
@@ -7540,6 +7545,7 @@ components:
         version: {$ref: '#/components/schemas/Comparison'}
         resourceName: {$ref: '#/components/schemas/Comparison'}
         tenantId: {$ref: '#/components/schemas/Comparison'}
+        rules: {$ref: '#/components/schemas/Comparison'}
         $or: {type: array, items: {$ref: '#/components/schemas/DecisionRequirementsFilter'}}
     Form:
       type: object

@@ -200,6 +200,10 @@ public sealed interface PartitionQuery extends PartitionRequest {
     }
   }
 
+  /// Asks for the rules of the versions that have stored none. Answered with
+  /// [QueryResult.UpgradeOriginRead]. A broker that is too old for it refuses it as malformed.
+  record ReadUpgradeOrigin(int partitionId) implements PartitionQuery {}
+
   /// Asks for one page of documents, see [StateSearch#documents]. Answered with
   /// [QueryResult.DocumentsListed]. A broker that is too old for it refuses it as malformed.
   record ListDocuments(String afterId, List<String> tenantIds) implements PartitionQuery {

@@ -6,6 +6,7 @@ import io.skep.domain.cluster.layout.Survivor;
 import io.skep.domain.directory.Directory;
 import io.skep.domain.directory.DirectoryContent;
 import io.skep.domain.directory.DirectoryUpdate;
+import io.skep.domain.engine.ModelRules;
 import io.skep.domain.engine.admin.document.Document;
 import io.skep.domain.engine.admin.erasure.StateSearch;
 import io.skep.domain.engine.admin.savedview.SavedViewTable;
@@ -171,6 +172,9 @@ public sealed interface QueryResult extends PartitionResponse {
 
   /// The status of each process that was asked for and is deployed.
   record RolloutsRead(List<ReleaseStatus> processes) implements QueryResult {}
+
+  /// The rules of a partition's [io.skep.domain.engine.process.deployment.UpgradeOrigin].
+  record UpgradeOriginRead(@Nullable ModelRules rules) implements QueryResult {}
 
   /// One page of documents; empty after the last page.
   record DocumentsListed(List<Document> documents) implements QueryResult {}

@@ -32,5 +32,8 @@ public final class DecisionDefinitionFields {
   /// Whether its deployment is staged or rolled back.
   public static final TypedField<Boolean> IS_WITHHELD = FIELDS.flag("isWithheld");
 
+  /// See [VersionRules].
+  public static final TypedField<String> RULES = FIELDS.text("rules", FILTER, SHOW);
+
   private DecisionDefinitionFields() {}
 }

@@ -28,5 +28,8 @@ public final class DecisionRequirementsFields {
   /// Absent in a row of an earlier release, until a process of its deployment is rolled back.
   public static final TypedField<Long> DEPLOYMENT_KEY = FIELDS.key("deploymentKey");
 
+  /// See [VersionRules].
+  public static final TypedField<String> RULES = FIELDS.text("rules", FILTER, SHOW);
+
   private DecisionRequirementsFields() {}
 }

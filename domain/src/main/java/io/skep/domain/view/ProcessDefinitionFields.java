@@ -52,5 +52,8 @@ public final class ProcessDefinitionFields {
   /// Absent in a row of an earlier release, unless the version is withheld.
   public static final TypedField<Long> DEPLOYMENT_KEY = FIELDS.key("deploymentKey");
 
+  /// See [VersionRules].
+  public static final TypedField<String> RULES = FIELDS.text("rules", FILTER, SHOW);
+
   private ProcessDefinitionFields() {}
 }

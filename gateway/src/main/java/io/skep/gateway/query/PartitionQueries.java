@@ -18,6 +18,7 @@ import io.skep.domain.search.ResultForm;
 import io.skep.domain.search.Search;
 import io.skep.domain.search.SearchRounds;
 import io.skep.domain.search.Tally;
+import io.skep.domain.view.Entity;
 import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Field;
 import io.skep.domain.view.field.Hit;
@@ -251,6 +252,12 @@ final class PartitionQueries {
   }
 
   // ---- partitions
+
+  /// The partition that would now answer a search of definitions: see [DefinitionSource].
+  CompletionStage<Integer> definitionSource() {
+    var definitions = new Tally(Entity.PROCESS_DEFINITION, Condition.ALWAYS, List.of(), null);
+    return partitions(definitions, new Patience(Cancellation.NEVER)).thenApply(List::getFirst);
+  }
 
   /// The partitions to query. Completes once the partition count is known.
   private CompletableFuture<List<Integer>> partitions(Query query, Patience patience) {

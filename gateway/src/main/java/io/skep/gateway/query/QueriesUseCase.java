@@ -15,6 +15,7 @@ import io.skep.domain.view.BatchOperationFields;
 import io.skep.domain.view.BatchOperationItemFields;
 import io.skep.domain.view.ClusterVariableFields;
 import io.skep.domain.view.Entity;
+import io.skep.domain.view.VersionRules;
 import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Field;
 import io.skep.domain.view.field.Hit;
@@ -24,6 +25,7 @@ import io.skep.domain.view.value.AuditCategory;
 import io.skep.policy.access.PermissionBypass;
 import io.skep.port.in.Reveals;
 import io.skep.port.in.TenantScope;
+import io.skep.port.in.query.ClusterOrigin;
 import io.skep.port.in.query.Queries;
 import io.skep.port.in.query.ReadForbiddenException;
 import io.skep.port.in.query.Scan;
@@ -38,11 +40,13 @@ import java.util.function.Function;
 final class QueriesUseCase implements Queries {
   private final PartitionQueries partitions;
   private final BatchOperations batches;
+  private final ClusterOrigin origin;
 
   @Inject
-  QueriesUseCase(PartitionQueries partitions, BatchOperations batches) {
+  QueriesUseCase(PartitionQueries partitions, BatchOperations batches, ClusterOrigin origin) {
     this.partitions = partitions;
     this.batches = batches;
+    this.origin = origin;
   }
 
   @Override
@@ -86,6 +90,13 @@ final class QueriesUseCase implements Queries {
     if (search.entity() == Entity.MESSAGE_SUBSCRIPTION
         && StartEventSubscriptions.areWanted(search.condition()))
       return withStartEvents(scope, search);
+    TypedField<String> rules = VersionRules.field(search.entity());
+    return rules == null
+        ? findStored(scope, search)
+        : new EffectiveRules(origin, rules).find(search, stored -> findStored(scope, stored));
+  }
+
+  private CompletionStage<Hits> findStored(TenantScope scope, Search search) {
     List<Field> sortedBy = search.orders().stream().map(Order::field).toList();
     return visible(scope, search.entity(), search.condition(), sortedBy)
         .thenApply(search::with)

@@ -3,6 +3,7 @@ package io.skep.gateway.query;
 import dagger.Binds;
 import dagger.Module;
 import io.skep.port.in.query.ChangeWatch;
+import io.skep.port.in.query.ClusterOrigin;
 import io.skep.port.in.query.DefinitionFiles;
 import io.skep.port.in.query.HistoryStatuses;
 import io.skep.port.in.query.Queries;
@@ -12,6 +13,9 @@ import io.skep.port.in.query.Queries;
 public interface QueryModule {
   @Binds
   Queries queries(QueriesUseCase useCase);
+
+  @Binds
+  ClusterOrigin origin(ClusterOriginUseCase useCase);
 
   @Binds
   DefinitionFiles files(DefinitionFilesUseCase useCase);

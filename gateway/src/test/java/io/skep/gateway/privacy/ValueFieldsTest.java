@@ -15,7 +15,7 @@ class ValueFieldsTest {
   private static final String DERIVED =
       "(process|decision)(Definition|Requirements)?(Id|Ids|Name|VersionTag)|(agentE|e)lement(Id|Name)|.*[tT]enantIds?"
           + "|resource(Id|Name)|versionTag|formId|startFormId|eventProperties|restartEventId|sequenceFlowId"
-          + "|traceId|decisionEvaluationInstanceKey|inbound.*|extensionProperties|tool.*|deployedBy|bytes";
+          + "|traceId|decisionEvaluationInstanceKey|inbound.*|extensionProperties|tool.*|deployedBy|bytes|rules";
 
   /// Entities and fields whose text an erasure searches in another field.
   private static final Set<String> ELSEWHERE =

@@ -3,6 +3,7 @@ package io.skep.gateway.query;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.skep.domain.cluster.Routing;
+import io.skep.domain.engine.process.deployment.UpgradeOrigin;
 import io.skep.domain.protocol.PartitionQuery.QueryHistory;
 import io.skep.domain.protocol.PartitionRequest;
 import io.skep.domain.protocol.QueryResult;
@@ -72,6 +73,9 @@ public final class QueryFixture {
   /// What all partitions reply in place of an answer, `null` if they answer.
   public Reply refusal;
 
+  /// What gives the rules of versions that have stored none.
+  public UpgradeOrigin origin = new UpgradeOrigin(null);
+
   public QueryFixture() {
     var time = new SimulatedTime();
     var membership = FakeMembership.withLeaders(PARTITIONS, PARTITIONS);
@@ -82,7 +86,9 @@ public final class QueryFixture {
             new TopologyWatch(membership, time),
             time,
             GatewaySettings.defaults());
-    queries = new QueriesUseCase(partitions, new BatchOperations(partitions));
+    queries =
+        new QueriesUseCase(
+            partitions, new BatchOperations(partitions), () -> completedFuture(origin));
     trees = InstanceUseCases.trees(queries);
     tasks = TaskUseCases.tasks(queries);
     inbox = TaskUseCases.inbox(queries, trees);

@@ -2,6 +2,7 @@ package io.skep.partition.replica;
 
 import io.skep.domain.engine.State;
 import io.skep.domain.engine.admin.document.Document;
+import io.skep.domain.engine.process.deployment.UpgradeOrigin;
 import io.skep.domain.engine.process.deployment.rollout.ReleaseStatus;
 import io.skep.domain.protocol.ManageBackups;
 import io.skep.domain.protocol.PartitionQuery.AwaitChanges;
@@ -21,11 +22,13 @@ import io.skep.domain.protocol.PartitionQuery.ReadHistoryStatus;
 import io.skep.domain.protocol.PartitionQuery.ReadJobTypes;
 import io.skep.domain.protocol.PartitionQuery.ReadLayout;
 import io.skep.domain.protocol.PartitionQuery.ReadRollouts;
+import io.skep.domain.protocol.PartitionQuery.ReadUpgradeOrigin;
 import io.skep.domain.protocol.PartitionQuery.ReportPollers;
 import io.skep.domain.protocol.PeerCall.CopyHistory;
 import io.skep.domain.protocol.PeerCall.ReadRecords;
 import io.skep.domain.protocol.QueryResult.RolloutsRead;
 import io.skep.domain.protocol.QueryResult.SavedViewsListed;
+import io.skep.domain.protocol.QueryResult.UpgradeOriginRead;
 import io.skep.domain.protocol.RecordErasure;
 import io.skep.partition.backup.BackupRequests;
 import io.skep.partition.document.ReplicaDocuments;
@@ -113,6 +116,7 @@ final class ReplicaAssembly {
             (query, state) ->
                 new SavedViewsListed(state.savedViews().page(query.selection(), query.afterKey())))
         .fromConfirmedState(ReadRollouts.class, ReplicaAssembly::readRollouts)
+        .fromState(ReadUpgradeOrigin.class, (_, state) -> upgradeOrigin(state))
         .on(CopyHistory.class, history.copies::give)
         .on(ReadHistoryStatus.class, history.copies::tell)
         .on(QueryHistory.class, history.queries::answer)
@@ -130,6 +134,13 @@ final class ReplicaAssembly {
         // The broker answers these itself if it leads the partition.
         .on(ReadLayout.class, (_, listener) -> listener.onReply(log.sequencer.notLeader()))
         .on(ReportPollers.class, (_, listener) -> listener.onReply(log.sequencer.notLeader()));
+  }
+
+  /// A partition records its origin only with its first command after the upgrade.
+  private static UpgradeOriginRead upgradeOrigin(State state) {
+    var pending = UpgradeOrigin.report(state.logicVersion());
+    return new UpgradeOriginRead(
+        pending == null ? UpgradeOrigin.of(state).rules() : pending.origin());
   }
 
   private static RolloutsRead readRollouts(ReadRollouts query, State state) {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.skep.adapter.history.store.Batch;
 import io.skep.adapter.history.store.EventProperties;
+import io.skep.domain.engine.ModelRules;
 import io.skep.domain.engine.process.deployment.DeployedDecision;
 import io.skep.domain.engine.process.deployment.DeployedResource;
 import io.skep.domain.engine.process.deployment.DeploymentEvent;
@@ -17,6 +18,7 @@ import io.skep.domain.view.FormFields;
 import io.skep.domain.view.ProcessDefinitionFields;
 import io.skep.domain.view.ResourceFields;
 import io.skep.domain.view.value.ProcessDefinitionState;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -74,6 +76,7 @@ record DefinitionItems(Batch batch, ProcessReader reader) {
         .set(ProcessDefinitionFields.STATE, ProcessDefinitionState.ACTIVE)
         .set(ProcessDefinitionFields.TENANT_ID, definition.tenantId())
         .set(ProcessDefinitionFields.DEPLOYMENT_KEY, definition.deploymentKey())
+        .set(ProcessDefinitionFields.RULES, nameOf(definition.deployed().rules()))
         .set(ProcessDefinitionFields.HAS_EVENT_PROPERTIES, eventProperties != null)
         .set(ProcessDefinitionFields.EVENT_PROPERTIES, eventProperties)
         .set(ProcessDefinitionFields.XML, xml);
@@ -89,6 +92,7 @@ record DefinitionItems(Batch batch, ProcessReader reader) {
         .set(DecisionDefinitionFields.DECISION_REQUIREMENTS_KEY, requirements.key())
         .set(DecisionDefinitionFields.DECISION_REQUIREMENTS_NAME, requirements.name())
         .set(DecisionDefinitionFields.DECISION_REQUIREMENTS_VERSION, requirements.version())
+        .set(DecisionDefinitionFields.RULES, nameOf(requirements.rules()))
         .set(DecisionDefinitionFields.TENANT_ID, requirements.tenantId());
   }
 
@@ -104,6 +108,7 @@ record DefinitionItems(Batch batch, ProcessReader reader) {
               .set(DecisionRequirementsFields.RESOURCE_NAME, resource.resource().name())
               .set(DecisionRequirementsFields.TENANT_ID, resource.tenantId())
               .set(DecisionRequirementsFields.DEPLOYMENT_KEY, resource.deploymentKey())
+              .set(DecisionRequirementsFields.RULES, nameOf(resource.rules()))
               .set(DecisionRequirementsFields.XML, XmlText.of(resource.resource().content()));
       case FORM ->
           batch
@@ -129,6 +134,10 @@ record DefinitionItems(Batch batch, ProcessReader reader) {
               .set(ResourceFields.DEPLOYMENT_KEY, resource.deploymentKey())
               .set(ResourceFields.CONTENT, content);
     }
+  }
+
+  private static @Nullable String nameOf(@Nullable ModelRules rules) {
+    return rules == null ? null : rules.release();
   }
 
   /// Completes the rows of earlier releases. Each key has a row in one of the tables.
