@@ -112,6 +112,12 @@ export function MigrationDialog(props: MigrationDialogProps) {
           </select>
         </Field>
       )}
+      {source && target && source.rules !== target.rules && (
+        <p class="quiet">
+          The target has the rules of release {target.rules} instead of {source.rules}, so the same expressions and
+          mappings can give other results.
+        </p>
+      )}
       {source && target && from && into && targets && (
         <Mapping
           from={from}

@@ -60,7 +60,13 @@ export const fileOf = (one: ProcessDefinition): DeployedFile => ({
   deploymentTime: null,
   deployedBy: null,
   tenantId: one.tenantId,
+  rules: one.rules,
 });
+
+/** The rules that a new file gets. */
+const CURRENT_RULES = '0.6';
+
+export const hasEarlierRules = ({ rules }: DeployedFile) => Boolean(rules) && rules !== CURRENT_RULES;
 
 export const nameOf = (file: DeployedFile) => file.name || file.resourceId;
 export const isDeleted = (file: DeployedFile) => file.state !== 'ACTIVE';

@@ -4260,6 +4260,7 @@ components:
         resources: {type: array, items: {type: string, format: binary}, description: 'The files to deploy. The file extension determines the type: .bpmn, .dmn, .form or any other'}
         tenantId: {type: string}
         staged: {type: boolean, description: 'Skep extension. True creates versions that get no instances until they are rolled out or promoted. The files must include a process.'}
+        rules: {type: array, items: {type: string}, description: 'Skep extension. The rules of the new versions: a release such as `0.5` for all processes and decisions, or `FILE=0.5` for those of one file. An unchanged file gets a new version if its default version has other rules. The request is rejected if the property `skep.rules` of a file selects other rules.'}
     Deployed:
       type: object
       description: The result of deploying one file. Exactly one of the fields has a value.
@@ -7626,7 +7627,7 @@ components:
         $or: {type: array, items: {$ref: '#/components/schemas/ResourceFilter'}}
     DeployedFile:
       type: object
-      required: [resourceKey, kind, resourceId, name, version, versionTag, resourceName, state, deploymentTime, deployedBy, tenantId]
+      required: [resourceKey, kind, resourceId, name, version, versionTag, resourceName, state, deploymentTime, deployedBy, tenantId, rules]
       properties:
         resourceKey: {type: string, pattern: '^-?[0-9]+$'}
         kind: {type: string, enum: [PROCESS, DECISIONS, FORM, OTHER]}
@@ -7639,6 +7640,7 @@ components:
         deploymentTime: {type: [string, 'null'], format: date-time}
         deployedBy: {type: [string, 'null']}
         tenantId: {type: string}
+        rules: {type: [string, 'null']}
     DeployedFilePage:
       type: object
       required: [items, page]

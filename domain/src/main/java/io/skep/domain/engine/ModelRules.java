@@ -23,6 +23,10 @@ public enum ModelRules implements Numbered {
   /// The `zeebe:property` with which a file selects its rules.
   public static final String PROPERTY = "skep.rules";
 
+  /// How many of the newest version numbers a deployment searches for the same bytes, besides the
+  /// default version, to inherit their rules. Each may have to be read from the disk.
+  public static final int SEARCHED_VERSIONS = 50;
+
   private final int logicVersion;
   private final String release;
 

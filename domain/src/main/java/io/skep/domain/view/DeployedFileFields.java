@@ -44,6 +44,9 @@ public final class DeployedFileFields {
   /// Whether it is staged or rolled back. Other files than processes follow their deployment.
   public static final TypedField<Boolean> IS_WITHHELD = FIELDS.flag("isWithheld", FILTER);
 
+  /// See [VersionRules]. Absent for forms and other files.
+  public static final TypedField<String> RULES = FIELDS.text("rules", SHOW);
+
   private DeployedFileFields() {}
 
   /// The file as it was deployed.

@@ -5,6 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import io.skep.domain.search.ConditionCheck;
 import io.skep.domain.search.Hits;
 import io.skep.domain.search.Search;
+import io.skep.domain.view.Entity;
 import io.skep.domain.view.VersionRules;
 import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Hit;
@@ -17,7 +18,7 @@ import java.util.function.Function;
 
 /// Gives the versions that have stored no [VersionRules] those of the cluster's origin, in filters
 /// and in hits.
-record EffectiveRules(ClusterOrigin origin, TypedField<String> field) {
+record EffectiveRules(ClusterOrigin origin, Entity entity, TypedField<String> field) {
 
   /// Reads the origin only if the filter or a hit depends on it.
   CompletionStage<Hits> find(Search search, Function<Search, CompletionStage<Hits>> stored) {
@@ -65,7 +66,7 @@ record EffectiveRules(ClusterOrigin origin, TypedField<String> field) {
   }
 
   private boolean hasNone(Hit version) {
-    return field.of(version) == null;
+    return field.of(version) == null && VersionRules.applyTo(entity, version);
   }
 
   private Hits completed(Hits page, String rules) {

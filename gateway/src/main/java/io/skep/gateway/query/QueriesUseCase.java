@@ -93,7 +93,8 @@ final class QueriesUseCase implements Queries {
     TypedField<String> rules = VersionRules.field(search.entity());
     return rules == null
         ? findStored(scope, search)
-        : new EffectiveRules(origin, rules).find(search, stored -> findStored(scope, stored));
+        : new EffectiveRules(origin, search.entity(), rules)
+            .find(search, stored -> findStored(scope, stored));
   }
 
   private CompletionStage<Hits> findStored(TenantScope scope, Search search) {

@@ -5,6 +5,7 @@ import io.skep.domain.view.AuditLogFields;
 import io.skep.domain.view.CauseFields;
 import io.skep.domain.view.CorrelatedMessageSubscriptionFields;
 import io.skep.domain.view.DecisionInstanceFields;
+import io.skep.domain.view.DeployedFileFields;
 import io.skep.domain.view.ElementInstanceFields;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.IncidentFields;
@@ -166,6 +167,10 @@ public final class FieldSource {
     all.put(JobFields.CUSTOM_HEADERS, "coalesce(@.customHeaders, '{}')");
     all.put(UserTaskFields.CUSTOM_HEADERS, "coalesce(@.customHeaders, '{}')");
     LatestVersions.addTo(all);
+    all.put(
+        DeployedFileFields.RULES,
+        "coalesce((SELECT o.rules FROM process_definition o WHERE o.id = @.id),"
+            + " (SELECT o.rules FROM decision_requirements o WHERE o.id = @.id))");
     all.put(
         AuditLogFields.ROOT_PROCESS_INSTANCE_KEY,
         "coalesce(@.rootProcessInstanceKey, @.processInstanceKey)");

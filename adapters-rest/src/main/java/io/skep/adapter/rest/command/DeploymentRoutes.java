@@ -77,9 +77,11 @@ public final class DeploymentRoutes implements RouteTable.Source {
     var resources = new ArrayList<Resource>();
     String tenantId = "";
     var staged = new ArrayList<String>();
+    var rules = new ArrayList<String>();
     for (Part part : request.parts()) {
       // Some clients give every part a file name. As a file, this one would release the others.
       if (part.name().equals("staged")) staged.add(part.text());
+      else if (RequestedRules.isRequest(part)) rules.add(part.text());
       else if (part.isFile())
         resources.add(ResourceNames.completed(new Resource(part.fileName(), part.content())));
       else if (part.name().equals("tenantId")) tenantId = part.text();
@@ -89,7 +91,13 @@ public final class DeploymentRoutes implements RouteTable.Source {
       }
     }
     DeploymentLimits.check(resources, Runtime.getRuntime().maxMemory());
-    return new DeployResources(resources, Tenants.of(request, tenantId), isStaged(request, staged));
+    if (request.query(RequestedRules.PART) != null)
+      throw Problem.invalid("Expected rules as a part of the form, but it is in the query");
+    return new DeployResources(
+        resources,
+        Tenants.of(request, tenantId),
+        isStaged(request, staged),
+        RequestedRules.of(rules, resources));
   }
 
   /// @param values of the parts named `staged`

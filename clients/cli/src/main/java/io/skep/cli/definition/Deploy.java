@@ -42,6 +42,13 @@ public final class Deploy implements Runnable {
           "Create versions that get no instances until you roll them out or promote them; see 'skep process set-rollout'")
   private boolean isStaged;
 
+  @Option(
+      names = "--rules",
+      paramLabel = "[NAME=]RELEASE",
+      description =
+          "Give the processes and decisions the rules of a release, such as 0.6, also if their files are unchanged; with NAME, only those in the file of that name")
+  private List<String> rules = List.of();
+
   @Mixin private Tenant tenant;
   @Mixin private ChangingServer server;
   @Mixin private Output output;
@@ -51,6 +58,7 @@ public final class Deploy implements Runnable {
     var upload = new Multipart();
     upload.text("tenantId", tenant.id());
     if (isStaged) upload.text("staged", "true");
+    for (String each : rules) upload.text("rules", each);
     List<Path> all = all();
     for (Path file : all) {
       try {

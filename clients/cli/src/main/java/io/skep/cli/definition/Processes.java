@@ -54,6 +54,7 @@ public final class Processes implements Runnable {
           item.name(),
           item.resourceName(),
           item.processDefinitionKey());
+    RulesColumn.addTo(table, answer.items().stream().map(ProcessDefinition::rules).toList());
     if (!output.isJson()) table.optionalColumn("STATE", states(answer.items()));
     output.page(answer, answer.page(), table, table.isEmpty() ? whyNone() : "");
   }

@@ -90,6 +90,7 @@ public final class Resources implements Runnable {
           Output.time(item.deploymentTime()),
           item.deployedBy(),
           item.resourceKey());
+    RulesColumn.addTo(table, answer.items().stream().map(DeployedFile::rules).toList());
     output.page(
         answer,
         answer.page(),

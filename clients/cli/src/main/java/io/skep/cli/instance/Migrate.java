@@ -70,6 +70,7 @@ public final class Migrate implements Runnable {
             new MigrationPlan.Version(target.processDefinitionKey(), target.processDefinitionId()),
             mappings,
             server);
+    warnOfOtherRules(source, target);
     String how =
         " to %s, version %s"
             .formatted(Table.printable(target.processDefinitionId()), target.version());
@@ -80,6 +81,19 @@ public final class Migrate implements Runnable {
       if (!e.hasCode(ProblemCode.UNMAPPED_ELEMENT)) throw e;
       throw new Problem("%s%n%s".formatted(e.getMessage(), MappingHint.TEXT), e);
     }
+  }
+
+  /// A server of an earlier release reports no rules.
+  private void warnOfOtherRules(Model source, ProcessDefinition target) {
+    if (!target.hasRules()) return;
+    var own =
+        new Search("process-definitions")
+            .where("processDefinitionKey", source.key())
+            .first(server, ProcessDefinition::new);
+    if (own != null && !own.rules().equals(target.rules()))
+      output.warn(
+          "Warning: the target has the rules of release %s instead of %s, so the same expressions and mappings can give other results"
+              .formatted(target.rules(), own.rules()));
   }
 
   private boolean isOfOneVersion() {

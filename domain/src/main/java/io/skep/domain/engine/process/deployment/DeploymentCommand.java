@@ -20,7 +20,7 @@ public sealed interface DeploymentCommand extends Command {
   ///
   /// @param tenantId whose they are, `<default>` if there are no tenants
   /// @param isStaged whether the new versions are withheld until they are rolled out or promoted
-  /// @param fileRules for the files that are to get certain rules, unless they select their own
+  /// @param fileRules for the files that are to get certain rules. A file must not select others
   record DeployResources(
       List<Resource> resources, String tenantId, boolean isStaged, List<FileRules> fileRules)
       implements DeploymentCommand {

@@ -82,6 +82,14 @@ public final class Deployments {
     // The key is drawn once nothing can be rejected.
     long deploymentKey = turn.lastKey() + 1;
     var rules = new RulesChoice(command.fileRules(), command.tenantId(), turn);
+    String contradictions = rules.contradictions(files);
+    if (!contradictions.isEmpty()) {
+      turn.reject(
+          Reason.INVALID_ARGUMENT,
+          "Expected to deploy new resources, but encountered the following errors:"
+              + contradictions);
+      return;
+    }
     var byDefault = new Versioning(deploymentKey, command.tenantId(), false, rules, turn);
     boolean isDefault = byDefault.isUnchanged(files);
     boolean stages = command.isStaged() && !isDefault;

@@ -7,6 +7,7 @@ import io.skep.domain.engine.process.deployment.DeploymentCommand.FileRules;
 import io.skep.domain.engine.process.deployment.DeploymentFiles.NewProcess;
 import io.skep.domain.engine.process.deployment.DeploymentFiles.NewResource;
 import java.util.Arrays;
+import java.util.LinkedHashSet;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -18,10 +19,6 @@ import org.jspecify.annotations.Nullable;
 /// [UpgradeOrigin] may not have reached this partition yet.
 @NullMarked
 record RulesChoice(List<FileRules> requested, String tenantId, Turn turn) {
-  /// How many of the newest version numbers are searched for the same bytes, besides the default
-  /// version. Each may have to be read from the disk.
-  private static final int SEARCHED_VERSIONS = 50;
-
   @Nullable ModelRules of(NewProcess process) {
     if (!turn.has(Feature.VERSION_RULES)) return null;
     ModelRules selected = selected(process.model().rules(), process.file());
@@ -65,6 +62,23 @@ record RulesChoice(List<FileRules> requested, String tenantId, Turn turn) {
     return selected != null && selected != turn.rulesOf(stored);
   }
 
+  /// Says which files select other rules than are requested for them; empty if none does.
+  String contradictions(DeploymentFiles files) {
+    var lines = new LinkedHashSet<String>();
+    for (NewProcess each : files.processes())
+      lines.add(contradiction(each.model().rules(), each.file()));
+    for (NewResource each : files.resources())
+      if (each.decisions() != null) lines.add(contradiction(each.decisions().rules(), each.file()));
+    return String.join("", lines);
+  }
+
+  private String contradiction(@Nullable ModelRules ofFile, Resource file) {
+    ModelRules ofRequest = selected(null, file);
+    if (ofFile == null || ofRequest == null || ofFile == ofRequest) return "";
+    return "\n'%s': the request has the rules %s, but the property '%s' selects %s. Change or remove the property"
+        .formatted(file.name(), ofRequest.release(), ModelRules.PROPERTY, ofFile.release());
+  }
+
   private @Nullable ModelRules selected(@Nullable ModelRules ofFile, Resource file) {
     if (ofFile != null) return ofFile;
     for (FileRules each : requested)
@@ -73,7 +87,7 @@ record RulesChoice(List<FileRules> requested, String tenantId, Turn turn) {
   }
 
   private static int oldestSearched(int nextVersion) {
-    return Math.max(1, nextVersion - SEARCHED_VERSIONS);
+    return Math.max(1, nextVersion - ModelRules.SEARCHED_VERSIONS);
   }
 
   private static boolean isSame(Resource one, Resource other) {
