@@ -35,7 +35,12 @@ record Assignments(List<Assignment> all, boolean merging, MappingPlan plan) impl
   }
 
   Val evaluate(CountedInterpreter interpreter, Budget budget, EvalContext context) {
-    return new Run(interpreter, budget, context).evaluate();
+    return new Run(interpreter, budget, context).evaluate(-1);
+  }
+
+  /// The [MappingTrace] of a mapping where each source sees all that is assigned above it.
+  Val traceInOrder(int index, CountedInterpreter interpreter, Budget budget, EvalContext context) {
+    return new Run(interpreter, budget, context).evaluate(index);
   }
 
   private final class Run {
@@ -57,7 +62,8 @@ record Assignments(List<Assignment> all, boolean merging, MappingPlan plan) impl
       this.context = context;
     }
 
-    private Val evaluate() {
+    /// @param traced the mapping whose trace is the result; -1 for the variables of all
+    private Val evaluate(int traced) {
       MappingSources sources = null;
       if (interpreter.has(Feature.MAPPINGS_AS_ONE_CONTEXT)) {
         sources = new MappingSources(Assignments.this, interpreter, budget, context);
@@ -70,8 +76,10 @@ record Assignments(List<Assignment> all, boolean merging, MappingPlan plan) impl
         if (sources != null) {
           value = sources.value(i);
         } else {
-          value = interpreter.eval(all.get(i).source(), visible(path));
+          Map<String, Object> seen = visible(path);
+          value = interpreter.eval(all.get(i).source(), with(context, seen));
           if (value instanceof ValError || value instanceof ValFatalError) return value;
+          if (i == traced) return MappingTrace.of(value, readBy(all.get(i), seen));
           interpreter.assigned(path, value);
           remember(path, value);
         }
@@ -99,13 +107,20 @@ record Assignments(List<Assignment> all, boolean merging, MappingPlan plan) impl
 
     /// The variables so far, and for a target within one what was assigned beside it: Zeebe lets
     /// sources name that without its path.
-    private EvalContext visible(List<String> path) {
-      if (variables.isEmpty()) return context;
+    private Map<String, Object> visible(List<String> path) {
+      if (variables.isEmpty()) return Map.of();
       var names = new HashMap<>(variables);
       for (int length = 1; length < path.size(); length++)
         names.putAll(within.getOrDefault(path.subList(0, length), Map.of()));
       budget.spend(names.size());
-      return with(context, names);
+      return names;
+    }
+
+    private static Map<String, Object> readBy(Assignment mapping, Map<String, Object> seen) {
+      var read = new LinkedHashMap<String, Object>();
+      for (List<String> path : mapping.expression().paths())
+        if (seen.containsKey(path.getFirst())) read.put(path.getFirst(), seen.get(path.getFirst()));
+      return read;
     }
 
     private void remember(List<String> path, Val value) {

@@ -1,5 +1,6 @@
 package io.skep.adapter.bpmn.feel;
 
+import io.skep.domain.engine.Feature;
 import io.skep.domain.expression.Evaluation;
 import io.skep.domain.expression.EvaluationContext;
 import io.skep.domain.expression.Expression;
@@ -7,6 +8,7 @@ import io.skep.domain.expression.MappingStep;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.camunda.feel.impl.interpreter.EvalContext;
 import org.camunda.feel.syntaxtree.Exp;
 import org.camunda.feel.syntaxtree.ParsedExpression;
@@ -38,12 +40,18 @@ record MappingTrace(Assignments together, int index) implements Expression, Exp 
   }
 
   Val evaluate(CountedInterpreter interpreter, Budget budget, EvalContext context) {
+    if (!interpreter.has(Feature.MAPPINGS_AS_ONE_CONTEXT))
+      return together.traceInOrder(index, interpreter, budget, context);
     var sources = new MappingSources(together, interpreter, budget, context);
     Val error = sources.evaluate(index);
-    if (error != null) return error;
+    return error != null ? error : of(sources.value(index), sources.lastSeen());
+  }
+
+  /// @param seen the names that the source got from other mappings
+  static Val of(Val value, Map<String, Object> seen) {
     var trace = new LinkedHashMap<String, Object>();
-    trace.put(MappingStep.VALUE, sources.value(index));
-    trace.put(MappingStep.SEEN, Assignments.context(sources.lastSeen()));
+    trace.put(MappingStep.VALUE, value);
+    trace.put(MappingStep.SEEN, Assignments.context(seen));
     return Assignments.context(trace);
   }
 

@@ -1,12 +1,15 @@
 package io.skep.devtools.scenario;
 
+import io.skep.analysis.scenario.InheritedRules;
 import io.skep.analysis.scenario.Response;
 import io.skep.analysis.scenario.Scenario;
+import io.skep.domain.engine.ModelRules;
 import io.skep.domain.json.JsonObject;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -30,12 +33,18 @@ final class ScenarioReader {
 
   private static final List<String> OWN = List.of("name", "steps", "expect");
 
+  private static final List<String> OF_FILE = List.of("models", "scenarios", "inheritedRules");
+
   /// The content of a file.
   ///
   /// @param models files and folders, relative to the file; empty for its own folder
   /// @param processIds of Camunda's test cases, whose models are searched for; empty for other
   ///   files
-  record Content(List<YamlValue> models, List<Scenario> scenarios, Set<String> processIds) {}
+  record Content(
+      List<YamlValue> models,
+      List<Scenario> scenarios,
+      Set<String> processIds,
+      List<InheritedRules> inheritedRules) {}
 
   /// The file, and then the scenario if it is one of several.
   private final List<YamlValue> levels;
@@ -51,7 +60,7 @@ final class ScenarioReader {
     var processIds = new TreeSet<String>();
     if (file.has("testCases")) scenarios.addAll(TestCaseReader.read(file, processIds));
     else if (file.has("scenarios")) {
-      file.allowing(keys(SHARED, List.of("models", "scenarios")));
+      file.allowing(keys(SHARED, OF_FILE));
       checkCopies(file);
       var lines = new HashMap<String, Integer>();
       for (YamlValue item : file.get("scenarios").list()) {
@@ -65,12 +74,23 @@ final class ScenarioReader {
       }
       if (scenarios.isEmpty()) throw file.get("scenarios").unexpected("a list of scenarios");
     } else {
-      file.allowing(keys(keys(OWN, SHARED), List.of("models", "scenarios")));
+      file.allowing(keys(keys(OWN, SHARED), OF_FILE));
       scenarios.add(new ScenarioReader(List.of(file)).scenario());
     }
     List<YamlValue> models = file.get("models", YamlValue::oneOrMore, List.of());
     models.forEach(YamlValue::id);
-    return new Content(models, scenarios, processIds);
+    return new Content(
+        models, scenarios, processIds, file.list("inheritedRules", ScenarioReader::inherited));
+  }
+
+  private static InheritedRules inherited(YamlValue entry) {
+    entry.allowing(List.of("model", "rules", "checksum"));
+    ModelRules rules = ModelRules.named(entry.get("rules").text());
+    if (rules == null) throw entry.get("rules").unexpected("one of " + ModelRules.names());
+    String checksum = entry.get("checksum").text().toLowerCase(Locale.ROOT);
+    if (!checksum.matches("[0-9a-f]{32}"))
+      throw entry.get("checksum").unexpected("the 32 hexadecimal digits that Skep has saved");
+    return new InheritedRules(entry.get("model").id(), checksum, rules);
   }
 
   /// Each scenario gets its own copy of what the scenarios share.

@@ -3,6 +3,7 @@ package io.skep.devtools.scenario;
 import static java.util.Comparator.comparing;
 
 import io.skep.analysis.sandbox.ParsedModels;
+import io.skep.analysis.scenario.InheritedRules;
 import io.skep.analysis.scenario.ModelNames;
 import io.skep.analysis.scenario.Scenario;
 import io.skep.analysis.scenario.ScenarioResult;
@@ -102,16 +103,22 @@ public final class TestRunner {
         return new OfFile(file, List.of(), null);
       List<Resource> resources = models.of(file, content, searched);
       var names = new ModelNames(reader, resources, models::describe, NearestName::hint);
+      ProcessReader ruled = InheritedRules.applying(content.inheritedRules(), reader);
+      for (InheritedRules each : content.inheritedRules())
+        if (!isApplied(each, resources))
+          warnings.add(
+              "%s: '%s' does not inherit the rules of %s, because its file has changed, selects its own rules or is missing. Remove it from 'inheritedRules'"
+                  .formatted(file, each.modelId(), each.rules().release()));
       var uses = new LinkedHashMap<Stub, Use>();
       var selected = new ArrayList<Timed>();
       for (Scenario one : all)
         if (isSelected.test(one.name()))
-          selected.add(run(new ScenarioRun(one, reader, resources, names), uses));
+          selected.add(run(new ScenarioRun(one, ruled, resources, names), uses));
       // A shared worker or mock may be for a scenario that is not selected.
       if (uses.values().stream().anyMatch(use -> use.verdict() != Verdict.USED))
         for (Scenario one : all)
           if (!isSelected.test(one.name()))
-            run(new ScenarioRun(one, reader, resources, names), uses);
+            run(new ScenarioRun(one, ruled, resources, names), uses);
       List<Timed> results = selected.stream().map(one -> judged(one, uses)).toList();
       if (results.stream().allMatch(one -> one.result().passed()))
         for (Timed one : results)
@@ -121,6 +128,12 @@ public final class TestRunner {
     } catch (MalformedScenario e) {
       return new OfFile(file, List.of(), new Failure(e.line(), String.valueOf(e.getMessage())));
     }
+  }
+
+  private boolean isApplied(InheritedRules inherited, List<Resource> files) {
+    return files.stream()
+        .anyMatch(
+            file -> inherited.appliesTo(file.content(), reader.read(file.name(), file.content())));
   }
 
   /// @param usesInFile keeps the best use of each worker and mock

@@ -116,7 +116,8 @@ final class InstanceExplanationsUseCase implements InstanceExplanations {
               new PastScope(
                   new Values(view),
                   view.timeline().visible(run, value -> at == null || !at.isBefore(value.since())),
-                  at == null ? view.timeline().lastMs() : at.timeMs());
+                  at == null ? view.timeline().lastMs() : at.timeMs(),
+                  view.features().of(run, at));
           return past.evaluate(
               new Slot(Phase.START, "Expression", parse(expression), Expected.ANYTHING, "", null),
               null);

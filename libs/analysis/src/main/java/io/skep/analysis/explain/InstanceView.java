@@ -25,13 +25,15 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// An instance as it is reconstructed for one request.
-record InstanceView(HistoryReader reader, Past past, Models models, Timeline timeline) {
+record InstanceView(
+    HistoryReader reader, Past past, Models models, Timeline timeline, PastFeatures features) {
   /// @param focusKey see [PastReader#abbreviated]
   static InstanceView read(HistoryReader reader, ProcessReader language, long key, long focusKey) {
     Hit instance = reader.one(Entity.PROCESS_INSTANCE, key);
     Past past = PastReader.abbreviated(reader, instance, focusKey);
     var models = new Models(reader, instance, language);
-    return new InstanceView(reader, past, models, new Timeline(past, models));
+    return new InstanceView(
+        reader, past, models, new Timeline(past, models), new PastFeatures(reader, past, models));
   }
 
   /// @throws NotReplayable if the instance is too large

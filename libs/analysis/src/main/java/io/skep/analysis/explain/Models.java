@@ -10,6 +10,9 @@ import io.skep.domain.engine.process.element.task.DecisionTask;
 import io.skep.domain.engine.process.element.task.ScriptTask;
 import io.skep.domain.expression.Expression;
 import io.skep.domain.expression.ProcessReader;
+import io.skep.domain.view.Entity;
+import io.skep.domain.view.ProcessDefinitionFields;
+import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Hit;
 import io.skep.domain.view.value.BpmnElementType;
 import io.skep.policy.access.PermissionBypass;
@@ -27,12 +30,24 @@ final class Models {
   /// Steps and incidents need the instance's own definitions, for any caller.
   private final ModelLibrary parts;
 
+  private final HistoryReader partsReader;
   private final Map<Long, ElementNames> names = new HashMap<>();
+  private final Map<Long, List<Hit>> versions = new HashMap<>();
 
   Models(HistoryReader reader, Hit instance, ProcessReader language) {
     library = new ModelLibrary(reader, language);
     TenantScope wider = PermissionBypass.toPartsOf(instance, reader.scope());
-    parts = new ModelLibrary(new HistoryReader(reader.queries(), wider, reader.memory()), language);
+    partsReader = new HistoryReader(reader.queries(), wider, reader.memory());
+    parts = new ModelLibrary(partsReader, language);
+  }
+
+  /// The process definition without its file; `null` if it was deleted from the history.
+  @Nullable Hit versionOf(ElementRun run) {
+    Condition own = ProcessDefinitionFields.PROCESS_DEFINITION_KEY.equalTo(run.definitionKey());
+    List<Hit> found =
+        versions.computeIfAbsent(
+            run.definitionKey(), _ -> partsReader.first(Entity.PROCESS_DEFINITION, own, 1));
+    return found.isEmpty() ? null : found.getFirst();
   }
 
   /// `null` if the definition was deleted from the history.

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import io.skep.analysis.replay.PastEvaluations;
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.HeapLimits;
 import io.skep.domain.engine.process.job.secret.SecretSight;
 import io.skep.domain.expression.Evaluation;
@@ -24,9 +25,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Evaluates expressions with the variables and the time of a past step.
+/// Evaluates expressions with the variables, the time and the rules of a past step.
 ///
 /// It never has a masked value or a secret: the history returns the mask, and a secret evaluates to
 /// its reference. So no result, warning or suggestion can contain one.
@@ -59,6 +61,7 @@ final class PastScope implements EvaluationContext {
   private final Values values;
   private final Map<String, VariableVersion> visible;
   private final long timeMs;
+  private final Predicate<Feature> features;
   private final Map<String, byte[]> loaded = new HashMap<>();
 
   /// What the current mapping got from other ones, and the names that derive from masked values.
@@ -80,10 +83,16 @@ final class PastScope implements EvaluationContext {
   private int draws;
 
   /// @param timeMs epoch milliseconds, for `now()`
-  PastScope(Values values, Map<String, VariableVersion> visible, long timeMs) {
+  /// @param features see [PastFeatures]
+  PastScope(
+      Values values,
+      Map<String, VariableVersion> visible,
+      long timeMs,
+      Predicate<Feature> features) {
     this.values = values;
     this.visible = visible;
     this.timeMs = timeMs;
+    this.features = features;
   }
 
   /// Adds a variable that the engine provides without storing it.
@@ -290,6 +299,11 @@ final class PastScope implements EvaluationContext {
   @Override
   public void worked(long steps) {
     values.worked(steps);
+  }
+
+  @Override
+  public boolean has(Feature feature) {
+    return features.test(feature);
   }
 
   @Override

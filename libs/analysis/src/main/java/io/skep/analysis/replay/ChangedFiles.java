@@ -6,6 +6,7 @@ import io.skep.analysis.memory.AnalysisMemory.Share;
 import io.skep.analysis.past.NotReplayable;
 import io.skep.analysis.sandbox.ParsedModels;
 import io.skep.analysis.sandbox.Sandbox;
+import io.skep.analysis.scenario.InheritedRules;
 import io.skep.domain.access.MaskedVariables;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.process.deployment.Resource;
@@ -86,6 +87,14 @@ record ChangedFiles(List<Resource> files, List<Reading> readings, boolean namesC
           ModelLibrary.namesClusterVariables(new String(file.content(), ISO_8859_1));
     }
     return new ChangedFiles(files, readings, namesClusterVariables);
+  }
+
+  /// The same files, whose models select the rules that they inherit.
+  ChangedFiles inheriting(List<InheritedRules> inherited) {
+    var ruled = new ArrayList<Reading>();
+    for (int i = 0; i < files.size(); i++)
+      ruled.add(InheritedRules.apply(inherited, files.get(i).content(), readings.get(i)));
+    return new ChangedFiles(files, ruled, namesClusterVariables);
   }
 
   List<ProcessModel> processes() {

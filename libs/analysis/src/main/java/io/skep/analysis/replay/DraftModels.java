@@ -1,6 +1,7 @@
 package io.skep.analysis.replay;
 
 import io.skep.analysis.sandbox.ParsedModels;
+import io.skep.analysis.scenario.InheritedRules;
 import io.skep.analysis.scenario.ModelNames;
 import io.skep.domain.engine.admin.clustervariable.ClusterVariableCommand.CreateClusterVariable;
 import io.skep.domain.engine.admin.document.Document;
@@ -45,6 +46,7 @@ public final class DraftModels implements ProcessReader {
   private final List<String> deployedNames = new ArrayList<>();
   private final List<String> warnings = new ArrayList<>();
   private final List<CreateClusterVariable> clusterVariables;
+  private final List<InheritedRules> inherited = new ArrayList<>();
   private final ModelNames names;
 
   /// @throws io.skep.domain.search.QueryRejectedException if a deployment would refuse the first
@@ -57,6 +59,8 @@ public final class DraftModels implements ProcessReader {
         new ModelLibrary(
             draft.history(), draft.reader(), ChangedFiles.parse(List.copyOf(files), parsed, draft));
     ModelSet latest = library.latestIn(draft.tenantId());
+    inherited.addAll(library.forecastIn(draft.tenantId()));
+    inherited.addAll(library.inheritedIn(latest));
     for (Resource file : latest.files())
       addDeployed(file, latest.read(file.name(), file.content()));
     clusterVariables = library.clusterVariablesIn(draft.tenantId());
@@ -132,7 +136,8 @@ public final class DraftModels implements ProcessReader {
   @Override
   public Reading read(String resourceName, byte[] content) {
     Reading own = deployed.get(resourceName);
-    return own != null ? own : parsed.read(resourceName, content);
+    if (own != null) return own;
+    return InheritedRules.apply(inherited, content, parsed.read(resourceName, content));
   }
 
   @Override
@@ -154,6 +159,11 @@ public final class DraftModels implements ProcessReader {
   /// tenant's ID.
   public List<CreateClusterVariable> clusterVariables() {
     return clusterVariables;
+  }
+
+  /// For the models that run by the rules of a deployed version with the same bytes.
+  public List<InheritedRules> inheritedRules() {
+    return inherited;
   }
 
   /// What comes from the cluster, such as `process 'shipping'`.

@@ -4,6 +4,7 @@ import io.skep.analysis.past.HistoryReader;
 import io.skep.analysis.past.NotReplayable;
 import io.skep.analysis.past.Past;
 import io.skep.analysis.past.PastReader;
+import io.skep.analysis.scenario.InheritedRules;
 import io.skep.analysis.scenario.Scenario;
 import io.skep.analysis.scenario.ScenarioRun;
 import io.skep.domain.engine.Rejection;
@@ -56,10 +57,9 @@ final class InstanceScenariosUseCase implements InstanceScenarios {
       Past past = PastReader.whole(history, List.of(instance), history.memory().part()).getFirst();
       var library = new ModelLibrary(history, reader.get());
       var allowance = Allowance.fromNow(history.scope().masked(), history.memory());
-      return save(
-          Recording.of(past, library, allowance, List.of(), null),
-          library.originalOf(past),
-          allowance);
+      Recording recording = Recording.of(past, library, allowance, List.of(), null);
+      ModelSet models = library.originalOf(past);
+      return save(recording, models, library.inheritedIn(models), allowance);
     } catch (NotReplayable e) {
       throw new QueryRejectedException(
           Rejection.Reason.INVALID_STATE,
@@ -68,7 +68,8 @@ final class InstanceScenariosUseCase implements InstanceScenarios {
     }
   }
 
-  private static ScenarioFile save(Recording recording, ModelSet models, Allowance allowance) {
+  private static ScenarioFile save(
+      Recording recording, ModelSet models, List<InheritedRules> inherited, Allowance allowance) {
 
     JsonObject clusterVariables = ScenarioVariables.visible(recording.inputs().clusterVariables());
     Predicate<Scenario> passes =
@@ -99,7 +100,7 @@ final class InstanceScenariosUseCase implements InstanceScenarios {
     Scenario found = ScenarioVariables.withoutUnused(best, passes);
     List<String> notes = notes(recording, omitted, allowance);
     allowance.take(textBytes(recording));
-    return new ScenarioFile(fileName(recording), ScenarioYaml.of(found, notes), notes);
+    return new ScenarioFile(fileName(recording), ScenarioYaml.of(found, notes, inherited), notes);
   }
 
   /// The heap for the variables of the file, on their way into the response.

@@ -3,16 +3,20 @@ package io.skep.analysis.replay;
 import static io.skep.analysis.past.HistoryReader.number;
 import static io.skep.analysis.past.HistoryReader.text;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNullElse;
 
 import io.skep.analysis.memory.AnalysisMemory.Share;
 import io.skep.analysis.past.HistoryReader;
 import io.skep.analysis.past.NotReplayable;
 import io.skep.analysis.past.Past;
+import io.skep.analysis.sandbox.DecisionsWithRules;
 import io.skep.analysis.sandbox.ParsedModels;
+import io.skep.analysis.scenario.InheritedRules;
 import io.skep.analysis.scenario.ModelNames;
 import io.skep.domain.access.Grants;
 import io.skep.domain.access.PermissionType;
 import io.skep.domain.access.ResourceType;
+import io.skep.domain.engine.ModelRules;
 import io.skep.domain.engine.Tenants;
 import io.skep.domain.engine.admin.clustervariable.ClusterVariableCommand.CreateClusterVariable;
 import io.skep.domain.engine.process.deployment.Binding;
@@ -45,6 +49,7 @@ import io.skep.domain.view.DecisionRequirementsFields;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.ProcessDefinitionFields;
 import io.skep.domain.view.ProcessInstanceFields;
+import io.skep.domain.view.VersionRules;
 import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Hit;
 import io.skep.domain.view.field.TypedField;
@@ -55,8 +60,10 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -66,7 +73,8 @@ import org.jspecify.annotations.Nullable;
 /// Loads and parses the deployed models that the instances of one request need.
 ///
 /// An instance gets the versions that it used. For a process or decision that it did not reach, it
-/// gets the latest version, which is never a staged one.
+/// gets the latest version, which is never a staged one. Each model selects the rules of its
+/// version, and each changed file those that a deployment would give it.
 public final class ModelLibrary {
   /// How many versions of a process or decision are searched for a version tag.
   private static final int MAX_VERSIONS = 20;
@@ -88,6 +96,11 @@ public final class ModelLibrary {
   private final Map<Lookup, Optional<ProcessModel>> latestProcesses = new HashMap<>();
   private final Map<Lookup, Optional<DecisionModel>> latestDecisions = new HashMap<>();
   private final Map<String, List<CreateClusterVariable>> clusterVariables = new HashMap<>();
+  private final Map<String, List<InheritedRules>> forecasts = new HashMap<>();
+
+  /// By model, for the loaded versions whose files alone would get other rules.
+  private final IdentityHashMap<Object, InheritedRules> inherited = new IdentityHashMap<>();
+
   private final Share memory;
   private boolean needsClusterVariables;
 
@@ -125,6 +138,16 @@ public final class ModelLibrary {
   /// The changed files, and the latest versions of what they call.
   ModelSet latestIn(String tenantId) {
     return new Assembly(new Selection(tenantId, Set.of(), Set.of(), true)).set;
+  }
+
+  /// The rules that the changed files would inherit if they were deployed now.
+  List<InheritedRules> forecastIn(String tenantId) {
+    return forecasts.computeIfAbsent(tenantId, _ -> RulesForecast.of(changes, tenantId, history));
+  }
+
+  /// What the files of the deployed models in a set need to run by the rules of their versions.
+  List<InheritedRules> inheritedIn(ModelSet set) {
+    return set.models().stream().map(inherited::get).filter(Objects::nonNull).toList();
   }
 
   /// The key of the version of a process in which an instance ran; 0 if it did not call it.
@@ -181,6 +204,7 @@ public final class ModelLibrary {
   void trim() {
     if (memory.bytes() <= memory.limitBytes() / 4) return;
     List.of(sets, processes, decisions, latestProcesses, latestDecisions).forEach(Map::clear);
+    inherited.clear();
     memory.clear();
   }
 
@@ -214,7 +238,8 @@ public final class ModelLibrary {
 
     Assembly(Selection selection) {
       tenantId = selection.tenantId();
-      ChangedFiles given = selection.isChanged() ? changes : ChangedFiles.NONE;
+      ChangedFiles given =
+          selection.isChanged() ? changes.inheriting(forecastIn(tenantId)) : ChangedFiles.NONE;
       givenIds = Set.copyOf(given.ids());
       for (long key : selection.processKeys()) {
         ProcessModel process = process(key).orElseThrow(ModelLibrary::unavailable);
@@ -353,9 +378,28 @@ public final class ModelLibrary {
           String id = ProcessDefinitionFields.PROCESS_DEFINITION_ID.of(hit);
           return parse("model.bpmn", text(ProcessDefinitionFields.XML, hit))
                   instanceof ProcessReader.Readable file
-              ? file.processes().stream().filter(p -> p.bpmnProcessId().equals(id)).findFirst()
+              ? file.processes().stream().filter(p -> p.bpmnProcessId().equals(id)).findFirst().map(p -> withRules(p, hit))
               : Optional.empty();
         });
+  }
+
+  private ProcessModel withRules(ProcessModel model, Hit version) {
+    ModelRules rules = VersionRules.of(Entity.PROCESS_DEFINITION, version);
+    if (rules == requireNonNullElse(model.rules(), ModelRules.CURRENT)) return model;
+    ProcessModel ruled = model.withRules(rules);
+    byte[] file = ProcessDefinitionFields.DEPLOYMENT.content(version, ProcessDefinitionFields.XML);
+    inherited.put(ruled, InheritedRules.of(model.bpmnProcessId(), file, rules));
+    return ruled;
+  }
+
+  private DecisionModel withRules(DecisionModel model, Hit version) {
+    ModelRules rules = VersionRules.of(Entity.DECISION_REQUIREMENTS, version);
+    if (rules == requireNonNullElse(model.rules(), ModelRules.CURRENT)) return model;
+    var ruled = new DecisionsWithRules(model, rules);
+    byte[] file =
+        DecisionRequirementsFields.DEPLOYMENT.content(version, DecisionRequirementsFields.XML);
+    inherited.put(ruled, InheritedRules.of(model.id(), file, rules));
+    return ruled;
   }
 
   /// The names and other descriptive parts of a deployed process, which are read again for each
@@ -376,7 +420,7 @@ public final class ModelLibrary {
           return hit != null
                   && parse("model.dmn", text(DecisionRequirementsFields.XML, hit))
                       instanceof ProcessReader.Decisions(DecisionModel model)
-              ? Optional.of(model)
+              ? Optional.of(withRules(model, hit))
               : Optional.empty();
         });
   }

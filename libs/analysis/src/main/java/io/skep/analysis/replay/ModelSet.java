@@ -9,6 +9,7 @@ import io.skep.domain.engine.process.element.model.ProcessModel;
 import io.skep.domain.expression.DecisionModel;
 import io.skep.domain.expression.ProcessReader;
 import io.skep.domain.expression.ProcessReader.Reading;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,6 +64,16 @@ final class ModelSet implements ProcessReader {
       for (DecisionModel.Decision decision : model.decisions())
         if (decision.id().equals(id)) return decision;
     return null;
+  }
+
+  /// Its processes and decision models.
+  List<Object> models() {
+    var models = new ArrayList<Object>();
+    for (Reading reading : readings.values()) {
+      if (reading instanceof Readable file) models.addAll(file.processes());
+      if (reading instanceof Decisions(DecisionModel model)) models.add(model);
+    }
+    return models;
   }
 
   List<Resource> files() {

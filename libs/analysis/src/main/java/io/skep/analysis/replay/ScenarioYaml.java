@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
 import io.skep.analysis.scenario.Check;
+import io.skep.analysis.scenario.InheritedRules;
 import io.skep.analysis.scenario.Response;
 import io.skep.analysis.scenario.Scenario;
 import io.skep.analysis.scenario.Step;
@@ -40,12 +41,16 @@ public final class ScenarioYaml {
   /// Returns the content of a file.
   ///
   /// @param notes become comments
+  /// @param inherited the rules of the models that the scenario uses
   /// @throws IllegalArgumentException for a step or check that no saved scenario has
-  public static String of(Scenario scenario, List<String> notes) {
+  public static String of(Scenario scenario, List<String> notes, List<InheritedRules> inherited) {
     var writer = new ScenarioYaml();
     writer.yaml.append("# Put this file next to the models, and run: skep test\n");
     for (String note : notes) writer.yaml.append("# ").append(printable(note)).append('\n');
     writer.write(scenario);
+    if (!inherited.isEmpty())
+      writer.yaml.append("# Unchanged files keep these rules, as in the cluster\ninheritedRules:\n");
+    inherited.forEach(writer::write);
     return writer.yaml.toString();
   }
 
@@ -65,6 +70,12 @@ public final class ScenarioYaml {
     scenario.steps().forEach(this::write);
     yaml.append("expect:\n");
     scenario.checks().forEach(this::write);
+  }
+
+  private void write(InheritedRules inherited) {
+    line("  - model", text(inherited.modelId()));
+    line("    rules", text(inherited.rules().release()));
+    line("    checksum", '"' + inherited.checksum() + '"');
   }
 
   private void write(Step step) {

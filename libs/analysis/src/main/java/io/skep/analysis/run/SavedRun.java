@@ -54,7 +54,8 @@ final class SavedRun {
           "The run took these from the cluster, so add their files: "
               + String.join(", ", models.deployedNames()));
     draft.take(Footprint.of(played.run().variables()));
-    return new ScenarioFile(fileName(outline), ScenarioYaml.of(saved, notes), notes);
+    String content = ScenarioYaml.of(saved, notes, played.inheritedRules());
+    return new ScenarioFile(fileName(outline), content, notes);
   }
 
   private ScenarioResult resultOf(Scenario scenario) {

@@ -7,6 +7,7 @@ import io.skep.analysis.replay.Draft;
 import io.skep.analysis.replay.DraftModels;
 import io.skep.analysis.replay.ScenarioVariables;
 import io.skep.analysis.sandbox.Sandbox;
+import io.skep.analysis.scenario.InheritedRules;
 import io.skep.analysis.scenario.Response;
 import io.skep.analysis.scenario.Scenario;
 import io.skep.analysis.scenario.ScenarioRun;
@@ -14,6 +15,7 @@ import io.skep.analysis.scenario.Step;
 import io.skep.analysis.scenario.Target;
 import io.skep.domain.engine.Event;
 import io.skep.domain.engine.Rejection;
+import io.skep.domain.engine.process.decision.DecisionEvent.DecisionEvaluated;
 import io.skep.domain.engine.process.element.ElementEvent.ElementActivating;
 import io.skep.domain.engine.process.element.adhoc.AdHocCommand.Activity;
 import io.skep.domain.engine.process.job.JobResult;
@@ -22,9 +24,11 @@ import io.skep.domain.search.QueryRejectedException;
 import io.skep.port.in.draft.DraftRuns;
 import io.skep.port.in.draft.DraftRuns.Misfit;
 import io.skep.port.in.draft.DraftRuns.Script;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// One run of a script as a scenario without expectations. Closing it gives its memory back.
@@ -36,6 +40,10 @@ final class ScriptRun implements AutoCloseable {
   private final DraftModels models;
   private final Draft.Part room;
   private final ScenarioRun run;
+
+  /// The IDs of the processes and decision requirements graphs that have run.
+  private final Set<String> usedModelIds = new HashSet<>();
+
   private int events;
   private String lastElementId = "";
 
@@ -123,7 +131,12 @@ final class ScriptRun implements AutoCloseable {
   }
 
   private void count(Event event) {
-    if (event instanceof ElementActivating entered) lastElementId = entered.place().element().id();
+    if (event instanceof ElementActivating entered) {
+      lastElementId = entered.place().element().id();
+      usedModelIds.add(entered.place().definition().bpmnProcessId());
+    }
+    if (event instanceof DecisionEvaluated decided)
+      usedModelIds.add(decided.result().requirements().id());
     if (++events > MAX_EVENTS)
       throw invalid(
           String.format(
@@ -135,6 +148,13 @@ final class ScriptRun implements AutoCloseable {
 
   static QueryRejectedException invalid(String message) {
     return new QueryRejectedException(Rejection.Reason.INVALID_ARGUMENT, message);
+  }
+
+  /// Of the models that [#play] has used.
+  List<InheritedRules> inheritedRules() {
+    return models.inheritedRules().stream()
+        .filter(each -> usedModelIds.contains(each.modelId()))
+        .toList();
   }
 
   Scenario scenario() {

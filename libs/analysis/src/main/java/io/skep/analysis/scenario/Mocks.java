@@ -3,6 +3,7 @@ package io.skep.analysis.scenario;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.skep.analysis.scenario.Scenario.Environment;
+import io.skep.domain.engine.ModelRules;
 import io.skep.domain.engine.process.deployment.Binding;
 import io.skep.domain.engine.process.deployment.Resource;
 import io.skep.domain.engine.process.element.Place;
@@ -174,6 +175,11 @@ public final class Mocks implements ProcessReader {
     @Override
     public String namespace() {
       return real == null ? "" : real.namespace();
+    }
+
+    @Override
+    public @Nullable ModelRules rules() {
+      return real == null ? null : real.rules();
     }
 
     @Override

@@ -30,6 +30,7 @@ import io.skep.domain.search.Hits;
 import io.skep.domain.search.Search;
 import io.skep.domain.search.Tally;
 import io.skep.domain.view.Entity;
+import io.skep.domain.view.ProcessDefinitionFields;
 import io.skep.domain.view.ProcessInstanceFields;
 import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Hit;
@@ -129,6 +130,9 @@ final class Production implements AutoCloseable, Queries {
 
   /// As if the caller could read DMN files, but not find the decisions in them.
   volatile boolean hidesDecisionDefinitions;
+
+  /// As if release 0.4 had deployed the processes, and the cluster had run 0.5 since.
+  volatile boolean showsVersionsOfRelease04;
 
   String workers = "{}";
   String mocks = "{}";
@@ -257,9 +261,22 @@ final class Production implements AutoCloseable, Queries {
       return CompletableFuture.completedFuture(Hits.NONE);
     CompletionStage<Hits> found =
         once(List.of(position, search), () -> history.search(1, position, search));
+    if (showsVersionsOfRelease04 && search.entity() == Entity.PROCESS_DEFINITION)
+      return found.thenApply(Production::ofRelease04);
     return hidesCalledInstances && search.entity() == Entity.PROCESS_INSTANCE
         ? found.thenApply(Production::withoutCalled)
         : found;
+  }
+
+  private static Hits ofRelease04(Hits found) {
+    var hits = new ArrayList<Hit>();
+    for (Hit hit : found.hits()) {
+      var values = new ArrayList<>(hit.values());
+      values.set(ProcessDefinitionFields.RULES.index(), "0.5");
+      values.set(ProcessDefinitionFields.DEPLOYMENT_KEY.index(), null);
+      hits.add(new Hit(hit.id(), values));
+    }
+    return new Hits(hits, found.total(), false);
   }
 
   private static Hits withoutCalled(Hits found) {

@@ -127,6 +127,13 @@ public final class ProcessModel {
     return rules;
   }
 
+  /// A copy that selects certain rules, for a run outside the cluster that has deployed the model.
+  /// It has the same elements.
+  public ProcessModel withRules(ModelRules selected) {
+    return new ProcessModel(
+        bpmnProcessId, versionTag, elements, flows, connectors, retryPolicies, camunda7, selected);
+  }
+
   public Element element(int index) {
     return elements.get(index);
   }
