@@ -117,6 +117,13 @@ public final class ImportCommand implements Runnable {
   private @Nullable String sourceName;
 
   @Option(
+      names = "--rules",
+      paramLabel = "RELEASE",
+      description =
+          "Rules of the models in a file that release 0.5 or earlier has exported: 0.4, or 0.5 (default)")
+  private @Nullable String rules;
+
+  @Option(
       names = "--table",
       paramLabel = "FILE",
       description = "CSV file that maps source IDs to new keys (default: in ~/.local/state/skep)")
@@ -163,6 +170,7 @@ public final class ImportCommand implements Runnable {
           var settings =
               new Settings(locations, own, scope, server.variables(), target, progress::show);
           try (Source source = kind == null ? openFile(scope) : kind.open(settings)) {
+            if (rules != null && source instanceof FileSource file) file.assumeRules(rules);
             move(source, target, scope);
           } finally {
             progress.clear();
@@ -205,6 +213,8 @@ public final class ImportCommand implements Runnable {
               .formatted(locations.isEmpty() ? "" : ", not " + locations));
     if (kind == null && locations.getFirst().matches("(?i)https?://.*"))
       throw new Problem.Misuse("Add the type of source for an address, such as --from skep");
+    if (rules != null && kind != null)
+      throw new Problem.Misuse("Use --rules only with a file, not with --from");
     if (suspendsSource && deletesSource)
       throw new Problem.Misuse("Use either --suspend-source or --delete-source, not both");
     Stream<String> named =

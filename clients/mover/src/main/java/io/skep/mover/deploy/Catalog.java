@@ -16,6 +16,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,7 @@ public final class Catalog {
   /// @param deployment the same for those that were deployed together, and ascending
   /// @param isActive false if it is deleted, and only kept for its running instances
   /// @param isWithheld whether it is staged or rolled back
+  /// @param rules as in [Resource]; `null` for forms and other files
   record Entry(
       long key,
       Name name,
@@ -34,22 +36,28 @@ public final class Catalog {
       String fileName,
       int deployment,
       boolean isActive,
-      boolean isWithheld) {}
+      boolean isWithheld,
+      @Nullable String rules) {}
 
   private final Endpoint api;
   private final List<Entry> entries = new ArrayList<>();
   private final Map<Name, List<Entry>> versions = new HashMap<>();
   private final Map<Long, byte[]> contents = new HashMap<>();
 
-  private Catalog(Endpoint api) {
+  /// The rules of all versions, if the cluster is too old to report them.
+  private final String rulesOfRelease;
+
+  private @Nullable Boolean takesRules;
+
+  private Catalog(Endpoint api, String rulesOfRelease) {
     this.api = api;
+    this.rulesOfRelease = rulesOfRelease;
   }
 
   /// Lists all versions. Their files are fetched when they are needed.
   ///
   /// @param api at `/v2`
   public static Catalog of(Endpoint api) {
-    var catalog = new Catalog(api);
     var search = new Search("deployed-files").sorted("resourceKey", "ASC");
     search.matching("state", Json.object().put("$neq", "DELETED"));
     var together = new ArrayList<Entry>();
@@ -57,6 +65,7 @@ public final class Catalog {
     int deployment = 0;
     List<DeployedFile> items = search.stream(api, DeployedFile::new).toList();
     Set<String> withheld = withheldKeys(api);
+    var catalog = new Catalog(api, withheld == null ? "0.4" : "0.5");
     for (DeployedFile item : items) {
       var name = new Name(Kind.valueOf(item.kind()), item.tenantId(), item.resourceId());
       long key = Long.parseLong(item.resourceKey());
@@ -73,7 +82,8 @@ public final class Catalog {
               item.resourceName(),
               deployment,
               isActive,
-              withheld.contains(item.resourceKey()));
+              withheld != null && withheld.contains(item.resourceKey()),
+              catalog.rulesOf(name, item));
       together.add(entry);
       catalog.entries.add(entry);
       catalog.versions.computeIfAbsent(name, _ -> new ArrayList<>()).add(entry);
@@ -82,15 +92,37 @@ public final class Catalog {
     return catalog;
   }
 
-  private static Set<String> withheldKeys(Endpoint api) {
+  private @Nullable String rulesOf(Name name, DeployedFile item) {
+    if (name.kind() != Kind.PROCESS && name.kind() != Kind.DECISIONS) return null;
+    return item.hasRules() ? item.rules() : rulesOfRelease;
+  }
+
+  /// The rules of every version in a cluster before release 0.6; `null` if a deployment can request
+  /// rules.
+  @Nullable String fixedRules() {
+    if (takesRules == null) takesRules = knowsRules();
+    return takesRules ? null : rulesOfRelease;
+  }
+
+  private boolean knowsRules() {
+    try {
+      new Search("process-definitions").without("rules").limit(1).ask(api);
+      return true;
+    } catch (Refusal e) {
+      // An earlier release does not know the filter. The deployment reports any other problem.
+      return e.status() != 400;
+    }
+  }
+
+  /// `null` for a release before 0.5, which does not know the filter, and withholds nothing.
+  private static @Nullable Set<String> withheldKeys(Endpoint api) {
     try {
       return new Search("deployed-files")
           .where("isWithheld", true).all(api, DeployedFile::new).stream()
               .map(DeployedFile::resourceKey)
               .collect(Collectors.toSet());
     } catch (Refusal e) {
-      // A release before 0.5 does not know the filter, and withholds nothing.
-      if (e.status() == 400 || e.status() == 501) return Set.of();
+      if (e.status() == 400 || e.status() == 501) return null;
       throw e;
     }
   }
@@ -100,7 +132,7 @@ public final class Catalog {
     try {
       return of(api);
     } catch (Refusal e) {
-      if (ProblemCode.HISTORY_DISABLED.isCodeOf(e.body())) return new Catalog(api);
+      if (ProblemCode.HISTORY_DISABLED.isCodeOf(e.body())) return new Catalog(api, "0.5");
       throw e;
     }
   }
@@ -194,8 +226,12 @@ public final class Catalog {
 
   /// The deployment that has made a version.
   Deployment around(Entry one) {
-    return deploymentOf(
-        entries.stream().filter(entry -> entry.deployment == one.deployment).toList());
+    return deploymentOf(deployedWith(one));
+  }
+
+  /// All versions of the deployment that has made a version.
+  List<Entry> deployedWith(Entry one) {
+    return entries.stream().filter(entry -> entry.deployment == one.deployment).toList();
   }
 
   private Deployment deploymentOf(List<Entry> together) {
@@ -210,7 +246,9 @@ public final class Catalog {
               .findFirst()
               .orElse(null);
       if (file == null) {
-        file = new Resource(entry.fileName, content, new LinkedHashMap<>());
+        file =
+            new Resource(entry.fileName, content, new LinkedHashMap<>())
+                .withRules(rulesOfFile(entry, together));
         files.add(file);
       }
       if (entry.name.kind() == Kind.PROCESS || entry.name.kind() == Kind.FORM)
@@ -218,6 +256,19 @@ public final class Catalog {
     }
     boolean isWithheld = together.stream().allMatch(Entry::isWithheld);
     return new Deployment(together.getFirst().name.tenantId(), files, isWithheld);
+  }
+
+  /// `null` if the processes of the file have different rules, which only their properties select.
+  @Nullable String rulesOfFile(Entry one) {
+    return rulesOfFile(one, deployedWith(one));
+  }
+
+  private @Nullable String rulesOfFile(Entry one, List<Entry> together) {
+    for (Entry other : together)
+      if (other.fileName.equals(one.fileName)
+          && !Objects.equals(other.rules, one.rules)
+          && Arrays.equals(content(other), content(one))) return null;
+    return one.rules;
   }
 
   /// Those that are not deleted, the oldest first.

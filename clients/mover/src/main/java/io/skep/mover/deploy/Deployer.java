@@ -15,18 +15,16 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// Deploys the files of a source in their order, as far as the cluster does not have them.
 ///
-/// A file is here if a version has its bytes, and is not older than the version that the file
+/// A file is here if a version has its bytes and rules, and is not older than the version that the file
 /// before it has become. So a run that is repeated finds all of them, and the source's order holds
 /// whatever was here before.
 public final class Deployer {
@@ -39,7 +37,9 @@ public final class Deployer {
   private final StartTimers timers;
   private final boolean isDryRun;
   private final Catalog catalog;
-  private final Set<ByteBuffer> ofSource = new HashSet<>();
+
+  /// By their content.
+  private final Map<ByteBuffer, List<Resource>> ofSource = new HashMap<>();
 
   /// The version here of the source's file that was placed last.
   private final Map<Name, Integer> reached = new HashMap<>();
@@ -68,12 +68,15 @@ public final class Deployer {
   /// @param needed those to be deployed, the oldest first
   public void deploy(List<Deployment> all, List<Deployment> needed, Consumer<Placement> placed) {
     for (Deployment deployment : all)
-      for (Resource file : deployment.resources()) ofSource.add(ByteBuffer.wrap(file.content()));
+      for (Resource file : deployment.resources())
+        ofSource.computeIfAbsent(ByteBuffer.wrap(file.content()), _ -> new ArrayList<>()).add(file);
     for (Deployment deployment : needed) {
       var files = new ArrayList<Resource>();
-      for (Resource file : deployment.resources())
-        if (file.faults().isEmpty()) files.add(file);
-        else placed.accept(refused(deployment.tenantId(), file, file.faults()));
+      for (Resource file : deployment.resources()) {
+        List<String> faults = faultsOf(file);
+        if (faults.isEmpty()) files.add(file);
+        else placed.accept(refused(deployment.tenantId(), file, faults));
+      }
       if (!files.isEmpty()) place(deployment.tenantId(), files, placed);
     }
     journal.entries(NEWEST).keySet().stream()
@@ -81,6 +84,14 @@ public final class Deployer {
         .sorted()
         .forEach(key -> restore(key, placed));
     timers.finish();
+  }
+
+  private List<String> faultsOf(Resource file) {
+    String fixed = file.rules() == null ? null : catalog.fixedRules();
+    if (fixed == null || fixed.equals(file.rules())) return file.faults();
+    return List.of(
+        "It runs by the rules of release %s, but this cluster has only those of %s. Upgrade it first"
+            .formatted(file.rules(), fixed));
   }
 
   private void place(String tenantId, List<Resource> files, Consumer<Placement> placed) {
@@ -115,7 +126,7 @@ public final class Deployer {
       int before = candidates.size();
       for (Name name : contents.get(i).defined())
         if (name.kind() != Kind.DECISION)
-          candidates.put(name, withBytes(name, files.get(i).content()));
+          candidates.put(name, sameAs(name, files.get(i)));
       if (candidates.size() == before) return null;
     }
     if (contents.stream().anyMatch(Contents::isBound)) keepTogether(candidates);
@@ -129,14 +140,31 @@ public final class Deployer {
 
   /// The best first. The version that was reached comes last: a source may have the same file twice
   /// in a row, which here is one version or two.
-  private List<Entry> withBytes(Name name, byte[] content) {
+  private List<Entry> sameAs(Name name, Resource file) {
     int from = reached.getOrDefault(name, 0);
     var same = new ArrayList<Entry>();
     for (Entry entry : catalog.versions(name))
-      if (entry.version() >= from && Arrays.equals(catalog.content(entry), content))
-        same.add(entry);
+      if (entry.version() >= from && isSame(entry, file)) same.add(entry);
     if (!same.isEmpty() && same.getFirst().version() == from) same.add(same.removeFirst());
     return same;
+  }
+
+  private boolean isSame(Entry entry, Resource file) {
+    return (file.rules() == null || file.rules().equals(entry.rules()))
+        && Arrays.equals(catalog.content(entry), file.content());
+  }
+
+  /// A version with a deployment binding also differs if a file that it may be bound to does.
+  private boolean isOfSource(Entry entry) {
+    var file = new Resource(entry.fileName(), catalog.content(entry));
+    return Contents.of(entry.name().tenantId(), file).isBound()
+        ? catalog.deployedWith(entry).stream().allMatch(this::hasFileAtSource)
+        : hasFileAtSource(entry);
+  }
+
+  private boolean hasFileAtSource(Entry entry) {
+    return ofSource.getOrDefault(ByteBuffer.wrap(catalog.content(entry)), List.of()).stream()
+        .anyMatch(file -> isSame(entry, file));
   }
 
   /// Leaves the candidates of the first deployment that has all files.
@@ -157,7 +185,7 @@ public final class Deployer {
     for (Name name : contents.timed()) timers.hold(name, !catalog.versions(name).isEmpty());
     for (Name name : contents.defined()) {
       Entry latest = catalog.latest(name);
-      if (latest == null || ofSource.contains(ByteBuffer.wrap(catalog.content(latest)))) continue;
+      if (latest == null || isOfSource(latest)) continue;
       String key = Long.toString(latest.key());
       if (journal.find(NEWEST, key) == null) journal.put(NEWEST, key, BooleanNode.TRUE);
     }
@@ -167,7 +195,7 @@ public final class Deployer {
     Entry entry = catalog.find(key);
     if (entry != null) {
       String tenant = entry.name().tenantId();
-      var file = new Resource(entry.fileName(), catalog.content(entry));
+      var file = new Resource(entry.fileName(), catalog.content(entry)).withRules(catalog.rulesOfFile(entry));
       Contents contents = Contents.of(tenant, file);
       List<Resource> files = contents.isBound() ? catalog.around(entry).resources() : List.of(file);
       try {
@@ -195,7 +223,12 @@ public final class Deployer {
 
   private Map<Name, Integer> send(String tenant, List<Resource> files) {
     var body = new Multipart().text("tenantId", "text/plain", tenant);
-    for (Resource file : files) body.file("resources", file.name(), file.content());
+    for (Resource file : files) {
+      body.file("resources", file.name(), file.content());
+      String rules = file.rules();
+      if (rules != null && catalog.fixedRules() == null)
+        body.text("rules", "text/plain", files.size() == 1 ? rules : file.name() + "=" + rules);
+    }
     var versions = new HashMap<Name, Integer>();
     var response = new io.skep.api.model.Deployment(api.send(body.postTo("/deployments")));
     for (Deployed made : response.deployments()) {

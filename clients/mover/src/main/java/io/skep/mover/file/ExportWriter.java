@@ -52,6 +52,7 @@ public final class ExportWriter {
     for (Resource file : deployment.resources()) {
       ObjectNode one = files.addObject().put("name", file.name());
       file.versions().forEach(one.putObject("versions")::put);
+      if (file.rules() != null) one.put("rules", file.rules());
       String text = new String(file.content(), UTF_8);
       if (Arrays.equals(text.getBytes(UTF_8), file.content())) one.put("text", text);
       else one.put("base64", Base64.getEncoder().encodeToString(file.content()));

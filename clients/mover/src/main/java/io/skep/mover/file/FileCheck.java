@@ -191,7 +191,8 @@ final class FileCheck {
         file.has("base64")
             ? bytes(entry, path, file)
             : text(entry, path, file, "text").getBytes(UTF_8);
-    return new Resource(text(entry, path, file, "name"), content, versions);
+    return new Resource(text(entry, path, file, "name"), content, versions)
+        .withRules(file.has("rules") ? text(entry, path, file, "rules") : null);
   }
 
   private byte[] bytes(Entry entry, String path, JsonNode object) {

@@ -9,6 +9,7 @@ import io.skep.mover.source.Deployment;
 import io.skep.mover.source.InstanceTree;
 import io.skep.mover.source.Notes;
 import io.skep.mover.source.Reading;
+import io.skep.mover.source.Resource;
 import io.skep.mover.source.Scope;
 import io.skep.mover.source.Source;
 import java.io.ByteArrayInputStream;
@@ -27,12 +28,16 @@ import org.jspecify.annotations.Nullable;
 /// A file of `skep instance export`, or one of nothing but instances. Only its models are held in
 /// memory; its documents are unpacked into temporary files.
 public final class FileSource implements Source {
+  /// The last release whose exports do not name the rules of their models.
+  private static final String LAST_WITHOUT_RULES = "0.5";
+
   private final String name;
   private final Scope scope;
   private final Map<String, Path> documents = new HashMap<>();
   private final List<Path> temporary = new ArrayList<>();
   private Path file = Path.of("");
   private List<Deployment> deployments = List.of();
+  private @Nullable String givenRules;
   private boolean hasHeader;
   private long count;
 
@@ -117,7 +122,49 @@ public final class FileSource implements Source {
 
   @Override
   public List<Deployment> deployments() {
-    return deployments;
+    if (namesRules()) return deployments;
+    String rules = givenRules != null ? givenRules : LAST_WITHOUT_RULES;
+    return deployments.stream().map(each -> withRules(each, rules)).toList();
+  }
+
+  /// Sets the rules of the models in an export of release 0.5 or earlier, which does not tell which
+  /// release has written it.
+  ///
+  /// @param release such as `0.4`
+  /// @throws ClientException.Misuse if the file names its rules, or has no models
+  public void assumeRules(String release) {
+    if (namesRules() || !hasModel(deployments))
+      throw new ClientException.Misuse(
+          "Remove --rules, because %s %s"
+              .formatted(name, namesRules() ? "names the rules of its models" : "has no models"));
+    givenRules = release;
+  }
+
+  private boolean namesRules() {
+    return files(deployments).anyMatch(each -> each.rules() != null);
+  }
+
+  private static boolean hasModel(List<Deployment> some) {
+    return files(some).anyMatch(Resource::isModel);
+  }
+
+  private static Stream<Resource> files(List<Deployment> some) {
+    return some.stream().flatMap(each -> each.resources().stream());
+  }
+
+  private static Deployment withRules(Deployment deployment, String rules) {
+    List<Resource> files =
+        deployment.resources().stream()
+            .map(each -> each.isModel() ? each.withRules(rules) : each)
+            .toList();
+    return new Deployment(deployment.tenantId(), files, deployment.isWithheld());
+  }
+
+  @Override
+  public List<String> modelLosses(List<Deployment> chosen) {
+    if (namesRules() || givenRules != null || !hasModel(chosen)) return List.of();
+    return List.of(
+        "The file does not name the rules of its models, so they get those of release 0.5. If it comes from release 0.4 or earlier, add --rules 0.4");
   }
 
   @Override

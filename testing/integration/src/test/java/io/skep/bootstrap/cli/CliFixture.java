@@ -246,6 +246,11 @@ final class CliFixture implements BeforeEachCallback, AfterEachCallback {
     };
   }
 
+  /// Returns a handler that forwards a request.
+  Handler forwarding() {
+    return broker::send;
+  }
+
   /// Returns a handler that forwards a request and runs `action` before it responds.
   Handler followedBy(Runnable action) {
     return request -> {

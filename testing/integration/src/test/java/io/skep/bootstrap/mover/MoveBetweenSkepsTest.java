@@ -86,6 +86,30 @@ class MoveBetweenSkepsTest {
   }
 
   @Test
+  void shouldKeepTheRulesOfEachVersionAlthoughItsBytesAreHere() throws IOException {
+    // given
+    String[] files = {caller("ruled", "ruled-called", "deployment"), task("ruled-called", "t")};
+    here.deploy(files);
+    old.deployWithRules("ruled-called.bpmn=0.4", files);
+    String key = old.start("ruled");
+
+    // when
+    move("--process ruled").expect(0, "1 moved");
+    move("--process ruled").expect(0, "Files: 2 already here");
+
+    // then
+    assertEquals(List.of("0.4"), rulesOfCalled(newKey("PROCESS_INSTANCE", key)));
+    assertEquals(List.of("0.6"), rulesOfCalled(here.start("ruled")));
+  }
+
+  private static List<String> rulesOfCalled(String callerKey) {
+    String called = "{'parentProcessInstanceKey':'%s'}".formatted(callerKey);
+    String version = here.find("process-instances", called, "processDefinitionKey").getFirst();
+    return here.find(
+        "process-definitions", "{'processDefinitionKey':'%s'}".formatted(version), "rules");
+  }
+
+  @Test
   void shouldBringTheNewestVersionWithAnInstanceOfAnOldOne() {
     old.deploy(task("newest", "one"));
     String key = old.start("newest");

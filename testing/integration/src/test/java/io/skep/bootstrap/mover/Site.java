@@ -61,6 +61,10 @@ final class Site implements AutoCloseable {
     deploy(new Multipart().text("staged", "true"), files);
   }
 
+  void deployWithRules(String rules, String... files) {
+    deploy(new Multipart().text("rules", rules), files);
+  }
+
   private void deploy(Multipart body, String... files) {
     for (String file : files) {
       boolean isForm = file.startsWith("{");
