@@ -500,7 +500,8 @@ public enum Feature {
   /// cluster variables of their tenant.
   TENANT_VARIABLES_WITHOUT_INSTANCE(17, Scope.VERSION),
 
-  /// All connectors follow one rule for failures.
+  /// All connectors follow one rule for failures. Errors within a response, incomplete responses of
+  /// a language model and null texts are failures too.
   CONNECTOR_FAILURE_RULE(17, Scope.VERSION),
 
   // Logic version 18: all features of release 0.6.

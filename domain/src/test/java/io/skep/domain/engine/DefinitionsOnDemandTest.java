@@ -160,16 +160,16 @@ class DefinitionsOnDemandTest {
         "hook",
         new ProcessModel(
             "hook", "v1", plain.elements(), plain.flows(), List.of(webhook), Map.of()));
-    var before = state().processes().inbound().listing();
+    var before = state().processes().inbound().listing(ModelRules.RELEASE_0_4);
 
     // when
     restart();
 
     // then
     assertEquals(0, state().processes().residentCount());
-    assertEquals(before, state().processes().inbound().listing());
+    assertEquals(before, state().processes().inbound().listing(ModelRules.RELEASE_0_4));
     Engine fromRecords = memory.restoreFromRecords(new Engine(1, 1, reader, false), reader);
-    assertEquals(before, fromRecords.state().processes().inbound().listing());
+    assertEquals(before, fromRecords.state().processes().inbound().listing(ModelRules.RELEASE_0_4));
     assertEquals(1, state().processes().tagged("hook", "v1", TENANT).version());
   }
 

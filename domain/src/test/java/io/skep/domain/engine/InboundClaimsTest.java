@@ -91,8 +91,32 @@ class InboundClaimsTest {
     assertEquals(fingerprint, listing().fingerprint());
   }
 
+  @Test
+  void shouldListTheRulesOfEachVersionAlsoAfterARestart() {
+    // given
+    engine.follow(16);
+    deploy("former", "a");
+    engine.follow(Engine.LOGIC_VERSION);
+    deploy("current", "b");
+    Listing before = listing();
+
+    // when
+    engine.restart();
+    Listing raised = engine.state().processes().inbound().listing(ModelRules.RELEASE_0_5);
+
+    // then
+    assertEquals(List.of(ModelRules.RELEASE_0_4, ModelRules.CURRENT), rulesIn(before));
+    assertEquals(before, listing());
+    assertEquals(List.of(ModelRules.RELEASE_0_5, ModelRules.CURRENT), rulesIn(raised));
+    assertNotEquals(listing().fingerprint(), raised.fingerprint());
+  }
+
+  private static List<ModelRules> rulesIn(Listing listing) {
+    return listing.versions().stream().map(each -> each.elements().getFirst().rules()).toList();
+  }
+
   private Listing listing() {
-    return engine.state().processes().inbound().listing();
+    return engine.state().processes().inbound().listing(ModelRules.RELEASE_0_4);
   }
 
   private List<Long> ages() {

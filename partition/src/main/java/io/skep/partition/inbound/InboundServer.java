@@ -2,10 +2,13 @@ package io.skep.partition.inbound;
 
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Engine;
+import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.ModelRules;
 import io.skep.domain.engine.State;
 import io.skep.domain.engine.process.deployment.InboundTable;
 import io.skep.domain.engine.process.deployment.InboundTable.Listing;
 import io.skep.domain.engine.process.deployment.InboundVersion;
+import io.skep.domain.engine.process.deployment.UpgradeOrigin;
 import io.skep.domain.engine.process.element.model.ConnectorElement;
 import io.skep.domain.protocol.PartitionQuery.FetchInbound;
 import io.skep.domain.protocol.PartitionQuery.FindRunning;
@@ -38,6 +41,7 @@ public final class InboundServer {
   private final PendingDefaults pendingDefaults = new PendingDefaults();
   private @Nullable InboundTable appliedTable;
   private long appliedChanges;
+  private @Nullable ModelRules appliedOrigin;
   private View applied = new View(new Listing(1, List.of()), List.of());
 
   private volatile View committed = applied;
@@ -56,7 +60,7 @@ public final class InboundServer {
   /// that has the answer to a deployment finds its webhooks.
   public void ran(State state, Withheld withheld) {
     if (!takesDeployments) return;
-    if (isCurrent(state.processes().inbound()) && applied.distributing().isEmpty()) return;
+    if (isCurrent(state) && applied.distributing().isEmpty()) return;
     if (!sequencer.isLeading()) return;
     View changed = take(state);
     withheld.add(() -> committed = changed);
@@ -68,20 +72,31 @@ public final class InboundServer {
   }
 
   @SuppressWarnings("ReferenceEquality")
-  private boolean isCurrent(InboundTable table) {
-    return table == appliedTable && table.changes() == appliedChanges;
+  private boolean isCurrent(State state) {
+    InboundTable table = state.processes().inbound();
+    return table == appliedTable
+        && table.changes() == appliedChanges
+        && originOf(state) == appliedOrigin;
+  }
+
+  /// The rules of the versions that have stored none, also before the upgrade is complete.
+  private static ModelRules originOf(State state) {
+    return Feature.VERSION_RULES.isIn(state.logicVersion())
+        ? UpgradeOrigin.of(state).rulesOf(null)
+        : ModelRules.ofLogic(state.logicVersion());
   }
 
   private View take(State state) {
     InboundTable table = state.processes().inbound();
     List<Long> distributions = Arrays.stream(state.distributions().sortedKeys()).boxed().toList();
     Listing listing = applied.listing();
-    if (!isCurrent(table)) {
-      listing = table.listing();
+    if (!isCurrent(state)) {
+      listing = table.listing(originOf(state));
       pendingDefaults.change(applied.listing().versions(), listing.versions(), distributions);
     }
     appliedTable = table;
     appliedChanges = table.changes();
+    appliedOrigin = originOf(state);
     applied = new View(listing, pendingDefaults.addTo(distributions));
     return applied;
   }

@@ -2,6 +2,7 @@ package io.skep.domain.engine.process.deployment;
 
 import io.skep.domain.encoding.StateReader;
 import io.skep.domain.encoding.StateWriter;
+import io.skep.domain.engine.ModelRules;
 import io.skep.domain.engine.Tenants;
 import io.skep.domain.engine.kernel.setting.SettingChanged;
 import io.skep.domain.engine.kernel.store.Journal;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
 
 /// The process versions that have inbound connectors, and since when each process has claimed a
 /// webhook context. Only [io.skep.domain.engine.State#apply] calls apply.
@@ -37,8 +39,14 @@ public final class InboundTable implements Journal.Undoable {
   private long changes;
 
   /// Has no reference to the model, which may be evicted.
+  ///
+  /// @param rules those that the version has stored
   private record Entry(
-      DeployedProcess process, long deploymentKey, int fileHash, List<ConnectorElement> elements) {
+      DeployedProcess process,
+      @Nullable ModelRules rules,
+      long deploymentKey,
+      int fileHash,
+      List<ConnectorElement> elements) {
     String name() {
       return Tenants.qualify(process.bpmnProcessId(), process.tenantId());
     }
@@ -71,7 +79,7 @@ public final class InboundTable implements Journal.Undoable {
     this.latestKey = latestKey;
   }
 
-  /// Grows whenever the [#listing] may have changed.
+  /// Grows whenever the [#listing] for the same argument may have changed.
   public long changes() {
     return changes;
   }
@@ -106,7 +114,7 @@ public final class InboundTable implements Journal.Undoable {
     int fileHash = Arrays.hashCode(process.resource().content());
     byKey.put(
         process.key(),
-        new Entry(process.withoutContent(), definition.deploymentKey(), fileHash, inbound));
+        new Entry(process.withoutContent(), process.rules(), definition.deploymentKey(), fileHash, inbound));
     return true;
   }
 
@@ -115,7 +123,7 @@ public final class InboundTable implements Journal.Undoable {
     if (inbound.isEmpty()) return;
     byKey.put(
         version.process().key(),
-        new Entry(version.process(), version.deploymentKey(), version.fileHash(), inbound));
+        new Entry(version.process(), version.process().rules(), version.deploymentKey(), version.fileHash(), inbound));
   }
 
   private void passOn(Entry removed, String context) {
@@ -134,7 +142,9 @@ public final class InboundTable implements Journal.Undoable {
   }
 
   /// Takes time in proportion to the number of versions that have inbound connectors.
-  public Listing listing() {
+  ///
+  /// @param ofOrigin the rules of the versions that have stored none: see [UpgradeOrigin]
+  public Listing listing(ModelRules ofOrigin) {
     var since = new HashMap<>(inherited);
     var all = new ArrayList<InboundVersion>(byKey.size());
     long fingerprint = 0;
@@ -145,6 +155,8 @@ public final class InboundTable implements Journal.Undoable {
       fingerprint =
           mix(mix(fingerprint, process.key()), 2L * entry.fileHash() + (isLatest ? 1 : 0));
       fingerprint = mix(fingerprint, entry.name().hashCode());
+      ModelRules rules = entry.rules() == null ? ofOrigin : entry.rules();
+      fingerprint = mix(fingerprint, rules.number());
       var claims = new ArrayList<Claim>();
       for (String context : entry.contexts()) {
         long sinceKey = since.merge(claimName(entry.name(), context), process.key(), Math::min);
@@ -159,7 +171,7 @@ public final class InboundTable implements Journal.Undoable {
               process.bpmnProcessId(),
               process.version(),
               isLatest,
-              entry.elements(),
+              entry.elements().stream().map(element -> element.with(rules)).toList(),
               claims));
     }
     return new Listing(fingerprint | 1, all);

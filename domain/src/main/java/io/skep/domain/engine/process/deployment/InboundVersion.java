@@ -8,7 +8,7 @@ import java.util.List;
 /// @param key the process definition key
 /// @param deploymentKey 0 if it is not known
 /// @param isLatest whether it is the default version of its process
-/// @param elements the inbound ones, in document order
+/// @param elements the inbound ones, in document order, each with the version's effective rules
 /// @param claims one for each context that the elements name
 public record InboundVersion(
     long key,

@@ -2,11 +2,13 @@ package io.skep.domain.engine.process.job;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.skep.domain.engine.ModelRules;
 import io.skep.domain.engine.process.job.secret.SecretSlot;
 import io.skep.domain.json.Json;
 import io.skep.domain.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// A job as its worker gets it.
 ///
@@ -32,17 +34,28 @@ public record ActivatedJob(
     List<String> tags,
     Extras extras) {
 
+  /// The name among an activation's `fetchVariables` that asks for [#rules] and
+  /// [#typeHasRetryPolicy]. Gateways up to 0.5 cannot read these, and do not ask. Brokers up to 0.5
+  /// find no such variable, so the same command works throughout a rolling upgrade.
+  public static final String FETCH_RULES = "skep:rules";
+
   /// What few jobs have. Gateways before schema version 7 cannot read it.
   ///
   /// @param leaseToken empty without a lease
   /// @param businessId empty if there is none
   /// @param secrets see [ActivatedJob#secrets]
+  /// @param rules see [ActivatedJob#rules]
   public record Extras(
-      int priority, String leaseToken, String businessId, List<SecretSlot> secrets) {
+      int priority,
+      String leaseToken,
+      String businessId,
+      List<SecretSlot> secrets,
+      @Nullable ModelRules rules,
+      boolean typeHasRetryPolicy) {
     /// The extras of a job, `null` if it has none.
     public static Extras of(int priority, String leaseToken, String businessId) {
       if (priority == 0 && leaseToken.isEmpty() && businessId.isEmpty()) return null;
-      return new Extras(priority, leaseToken, businessId, List.of());
+      return new Extras(priority, leaseToken, businessId, List.of(), null, false);
     }
   }
 
@@ -93,7 +106,27 @@ public record ActivatedJob(
 
   /// The same job with other variables, and the [#secrets] in these.
   public ActivatedJob withSecrets(JsonObject variables, List<SecretSlot> secrets) {
-    return with(variables, new Extras(priority(), leaseToken(), businessId(), secrets));
+    return with(
+        variables,
+        new Extras(priority(), leaseToken(), businessId(), secrets, rules(), typeHasRetryPolicy()));
+  }
+
+  /// The effective rules of its process version; `null` without [#FETCH_RULES], or from a broker
+  /// before 0.6.
+  public @Nullable ModelRules rules() {
+    return extras == null ? null : extras.rules();
+  }
+
+  /// Whether its job type had a [RetryPolicy] at the activation; false if [#rules] is `null`.
+  public boolean typeHasRetryPolicy() {
+    return extras != null && extras.typeHasRetryPolicy();
+  }
+
+  /// The same job with what [#FETCH_RULES] asks for. This does not change its [#answerBytes].
+  public ActivatedJob withRules(ModelRules rules, boolean typeHasRetryPolicy) {
+    return with(
+        variables,
+        new Extras(priority(), leaseToken(), businessId(), secrets(), rules, typeHasRetryPolicy));
   }
 
   /// The values that the gateway has filled in, for a worker that keeps them out of what it

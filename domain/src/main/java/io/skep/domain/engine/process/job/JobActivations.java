@@ -140,9 +140,16 @@ final class JobActivations {
       } else {
         room -= bytes;
         turn.append(new JobActivated(origin, command.worker(), handedOut.deadlineMs()));
-        jobs.add(handedOut);
+        jobs.add(withRulesIfFetched(handedOut, origin));
       }
       return !truncated;
+    }
+
+    private ActivatedJob withRulesIfFetched(ActivatedJob job, JobOrigin origin) {
+      if (!command.fetchVariables().contains(ActivatedJob.FETCH_RULES)) return job;
+      return job.withRules(
+          turn.rulesOf(origin.place().definition().deployed().rules()),
+          Retries.ofType(origin, turn) != null);
     }
 
     int size() {

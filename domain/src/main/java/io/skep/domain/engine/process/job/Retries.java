@@ -51,7 +51,7 @@ final class Retries {
     return ofModel == null ? 0 : ofModel.maxTimeouts();
   }
 
-  private static @Nullable RetryPolicy ofType(JobOrigin origin, Turn turn) {
+  static @Nullable RetryPolicy ofType(JobOrigin origin, Turn turn) {
     JobTypeSetting setting = turn.state().jobTypes().of(origin);
     return setting == null ? null : setting.retryPolicy();
   }

@@ -1,7 +1,10 @@
 package io.skep.domain.engine.process.element.model;
 
 import io.skep.domain.encoding.Numbered;
+import io.skep.domain.engine.ModelRules;
+import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// An element that a connector is meant to serve. The engine runs it like any other element.
 ///
@@ -51,6 +54,19 @@ public record ConnectorElement(
   public String property(String name) {
     for (Property property : properties) if (property.name().equals(name)) return property.value();
     return "";
+  }
+
+  /// The same element with the rules of its version, as its first property. Gateways up to 0.5
+  /// ignore that property, whereas they could not read a new component.
+  public ConnectorElement with(ModelRules rules) {
+    var all = new ArrayList<>(properties);
+    all.addFirst(new Property(ModelRules.PROPERTY, rules.release()));
+    return new ConnectorElement(elementId, type, trigger, messageName, all);
+  }
+
+  /// The rules that [#with] has added; `null` for an element from a broker before 0.6.
+  public @Nullable ModelRules rules() {
+    return ModelRules.named(property(ModelRules.PROPERTY));
   }
 
   /// The inbound context (address) that the element claims; empty if it claims none.
