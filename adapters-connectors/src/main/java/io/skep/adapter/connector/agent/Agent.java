@@ -143,7 +143,7 @@ final class Agent {
       conversation.messages().add(response);
       String problem = format.problemOf(response, output);
       if (!problem.isEmpty()) {
-        if (++corrections > MAX_CORRECTIONS || isAtLimit(conversation)) {
+        if (!work.isStrict() || ++corrections > MAX_CORRECTIONS || isAtLimit(conversation)) {
           throw new ConnectorException(
               "FAILED_TO_PARSE_RESPONSE_CONTENT",
               "Expected the model to respond with JSON data, but its response contains " + problem);
@@ -155,7 +155,7 @@ final class Agent {
         continue;
       }
       // After tools or an event, a model may rightly have nothing to add.
-      if (isPrompted && response.toolCalls().isEmpty() && response.text().isBlank()) {
+      if (work.isStrict() && isPrompted && response.toolCalls().isEmpty() && response.text().isBlank()) {
         throw new ConnectorException(
             StopReasons.UNFINISHED,
             "Expected a text or a tool call from the model, but its response to the prompt is empty");
@@ -179,14 +179,12 @@ final class Agent {
                   + " 'data.limits.maxModelCalls'")
               .formatted(maxModelCalls));
     }
-    // A window that moved with each step would lose all thinking, and never hit the cache.
-    int stride = provider.bindsThinking() ? Math.max(1, windowSize / 2) : 1;
     return provider.ask(
         new WireFormat.Request(
             provider.account(),
             conversation.id(),
             data.context("systemPrompt").text("prompt"),
-            conversation.window(windowSize, stride),
+            conversation.window(windowSize, provider.stride(windowSize)),
             tools,
             format,
             attachments));

@@ -27,10 +27,13 @@ final class ChatCompletions implements WireFormat {
   private static final String EXTRA = "extra_content";
 
   private final boolean returnsReasoning;
+  private final boolean infersReason;
 
   /// @param returnsReasoning whether tool calls are sent back with the reasoning that came with
   ///   them. Servers that send it reject a request without it, and OpenAI has no such members
-  ChatCompletions(boolean returnsReasoning) {
+  /// @param infersReason whether a refusal and a missing stop reason get a reason for [StopReasons]
+  ChatCompletions(boolean returnsReasoning, boolean infersReason) {
+    this.infersReason = infersReason;
     this.returnsReasoning = returnsReasoning;
   }
 
@@ -159,12 +162,12 @@ final class ChatCompletions implements WireFormat {
       text.append(part.path("text").asText(""));
       isRefused |= part.path("type").asText().equals("refusal");
     }
-    String reason = isRefused ? "refusal" : choice.path("finish_reason").asText("");
+    String reason = infersReason && isRefused ? "refusal" : choice.path("finish_reason").asText("");
     // Some compatible servers report a reason only if they cut a response off.
-    if (reason.isEmpty() && !(text.isEmpty() && calls.isEmpty())) reason = "stop";
+    if (infersReason && reason.isEmpty() && !(text.isEmpty() && calls.isEmpty())) reason = "stop";
     JsonNode usage = body.path("usage");
     return new Assistant(
-        text.toString(),
+        text.isEmpty() ? message.path("refusal").asText("") : text.toString(),
         calls,
         body.path("model").asText(""),
         reason,

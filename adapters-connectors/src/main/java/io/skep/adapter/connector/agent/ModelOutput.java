@@ -29,6 +29,7 @@ final class ModelOutput {
   private static final Pattern RESERVED = Pattern.compile("camunda\\.(function|document)\\.type");
 
   private static final Set<String> SCALARS = Set.of("string", "number", "integer", "boolean");
+  private static final Set<String> CUT_OFF = Set.of("length", "max_tokens");
 
   private final Conversation conversation;
 
@@ -50,7 +51,10 @@ final class ModelOutput {
       for (int n = ids.size(); !Tool.NAME.matcher(id).matches() || !ids.add(id); n++)
         id = "call_" + n;
       String refusal;
-      if (calls.size() >= MAX_TOOL_CALLS)
+      // Only under the rules of 0.4 does such a response get here.
+      if (CUT_OFF.contains(response.finishReason()))
+        refusal = "the response was cut off at the token limit";
+      else if (calls.size() >= MAX_TOOL_CALLS)
         refusal = "a response may have at most %d tool calls".formatted(MAX_TOOL_CALLS);
       else refusal = problemOf(call, tools, namesSecret);
       // The call is sent back to the provider, which would reject an invalid name.

@@ -30,7 +30,7 @@ final class ModelParameters {
 
   private final String model;
   private final Backend backend;
-  private final boolean hasTools;
+  private final boolean tunesForTools;
   private final Api api;
 
   /// `model.parameters`
@@ -43,11 +43,14 @@ final class ModelParameters {
   ///
   /// @param type `provider.type`
   /// @param settings `provider.TYPE`
+  /// @param tunesForTools whether the defaults for the API and for caching are those for an agent
+  ///   with tools
   /// @throws InputException if the API is wrong
-  ModelParameters(String type, String model, Input settings, Backend backend, boolean hasTools) {
+  ModelParameters(
+      String type, String model, Input settings, Backend backend, boolean tunesForTools) {
     this.model = model;
     this.backend = backend;
-    this.hasTools = hasTools;
+    this.tunesForTools = tunesForTools;
     given = settings.context("model").context("parameters");
     Input apis = settings.context("api");
     api =
@@ -58,7 +61,7 @@ final class ModelParameters {
             // A classic model keeps chat completions, which may be all that its server has.
             boolean reasons =
                 !effortIn(given).isEmpty()
-                    || (hasTools && NEEDS_RESPONSES.matcher(model).lookingAt());
+                    || (tunesForTools && NEEDS_RESPONSES.matcher(model).lookingAt());
             boolean isUsual = !backend.isClassic() || (backend.host() != Host.CUSTOM && reasons);
             String usual = isUsual ? "responses" : "completions";
             yield apis.choice("type", usual, "responses", "completions").equals("responses")
@@ -79,7 +82,7 @@ final class ModelParameters {
     Input caching = given.context("promptCaching");
     return caching.has("enabled")
         ? caching.flag("enabled")
-        : hasTools && backend.host() == Host.VENDOR;
+        : tunesForTools && backend.host() == Host.VENDOR;
   }
 
   /// The members that every request has.

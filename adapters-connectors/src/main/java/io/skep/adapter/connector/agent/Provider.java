@@ -13,6 +13,7 @@ import io.skep.adapter.connector.http.GuardedHttp;
 import io.skep.adapter.connector.job.Input;
 import io.skep.adapter.connector.job.ServiceCall;
 import io.skep.adapter.connector.job.Work;
+import io.skep.domain.engine.ModelRules;
 import java.net.URI;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -48,11 +49,11 @@ final class Provider {
     String name =
         settings.context("model").required(type.equals("azureOpenAi") ? "deploymentName" : "model");
     backend = new Backend(type, settings, work.redaction());
-    var model = new ModelParameters(type, name, settings, backend, hasTools);
+    var model = new ModelParameters(type, name, settings, backend, hasTools && hasTunedDefaults());
     api = model.api();
     format =
         switch (api) {
-          case COMPLETIONS -> new ChatCompletions(backend.host() == Host.CUSTOM);
+          case COMPLETIONS -> new ChatCompletions(backend.host() == Host.CUSTOM, work.isStrict());
           case RESPONSES -> new OpenAiResponses(backend.host() != Host.CUSTOM);
           case MESSAGES -> new AnthropicMessages();
           case CONVERSE -> new BedrockConverse(name, model.caches());
@@ -68,9 +69,15 @@ final class Provider {
     return account;
   }
 
-  /// Whether dropping an old message costs the thinking in all later ones.
-  boolean bindsThinking() {
-    return api != Api.COMPLETIONS;
+  /// Release 0.4 used one API for each provider, no prompt caching, and an exact context window.
+  private boolean hasTunedDefaults() {
+    return work.rules() != ModelRules.RELEASE_0_4;
+  }
+
+  /// How many old messages are dropped at once. With most APIs, a window that moved with each step
+  /// would lose all thinking, and never hit the cache.
+  int stride(int windowSize) {
+    return api != Api.COMPLETIONS && hasTunedDefaults() ? Math.max(1, windowSize / 2) : 1;
   }
 
   /// Calls the model once. The call changes nothing, so it may be repeated.
@@ -92,7 +99,7 @@ final class Provider {
     }
     Assistant message = response.status() == 200 ? format.read(response.body()) : null;
     if (message != null) {
-      StopReasons.check(message.finishReason());
+      if (work.isStrict()) StopReasons.check(message.finishReason());
       return message.with(message.toolCalls(), new Original(message.original().blocks(), history));
     }
     ObjectNode variables = Trees.object();

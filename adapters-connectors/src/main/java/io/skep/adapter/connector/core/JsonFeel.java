@@ -2,7 +2,9 @@ package io.skep.adapter.connector.core;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.HeapLimits;
+import io.skep.domain.engine.ModelRules;
 import io.skep.domain.expression.Evaluation;
 import io.skep.domain.expression.EvaluationContext;
 import io.skep.domain.expression.Expression;
@@ -27,12 +29,30 @@ public final class JsonFeel {
 
   private final ProcessReader language;
   private final InstantSource time;
-  private final SecureRandom random = new SecureRandom();
-  private final Map<String, Expression> parsed = new ConcurrentHashMap<>();
+  private final SecureRandom random;
+  private final Map<String, Expression> parsed;
+  private final ModelRules rules;
 
+  /// Creates one that follows the current rules. A model's expressions need [#by].
   public JsonFeel(ProcessReader language, InstantSource time) {
     this.language = language;
     this.time = time;
+    random = new SecureRandom();
+    parsed = new ConcurrentHashMap<>();
+    rules = ModelRules.CURRENT;
+  }
+
+  private JsonFeel(JsonFeel shared, ModelRules rules) {
+    language = shared.language;
+    time = shared.time;
+    random = shared.random;
+    parsed = shared.parsed;
+    this.rules = rules;
+  }
+
+  /// One that follows the rules of a version, and shares the parsed expressions with this one.
+  public JsonFeel by(ModelRules rules) {
+    return new JsonFeel(this, rules);
   }
 
   /// The reader of expressions, which also reads process definitions.
@@ -129,6 +149,11 @@ public final class JsonFeel {
     public byte @Nullable [] variable(String name) {
       JsonNode value = variables.get(name);
       return value == null ? null : Trees.variables(Trees.object().set("value", value)).value(0);
+    }
+
+    @Override
+    public boolean has(Feature feature) {
+      return rules.has(feature);
     }
 
     @Override

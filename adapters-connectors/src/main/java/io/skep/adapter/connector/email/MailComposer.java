@@ -1,6 +1,8 @@
 package io.skep.adapter.connector.email;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.adapter.connector.core.InputException;
+import io.skep.adapter.connector.core.Trees;
 import io.skep.adapter.connector.job.Input;
 import io.skep.adapter.connector.job.InputDocuments;
 import io.skep.adapter.connector.job.LoadedDocument;
@@ -52,8 +54,11 @@ final class MailComposer {
 
   /// The complete message. Attachments are loaded only if all other inputs are valid.
   ///
+  /// @param refusesNull whether a null `to`, `subject` or `body` is invalid, instead of empty
   /// @throws InputException if an input is missing or invalid
-  static MimeMessage compose(Session session, Input action, InputDocuments documents) {
+  static MimeMessage compose(
+      Session session, Input given, InputDocuments documents, boolean refusesNull) {
+    Input action = refusesNull ? given : withoutNullTexts(given);
     InternetAddress[] from = MailAddresses.of(action, "from");
     if (from.length != 1) throw action.wrong("from", "one mail address");
     String sender = from[0].getAddress();
@@ -85,6 +90,13 @@ final class MailComposer {
     } catch (MessagingException | UnsupportedEncodingException e) {
       throw new InputException("Expected inputs that form a valid mail, but: " + e.getMessage());
     }
+  }
+
+  private static Input withoutNullTexts(Input action) {
+    ObjectNode fields = Trees.object().setAll(action.fields());
+    for (String name : List.of("to", "subject", "body"))
+      if (action.value(name).isNull()) fields.remove(name);
+    return new Input(action.path(), fields);
   }
 
   private static void attach(MimeMessage message, Input action, List<LoadedDocument> documents)

@@ -63,8 +63,8 @@ public final class GraphQlConnector implements Outbound {
     for (String name : TIMEOUTS)
       if (graphql.has(name)) request.put(name, graphql.duration(name, Duration.ZERO).toString());
     boolean isQuery = !MUTATION.matcher(graphql.text("query")).find();
-    ObjectNode result = rest.run(work.with(new Input("", request)), isQuery, true);
-    GraphQlResponse.check(result, documents, work.tenantId());
+    ObjectNode result = rest.run(work.with(new Input("", request)), isQuery, work.isStrict());
+    if (work.isStrict()) GraphQlResponse.check(result, documents, work.tenantId());
     return result;
   }
 }

@@ -10,6 +10,8 @@ import io.skep.adapter.connector.http.RetryAfter;
 import io.skep.adapter.connector.job.Refusals.Pause;
 import io.skep.adapter.connector.job.Refusals.Wait;
 import io.skep.crypto.digest.ContentDigest;
+import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.ModelRules;
 import io.skep.domain.engine.process.job.ActivatedJob;
 import io.skep.port.out.ConnectorMetrics;
 import java.time.Duration;
@@ -20,10 +22,13 @@ import java.util.function.Supplier;
 ///
 /// - A temporary refusal is waited out with growing delays, without using a retry: first within the
 ///   job, then as its backoff. After [#PATIENCE_MS] it uses a retry.
-/// - A permanent refusal raises an incident, unless the model sets a backoff.
-/// - A request that has had its effect, or may have had it and is not repeatable, raises an
-///   incident.
+/// - A request that has had its effect raises an incident.
+/// - So do a permanent refusal, and a request that may have had its effect and is not repeatable,
+///   unless the user has set a backoff or a retry policy.
 /// - Any other failure uses a retry.
+///
+/// For a version without [Feature#CONNECTOR_FAILURE_RULE], each failed request uses a retry, and a
+/// job waits only as its [FormerWait] says.
 ///
 /// For the job's thread, except for [#lose].
 public final class FailureRule {
@@ -42,7 +47,11 @@ public final class FailureRule {
   /// A longer named delay raises an incident.
   private static final long LONGEST_NAMED_MS = Duration.ofDays(1).toMillis();
 
+  /// For [FormerWait#ONCE], if the provider names no delay.
+  private static final long FORMER_DELAY_MS = 1_000;
+
   private final ActivatedJob job;
+  private final boolean isFormer;
   private final CallProgress progress;
   private final Refusals refusals;
   private final Ticker ticker;
@@ -50,7 +59,7 @@ public final class FailureRule {
   private final long startMs;
 
   private Wait waited;
-  private boolean hasBackoffPolicy;
+  private boolean hasRetryPolicy;
 
   /// The backoff with which the job continues to wait for its latest request; 0 if it does not.
   private long restMs;
@@ -68,12 +77,27 @@ public final class FailureRule {
   /// @param isRepeatable whether sending it twice does no harm
   /// @param keepsJob whether long delays are also spent within the job, because a new activation
   ///   would have to repeat earlier requests
-  public record Request(String credential, boolean isRepeatable, boolean keepsJob) {
+  public record Request(
+      String credential, boolean isRepeatable, boolean keepsJob, FormerWait formerWait) {
+    /// A request that never waited in release 0.4.
+    public Request(String credential, boolean isRepeatable, boolean keepsJob) {
+      this(credential, isRepeatable, keepsJob, FormerWait.NEVER);
+    }
+
     /// Without the credential.
     @Override
     public String toString() {
       return "Request";
     }
+  }
+
+  /// How a refused request waits under the rules of release 0.4.
+  public enum FormerWait {
+    NEVER,
+    /// A job sends it again once after 429 or 503, if the delay is short.
+    ONCE,
+    /// The other jobs with its credential keep to a delay that the provider has named.
+    SHARED_PAUSE
   }
 
   /// How a job fails.
@@ -84,11 +108,14 @@ public final class FailureRule {
 
   FailureRule(
       ActivatedJob job,
+      ModelRules rules,
       CallProgress progress,
       Refusals refusals,
       Ticker ticker,
       ConnectorMetrics metrics) {
     this.job = job;
+    isFormer = !rules.has(Feature.CONNECTOR_FAILURE_RULE);
+    hasRetryPolicy = job.typeHasRetryPolicy();
     this.progress = progress;
     this.refusals = refusals;
     this.ticker = ticker;
@@ -118,11 +145,12 @@ public final class FailureRule {
     while (true) {
       restMs = 0;
       progress.begin(request.isRepeatable());
-      awaitEndOfPause(credential, endMs);
+      if (!isFormer || request.formerWait() == FormerWait.SHARED_PAUSE)
+        awaitEndOfPause(credential, endMs);
       try {
         T result = send.get();
         if (requests != number) return result;
-        if (!waitOut(credential, endMs)) {
+        if (!waitOut(request, credential, endMs)) {
           // A job that advances, such as through the pages of a list, does not run out of patience.
           if (keepsJob && progress.verdict() == Verdict.SUCCESS) waited = before;
           return result;
@@ -130,7 +158,7 @@ public final class FailureRule {
       } catch (ConnectorException e) {
         if (requests != number) throw e;
         if (progress.verdict() == null) judge(e);
-        if (!waitOut(credential, endMs)) throw e;
+        if (!waitOut(request, credential, endMs)) throw e;
       }
     }
   }
@@ -164,7 +192,8 @@ public final class FailureRule {
   }
 
   /// Whether the latest answer was a temporary refusal, and its delay is over.
-  private boolean waitOut(String credential, long endMs) {
+  private boolean waitOut(Request request, String credential, long endMs) {
+    if (isFormer) return waitOutAsBefore(request.formerWait(), credential);
     Verdict verdict = progress.verdict();
     long namedMs = progress.retryAfterMs();
     if (verdict == null || !verdict.isTemporary() || namedMs > LONGEST_NAMED_MS) return false;
@@ -179,6 +208,22 @@ public final class FailureRule {
             namedMs > 0 ? Math.clamp(grownMs, namedMs, namedMs * MOST_GROWTH_OF_NAMED) : grownMs);
     waited = waited.plus(1, delayMs);
     return sleep(delayMs, endMs);
+  }
+
+  private boolean waitOutAsBefore(FormerWait wait, String credential) {
+    long namedMs = progress.retryAfterMs();
+    String code = progress.code();
+    if (wait == FormerWait.SHARED_PAUSE && namedMs > 0)
+      refusals.pause(
+          credential, new Pause(ticker.nowMs() + Math.min(namedMs, LONGEST_NAMED_MS), code));
+    boolean isBrieflyBusy =
+        ("429".equals(code) || "503".equals(code))
+            && !progress.hasSucceeded()
+            && namedMs < RetryAfter.LONG_PAUSE.toMillis();
+    if (wait != FormerWait.ONCE || !isBrieflyBusy || waited.refusals() > 0) return false;
+    long delayMs = namedMs > 0 ? namedMs : FORMER_DELAY_MS;
+    waited = waited.plus(1, delayMs);
+    return sleep(delayMs, Long.MAX_VALUE);
   }
 
   /// Only adds, so that no request is sent before the time that the provider has named.
@@ -209,9 +254,14 @@ public final class FailureRule {
     if (!progress.hasSucceeded()) isLost = true;
   }
 
-  /// Notes that the model gives the job a retry policy with a backoff.
-  void expectBackoffPolicy() {
-    hasBackoffPolicy = true;
+  /// Notes that the model gives the job a retry policy.
+  void expectRetryPolicy() {
+    hasRetryPolicy = true;
+  }
+
+  /// Whether the job must not be given back, because its latest request may have changed something.
+  boolean isInDoubt() {
+    return !isFormer && progress.isInDoubt();
   }
 
   /// Decides how the job fails, if its error expression does not.
@@ -219,19 +269,24 @@ public final class FailureRule {
   /// @param modelBackoffMs the header `retryBackoff`; 0 for none
   Failure failure(ConnectorException e, long modelBackoffMs) {
     isReleased = false;
-    if (progress.isInDoubt()) return new Failure(0, 0, CallProgress.IN_DOUBT);
-    if (e instanceof InputException || progress.hasSucceeded()) return new Failure(0, 0, "");
+    String doubt = isInDoubt() ? CallProgress.IN_DOUBT : "";
+    if (e instanceof InputException || progress.hasSucceeded()) return new Failure(0, 0, doubt);
+    if (isFormer) return retry(modelBackoffMs, "");
     Verdict verdict = progress.verdict();
-    if (verdict == Verdict.PERMANENT && modelBackoffMs == 0 && !hasBackoffPolicy)
-      return new Failure(0, 0, "");
+    if ((isInDoubt() || verdict == Verdict.PERMANENT) && modelBackoffMs == 0 && !hasRetryPolicy)
+      return new Failure(0, 0, doubt);
     if (progress.retryAfterMs() > LONGEST_NAMED_MS)
-      return new Failure(0, 0, "The provider asks for a delay of more than a day. ");
+      return new Failure(0, 0, doubt + "The provider asks for a delay of more than a day. ");
     if (restMs > 0 && job.retries() > 0) return release(Math.max(restMs, modelBackoffMs));
+    return retry(
+        modelBackoffMs,
+        verdict != null && verdict.isTemporary() ? "The provider is still unavailable. " : doubt);
+  }
+
+  private Failure retry(long modelBackoffMs, String note) {
     int retries = Math.max(0, job.retries() - 1);
     return new Failure(
-        retries,
-        retries == 0 ? 0 : Math.max(modelBackoffMs, progress.retryAfterMs()),
-        verdict != null && verdict.isTemporary() ? "The provider is still unavailable. " : "");
+        retries, retries == 0 ? 0 : Math.max(modelBackoffMs, progress.retryAfterMs()), note);
   }
 
   private Failure release(long backoffMs) {

@@ -149,7 +149,7 @@ final class IntrinsicFunctions {
     if (json == null) throw arguments.wrong("document", "a document that contains JSON");
     if (!arguments.has("expression")) return json;
     if (json instanceof ObjectNode members)
-      return core.feel().evaluate(arguments.text("expression"), members);
+      return core.feel().by(work.rules()).evaluate(arguments.text("expression"), members);
     throw arguments.wrong("document", "a JSON object, whose members the expression reads");
   }
 

@@ -13,6 +13,7 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /// Asks for the jobs of one connector whenever it has room for some, and runs each on a virtual
 /// thread.
@@ -107,7 +108,8 @@ final class JobPoller {
             Cluster.NAME,
             JobRun.HOLD_MS,
             most,
-            connector.inputs(),
+            Stream.concat(connector.inputs().stream(), Stream.of(ActivatedJob.FETCH_RULES))
+                .toList(),
             asked,
             shared.core().settings().maxMessageBytes() - ROOM_FOR_THE_REST);
     var answer = new Answer();

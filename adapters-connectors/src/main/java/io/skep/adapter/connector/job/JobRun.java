@@ -9,6 +9,8 @@ import io.skep.adapter.connector.core.Redaction;
 import io.skep.adapter.connector.core.SecretText;
 import io.skep.adapter.connector.core.StoppedException;
 import io.skep.adapter.connector.http.CallSpans;
+import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.ModelRules;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.kernel.trace.TraceContext;
 import io.skep.domain.engine.process.job.ActivatedJob;
@@ -64,6 +66,7 @@ final class JobRun {
   private final Cluster cluster;
   private final Redaction redaction = new Redaction();
   private final CallProgress progress;
+  private final ModelRules rules;
   private final FailureRule rule;
 
   /// What an earlier activation of this job could not deliver.
@@ -80,7 +83,8 @@ final class JobRun {
     this.cluster = shared.core().cluster();
     earlier = shared.undelivered().of(job.key(), job.retries());
     progress = earlier == null ? new CallProgress() : earlier.progress();
-    rule = new FailureRule(job, progress, shared.refusals(), shared.ticker(), shared.metrics());
+    rules = cluster.rulesOf(job.rules());
+    rule = new FailureRule(job, rules, progress, shared.refusals(), shared.ticker(), shared.metrics());
   }
 
   /// Waits until it is done. An interrupt gives the job back, unless its call may have had its
@@ -96,7 +100,7 @@ final class JobRun {
       var outcomes =
           new Outcomes(
               job,
-              core.feel(),
+              core.feel().by(rules),
               functions,
               redaction,
               progress,
@@ -131,7 +135,7 @@ final class JobRun {
     try {
       return new Decision(work(outcomes, room), false);
     } catch (StoppedException _) {
-      if (progress.hasSucceeded() || progress.isInDoubt()) {
+      if (progress.hasSucceeded() || rule.isInDoubt()) {
         var stop = new ConnectorException("The gateway stopped before it had read the response");
         return new Decision(outcomes.failure(stop), false);
       }
@@ -168,14 +172,15 @@ final class JobRun {
       renew();
     }
     Models.Model model = shared.models().of(job);
-    if (model.withBackoff().contains(job.elementId())) rule.expectBackoffPolicy();
+    if (model.withPolicy().contains(job.elementId())) rule.expectRetryPolicy();
     DeclaredInputs declared = model.inputsOf(job.elementId());
     return outcomes.of(
         () -> {
           JsonObject variables = declared.among(job.variables());
           room.claim(variables.text().length);
           Input input = declared.fill(variables, secrets());
-          connector.optionalTexts().forEach(target -> declared.checkText(input, target));
+          if (rules.has(Feature.CONNECTOR_FAILURE_RULE))
+            connector.optionalTexts().forEach(target -> declared.checkText(input, target));
           var work =
               new Work(
                   job.key(),
@@ -187,6 +192,7 @@ final class JobRun {
                   progress,
                   rule,
                   job,
+                  rules,
                   outcomes.step());
           try {
             new IntrinsicFunctions(shared.core(), work, connector.storesInput())
@@ -277,7 +283,7 @@ final class JobRun {
     return send(
         outcome,
         () -> {
-          boolean mustNotRepeat = progress.hasSucceeded() || progress.isInDoubt();
+          boolean mustNotRepeat = progress.hasSucceeded() || rule.isInDoubt();
           if (rule.isReleased() || (!mustNotRepeat && progress.retryAfterMs() == 0)) return;
           var kept = new UndeliveredOutcomes.Outcome(outcome, progress, job.retries());
           shared.undelivered().keep(job.key(), kept);

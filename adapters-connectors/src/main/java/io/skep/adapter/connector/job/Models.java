@@ -32,8 +32,8 @@ final class Models {
 
   /// What the worker needs of one definition, by element ID.
   ///
-  /// @param withBackoff the elements whose own or inherited retry policy has a backoff
-  record Model(Map<String, DeclaredInputs> inputs, Set<String> withBackoff) {
+  /// @param withPolicy the elements that have a retry policy, or inherit one
+  record Model(Map<String, DeclaredInputs> inputs, Set<String> withPolicy) {
     DeclaredInputs inputsOf(String elementId) {
       return inputs.getOrDefault(elementId, DeclaredInputs.NONE);
     }
@@ -62,13 +62,12 @@ final class Models {
     return known != null ? known : load(job);
   }
 
-  private static boolean hasBackoff(ModelDescription model, String elementId) {
+  private static boolean hasPolicy(ModelDescription model, String elementId) {
     String id = elementId;
     // Bounded, because a file can repeat an ID.
     for (int depth = 0; depth < MAX_DEPTH && !id.isEmpty(); depth++) {
       Set<String> names = model.properties().getOrDefault(id, Map.of()).keySet();
-      if (names.stream().anyMatch(name -> name.startsWith("skep.retry.")))
-        return names.contains("skep.retry.backoff");
+      if (names.stream().anyMatch(name -> name.startsWith("skep.retry."))) return true;
       id = model.element(id).parentId();
     }
     return false;
@@ -87,9 +86,9 @@ final class Models {
         throw new UnavailableException(Cluster.reasonOf(reply));
       ModelDescription description = reader.describe(read.file());
       Map<String, DeclaredInputs> inputs = DeclaredInputs.allOf(description);
-      var withBackoff = new HashSet<>(inputs.keySet());
-      withBackoff.removeIf(id -> !hasBackoff(description, id));
-      var model = new Model(inputs, withBackoff);
+      var withPolicy = new HashSet<>(inputs.keySet());
+      withPolicy.removeIf(id -> !hasPolicy(description, id));
+      var model = new Model(inputs, withPolicy);
       if (byKey.size() >= MOST_KEPT) byKey.clear();
       byKey.put(key, model);
       return model;

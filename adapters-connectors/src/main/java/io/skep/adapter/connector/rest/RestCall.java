@@ -13,6 +13,7 @@ import io.skep.adapter.connector.http.GuardedHttp;
 import io.skep.adapter.connector.http.RetryAfter;
 import io.skep.adapter.connector.job.CallProgress;
 import io.skep.adapter.connector.job.FailureRule;
+import io.skep.adapter.connector.job.FailureRule.FormerWait;
 import io.skep.adapter.connector.job.Input;
 import io.skep.adapter.connector.job.Verdict;
 import io.skep.adapter.connector.job.Work;
@@ -90,7 +91,7 @@ final class RestCall {
         !(headers.value("Idempotency-Key") + headers.value("X-Idempotency-Key")).isEmpty();
     request =
         new FailureRule.Request(
-            credentialFor(uri), isQuery || hasKey || !NOT_IDEMPOTENT.contains(method), false);
+            credentialFor(uri), isQuery || hasKey || !NOT_IDEMPOTENT.contains(method), false, FormerWait.ONCE);
   }
 
   /// Without a credential, only requests to one path share a pause: the path of a webhook is its
@@ -190,7 +191,7 @@ final class RestCall {
           if (response.getCode() >= 400) work.progress().retryAfter(retryAfter(response));
         };
     var ofClient =
-        new FailureRule.Request(endpoint + authentication.fields().text("clientId"), true, false);
+        new FailureRule.Request(endpoint + authentication.fields().text("clientId"), true, false, FormerWait.SHARED_PAUSE);
     Supplier<JsonNode> once =
         () -> http.send(post, observer, response -> responses.token(endpoint, response));
     return TokenRequests.send(() -> work.rule().call(ofClient, once));

@@ -53,9 +53,9 @@ public final class SendGridConnector implements Outbound {
         new ServiceCall(core.http(), time, work, uri)
             .header("Authorization", "Bearer " + apiKey)
             .changes()
-            .judgedBy(SendGridConnector::verdictOf);
+            .judgedBy((response, byStatus) -> verdictOf(work, response, byStatus));
     ServiceCall.Response response = call.post(mail(work));
-    if (response.status() != ACCEPTED) {
+    if (!isAccepted(work, response)) {
       var reasons = new StringJoiner("; ", ": ", "").setEmptyValue("");
       response.body().path("errors").forEach(error -> reasons.add(error.path("message").asText()));
       throw response.failure(
@@ -70,10 +70,12 @@ public final class SendGridConnector implements Outbound {
     return result;
   }
 
-  private static Verdict verdictOf(ServiceCall.Response response, Verdict byStatus) {
-    return byStatus == Verdict.SUCCESS && response.status() != ACCEPTED
-        ? Verdict.UNKNOWN
-        : byStatus;
+  private static boolean isAccepted(Work work, ServiceCall.Response response) {
+    return work.isStrict() ? response.status() == ACCEPTED : response.status() < 300;
+  }
+
+  private static Verdict verdictOf(Work work, ServiceCall.Response response, Verdict byStatus) {
+    return byStatus == Verdict.SUCCESS && !isAccepted(work, response) ? Verdict.UNKNOWN : byStatus;
   }
 
   private ObjectNode mail(Work work) {

@@ -59,7 +59,11 @@ final class SlackApi {
 
   /// Calls a method that a retry must not repeat.
   ObjectNode change(String method, ObjectNode arguments) {
-    return result(method, call(method).changes().post(form(arguments)));
+    ServiceCall.Response response = call(method).changes().post(form(arguments));
+    // The rules of 0.4 retry an unknown outcome, but not status 200 without a refusal.
+    if (!work.isStrict() && response.status() == 200 && !response.body().has("ok"))
+      work.progress().succeeded(200, false);
+    return result(method, response);
   }
 
   /// The failure for a name that Slack's complete list does not resolve, which is permanent.

@@ -30,11 +30,13 @@ sealed interface Authentication {
   /// @param permissions makes a list of the token's claims; set if any are required
   /// @param issuer empty for any
   /// @param audiences the token needs one of them; empty for any
+  /// @param requiresExpiry whether a token without `exp` is refused
   record Jwt(
       String jwkUrl,
       Formula permissions,
       List<String> required,
       String issuer,
-      List<String> audiences)
+      List<String> audiences,
+      boolean requiresExpiry)
       implements Authentication {}
 }

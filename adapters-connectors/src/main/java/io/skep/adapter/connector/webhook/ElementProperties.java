@@ -6,6 +6,7 @@ import io.skep.adapter.connector.core.JsonFeel;
 import io.skep.adapter.connector.core.SecretText;
 import io.skep.adapter.connector.core.Trees;
 import io.skep.adapter.connector.webhook.Webhook.Formula;
+import io.skep.domain.engine.ModelRules;
 import io.skep.domain.engine.process.element.model.ConnectorElement;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
@@ -32,11 +33,18 @@ final class ElementProperties {
 
   private final ConnectorElement element;
   private final JsonFeel feel;
+  private final ModelRules rules;
   private final Set<String> withSecrets = new TreeSet<>();
 
-  ElementProperties(ConnectorElement element, JsonFeel feel) {
+  ElementProperties(ConnectorElement element, JsonFeel feel, ModelRules rules) {
     this.element = element;
-    this.feel = feel;
+    this.feel = feel.by(rules);
+    this.rules = rules;
+  }
+
+  /// The rules of the element's process version.
+  ModelRules rules() {
+    return rules;
   }
 
   /// The texts that name secrets, of the properties read so far.
@@ -122,7 +130,11 @@ final class ElementProperties {
   }
 
   boolean flag(String name) {
-    return choice(name, "false", "true").equals("true");
+    return flag(name, false);
+  }
+
+  boolean flag(String name, boolean usual) {
+    return choice(name, String.valueOf(usual), String.valueOf(!usual)).equals("true");
   }
 
   /// A FEEL list of texts, or texts with commas between them; empty if there is none.
@@ -152,13 +164,13 @@ final class ElementProperties {
 
   /// FEEL whose value stays in the gateway or goes to the sender, so its strings may name secrets.
   Formula formula(String name) {
-    if (!has(name)) return new Formula(name, "");
+    if (!has(name)) return new Formula(name, "", rules);
     String text = element.property(name);
     for (String secret : Formulas.secretNames(text)) withSecrets.add(Formulas.reference(secret));
     String withVariables = Formulas.withVariables(text);
     if (MISSPELT_SECRET.matcher(withVariables).find()) throw misspelt(name, "\"{{secrets.NAME}}\"");
     check(name, withVariables);
-    return new Formula(name, text);
+    return new Formula(name, text, rules);
   }
 
   /// FEEL whose value goes into the log.

@@ -41,12 +41,13 @@ record Formulas(JsonFeel feel, SecretStore secrets, String tenantId) {
   /// @throws Unusable if it names a secret that cannot be had
   JsonNode evaluate(Formula formula, ObjectNode scope) {
     List<String> names = secretNames(formula.text());
+    JsonFeel ofVersion = feel.by(formula.rules());
     try {
-      if (names.isEmpty()) return feel.evaluate(formula.text(), scope);
+      if (names.isEmpty()) return ofVersion.evaluate(formula.text(), scope);
       ObjectNode wider = Trees.object().setAll(scope);
       var values = wider.putArray(VARIABLE);
       for (String name : names) values.add(fill(reference(name)));
-      return feel.evaluate(withVariables(formula.text()), wider);
+      return ofVersion.evaluate(withVariables(formula.text()), wider);
     } catch (ConnectorException _) {
       // FEEL's message quotes the expression and its values, which are not the sender's to see.
       throw Problem.of(

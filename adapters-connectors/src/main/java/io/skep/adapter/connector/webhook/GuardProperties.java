@@ -13,6 +13,8 @@ import java.util.regex.Pattern;
 ///
 /// Templates leave empty properties in a model, and those of guards that are not selected. These
 /// ask for nothing.
+///
+/// This applies under the rules of 0.4 too: they must not be a way to lose a check.
 final class GuardProperties {
   private static final String HMAC_TOGGLE = "inbound.shouldValidateHmac";
   private static final String SLACK_SECRET = "inbound.slackSigningSecret";
@@ -30,6 +32,7 @@ final class GuardProperties {
           "inbound.auth.jwt.jwkUrl",
           "inbound.auth.jwt.issuer",
           "inbound.auth.jwt.audience",
+          "inbound.auth.jwt.requireExpiry",
           "inbound.auth.jwt.permissionsExpression",
           "inbound.auth.jwt.requiredPermissions",
           HMAC_TOGGLE,

@@ -109,7 +109,10 @@ final class SenderCheck {
   private void check(Authentication.Jwt jwt) {
     String token = authorization("Bearer");
     ObjectNode claims = tokens.claims(token, formulas.fillAddress(jwt.jwkUrl()));
-    if (claims == null || !isFromIssuer(claims, jwt) || !isForAudience(claims, jwt))
+    if (claims == null
+        || (jwt.requiresExpiry() && !claims.hasNonNull("exp"))
+        || !isFromIssuer(claims, jwt)
+        || !isForAudience(claims, jwt))
       throw unauthorized("a valid bearer token").with("www-authenticate", "Bearer");
     if (!jwt.required().isEmpty()) {
       Trees.withinRange(claims);

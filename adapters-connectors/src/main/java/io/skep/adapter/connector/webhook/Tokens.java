@@ -27,8 +27,7 @@ record Tokens(JwkSets sets, Clock clock) {
     ALGORITHMS.addAll(JWSAlgorithm.Family.EC);
   }
 
-  /// The claims of a token; `null` unless a key of the set has signed it, it has an expiry, and it
-  /// is valid now.
+  /// The claims of a token; `null` unless a key of the set has signed it and it is valid now.
   ///
   /// @throws Unusable if the set cannot be had
   @Nullable ObjectNode claims(String token, String jwkUrl) {
@@ -47,7 +46,7 @@ record Tokens(JwkSets sets, Clock clock) {
         });
     try {
       SignedJWT signed = SignedJWT.parse(token);
-      if (processor.process(signed, null).getExpirationTime() == null) return null;
+      processor.process(signed, null);
       return Trees.parse(signed.getPayload().toBytes()) instanceof ObjectNode all ? all : null;
     } catch (Unusable e) {
       throw e;

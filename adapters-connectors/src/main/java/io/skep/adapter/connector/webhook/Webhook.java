@@ -1,6 +1,7 @@
 package io.skep.adapter.connector.webhook;
 
 import io.skep.adapter.connector.core.ResultMapping;
+import io.skep.domain.engine.ModelRules;
 import io.skep.domain.engine.process.element.model.ConnectorElement.Trigger;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// @param consumesUnmatched whether a request that meets no condition gets 200
 /// @param ttlMs how long its message is kept
 /// @param withSecrets the credentials and the references in expressions that name secrets
+/// @param rules those of its process version
 record Webhook(
     String elementId,
     Trigger trigger,
@@ -30,18 +32,20 @@ record Webhook(
     boolean isSynchronous,
     Formula response,
     Formula responseBody,
-    List<String> withSecrets) {
+    List<String> withSecrets,
+    ModelRules rules) {
 
   /// The FEEL of a property.
   ///
   /// @param property its name, for messages
-  record Formula(String property, String text) {
+  /// @param rules by which it is evaluated. One request can reach versions with different ones
+  record Formula(String property, String text, ModelRules rules) {
     boolean isSet() {
       return !text.isBlank();
     }
 
     Formula orElse(String defaultText) {
-      return isSet() ? this : new Formula(property, defaultText);
+      return isSet() ? this : new Formula(property, defaultText, rules);
     }
   }
 

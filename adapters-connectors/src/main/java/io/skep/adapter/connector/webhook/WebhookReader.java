@@ -7,20 +7,28 @@ import io.skep.adapter.connector.core.InputException;
 import io.skep.adapter.connector.core.JsonFeel;
 import io.skep.adapter.connector.core.ResultMapping;
 import io.skep.adapter.connector.webhook.Webhook.Formula;
+import io.skep.domain.engine.ModelRules;
 import io.skep.domain.engine.process.deployment.InboundVersion;
 import io.skep.domain.engine.process.element.model.ConnectorElement;
 import io.skep.domain.engine.process.element.model.ConnectorElement.Trigger;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /// Makes a [Webhook] of an element's properties. A guard that is named and cannot be understood
 /// makes the webhook unusable; it is never left out.
 ///
 /// @param serves whether this gateway serves a connector type
-record WebhookReader(JsonFeel feel, Duration usualTtl, Predicate<String> serves) {
+/// @param rulesOfOlderBroker for the elements from a broker before 0.6, which have no rules
+record WebhookReader(
+    JsonFeel feel,
+    Duration usualTtl,
+    Predicate<String> serves,
+    Supplier<ModelRules> rulesOfOlderBroker) {
   static final int MAX_CONTEXT_LENGTH = 256;
 
   private static final Pattern CONTEXT = Pattern.compile("[A-Za-z0-9]++(?:[-_][A-Za-z0-9]++)*+");
@@ -46,7 +54,8 @@ record WebhookReader(JsonFeel feel, Duration usualTtl, Predicate<String> serves)
   /// @throws InputException if the properties cannot work; the message says which and why
   Webhook read(ConnectorElement element) {
     checkPlace(element);
-    var properties = new ElementProperties(element, feel);
+    ModelRules rules = Objects.requireNonNullElseGet(element.rules(), rulesOfOlderBroker);
+    var properties = new ElementProperties(element, feel, rules);
     String method =
         properties.choice("inbound.method", "any", "get", "post", "put", "patch", "delete", "head");
     Formula result =
@@ -84,7 +93,8 @@ record WebhookReader(JsonFeel feel, Duration usualTtl, Predicate<String> serves)
         properties.flag(properties.either("synchronousResponse", "inbound.synchronousResponse")),
         properties.formula("inbound.responseExpression"),
         responseBody,
-        properties.withSecrets());
+        properties.withSecrets(),
+        rules);
   }
 
   private static void checkPlace(ConnectorElement element) {
@@ -109,7 +119,7 @@ record WebhookReader(JsonFeel feel, Duration usualTtl, Predicate<String> serves)
       throw wrong(
           name, "is not set. Enter an expression that finds the correlation key in a request.");
     if (!isNeeded && (trigger == Trigger.NONE_START || need.equals("notRequired")))
-      return new Formula(name, "");
+      return new Formula(name, "", properties.rules());
     return properties.loggedFormula(name);
   }
 
@@ -154,6 +164,7 @@ record WebhookReader(JsonFeel feel, Duration usualTtl, Predicate<String> serves)
         permissions,
         required,
         properties.has(issuer) ? properties.credential(issuer).strip() : "",
-        properties.credentials(AUTH + "jwt.audience"));
+        properties.credentials(AUTH + "jwt.audience"),
+        properties.flag(AUTH + "jwt.requireExpiry", properties.rules() != ModelRules.RELEASE_0_4));
   }
 }

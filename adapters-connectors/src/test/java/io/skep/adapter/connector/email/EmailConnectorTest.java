@@ -16,6 +16,7 @@ import io.skep.adapter.connector.core.Trees;
 import io.skep.adapter.connector.job.WorkerRig;
 import io.skep.domain.Certificates;
 import io.skep.domain.Seeds;
+import io.skep.domain.engine.ModelRules;
 import io.skep.domain.engine.Tenants;
 import io.skep.domain.engine.kernel.trace.TraceContext;
 import io.skep.domain.engine.process.job.JobCommand;
@@ -125,6 +126,20 @@ class EmailConnectorTest {
 
   private JobCommand run(ObjectNode input) {
     return rig.run(rig.job(EMAIL, input, json("{'resultVariable': 'r'}")));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{'to': null, 'cc': 'a@example.com'}",
+        "{'subject': null}",
+        "{'body': null}",
+        "{'contentType': 'MULTIPART', 'htmlBody': 'a', 'body': null}"
+      })
+  void shouldTakeANullTextAsEmptyUnderTheRulesOf04(String fields) {
+    rig.rules = ModelRules.RELEASE_0_4;
+
+    assertTrue(send(input(fields)).path("sent").asBoolean());
   }
 
   private JsonNode send(ObjectNode input) {

@@ -14,6 +14,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.adapter.connector.OptionalConnector;
 import io.skep.adapter.connector.core.Trees;
 import io.skep.adapter.connector.http.MockServer;
+import io.skep.domain.engine.ModelRules;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.Tenants;
 import io.skep.domain.engine.process.job.ActivatedJob;
@@ -39,6 +40,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /// The parts of the rule that are beyond one answer to one job; see [ProviderAnswersTest].
 class FailureRuleTest {
@@ -184,26 +186,44 @@ class FailureRuleTest {
     assertEquals(3, server.requests().size());
   }
 
-  @Test
-  void shouldRetryAPermanentRefusalIfTheModelSetsABackoff() {
-    server.answer(response(404, ""), response(404, ""), response(500, ""));
-    String policy = "<z:property name='skep.retry.backoff' value='PT1M'/>";
+  @ParameterizedTest
+  @EnumSource(ModelRules.class)
+  void shouldUseTheRetriesThatTheUserHasSetUp(ModelRules rules) {
+    rig.rules = rules;
+    for (int status : List.of(404, 500, 502)) {
+      server.otherwise(_ -> response(status, ""));
 
-    var byHeader = (FailJob) rig.rest(post("a"), "{'retryBackoff': 'PT1M'}");
-    var byPolicy =
-        (FailJob)
-            rig.run(
-                rig.job(
-                    REST,
-                    Tenants.DEFAULT,
-                    WorkerRig.mappings(post("a")) + policy,
-                    post("a"),
-                    json("{}")));
-    var inDoubt = (FailJob) rig.rest(post("a"), "{'retryBackoff': 'PT1M'}");
+      rig.typeHasRetryPolicy = false;
+      var byHeader = (FailJob) rig.rest(post("a"), "{'retryBackoff': 'PT1M'}");
+      FailJob byBackoff = runWithProperty("skep.retry.backoff", "PT1M");
+      FailJob byExclusion = runWithProperty("skep.retry.noRetryOn", "400");
+      rig.typeHasRetryPolicy = true;
+      var byType = (FailJob) rig.rest(post("a"), "{}");
 
-    assertEquals(
-        List.of(2, 2, 0), List.of(byHeader.retries(), byPolicy.retries(), inDoubt.retries()));
-    assertEquals(List.of(60_000L, 0L), List.of(byHeader.backoffMs(), byPolicy.backoffMs()));
+      List<FailJob> all = List.of(byHeader, byBackoff, byExclusion, byType);
+      assertEquals(List.of(2, 2, 2, 2), all.stream().map(FailJob::retries).toList(), "" + status);
+      // The broker applies a policy's backoff only if the worker sends none.
+      assertEquals(List.of(60_000L, 0L, 0L, 0L), all.stream().map(FailJob::backoffMs).toList());
+    }
+    assertEquals(12, server.requests().size());
+  }
+
+  private FailJob runWithProperty(String name, String value) {
+    String property = "<z:property name='%s' value='%s'/>".formatted(name, value);
+    String extensions = WorkerRig.mappings(post("a")) + property;
+    return (FailJob) rig.run(rig.job(REST, Tenants.DEFAULT, extensions, post("a"), json("{}")));
+  }
+
+  @ParameterizedTest
+  @EnumSource(ModelRules.class)
+  void shouldNotRepeatASuccessfulCallDespiteARetryPolicy(ModelRules rules) {
+    rig.rules = rules;
+    rig.typeHasRetryPolicy = true;
+    server.answer(response(201, "x", "Content-Encoding: rot13"));
+
+    var failure = (FailJob) rig.rest(post("a"), "{'retryBackoff': 'PT1M', 'resultVariable': 'r'}");
+
+    assertEquals(0, failure.retries());
   }
 
   @Test

@@ -25,6 +25,7 @@ import io.skep.adapter.connector.OptionalConnector;
 import io.skep.adapter.connector.OutboundConnectors;
 import io.skep.adapter.connector.http.MockServer;
 import io.skep.domain.engine.Answer;
+import io.skep.domain.engine.ModelRules;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.Tenants;
 import io.skep.domain.engine.process.job.ActivatedJob;
@@ -375,6 +376,52 @@ class ProviderAnswersTest {
     }
     assertEquals(first == Says.TEMPORARY ? 2 : 1, requests.get());
     assertEquals(first == Says.TEMPORARY, rig.nowMs.get() >= 500, "whether it has waited");
+  }
+
+  static Stream<Arguments> failures() {
+    return rows().stream()
+        .flatMap(
+            row ->
+                Stream.of(Says.PERMANENT, Says.UNKNOWN, Says.CUT)
+                    .map(says -> arguments(row, says)));
+  }
+
+  /// A mail that the server has received in full is never sent again.
+  private static int retriesAfter(Row row, Says says) {
+    return row.type().equals(EMAIL) && (says == Says.UNKNOWN || says == Says.CUT) ? 0 : 2;
+  }
+
+  @ParameterizedTest(name = "{0}: {1}")
+  @MethodSource("failures")
+  void shouldUseARetryIfTheJobTypeHasAPolicy(Row row, Says first) {
+    rig.typeHasRetryPolicy = true;
+
+    JobCommand outcome = rig.run(job(row, input(row), "{}", first, Says.SUCCESS));
+
+    assertEquals(retriesAfter(row, first), failure(outcome).retries());
+    assertEquals(1, requests.get());
+  }
+
+  @ParameterizedTest(name = "{0}: {1}")
+  @MethodSource("table")
+  void shouldFollowTheRulesOfRelease04(Row row, Says first) {
+    // given
+    rig.rules = ModelRules.RELEASE_0_4;
+    boolean isResent =
+        first == Says.TEMPORARY
+            && List.of(REST, GRAPHQL).contains(row.type())
+            && !row.name().equals(DOCUMENT);
+    boolean isOther2xx = row.type().equals(SENDGRID) && first == Says.UNKNOWN;
+
+    // when
+    JobCommand outcome = rig.run(job(row, input(row), "{}", first, Says.SUCCESS));
+
+    // then
+    if (first == Says.SUCCESS || isResent || isOther2xx)
+      assertInstanceOf(CompleteJob.class, outcome, outcome::toString);
+    else assertEquals(retriesAfter(row, first), failure(outcome).retries());
+    assertEquals(isResent ? 2 : 1, requests.get());
+    assertEquals(isResent ? 1_000 : 0, rig.nowMs.get());
   }
 
   @ParameterizedTest

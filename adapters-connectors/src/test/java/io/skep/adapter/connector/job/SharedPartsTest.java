@@ -47,6 +47,7 @@ class SharedPartsTest {
         progress,
         rig.rule(job, progress),
         job,
+        rig.rules,
         null);
   }
 

@@ -16,6 +16,7 @@ import io.skep.adapter.connector.ServiceUrls;
 import io.skep.adapter.connector.core.Cluster;
 import io.skep.adapter.connector.core.Documents;
 import io.skep.adapter.connector.core.JsonFeel;
+import io.skep.adapter.connector.core.RulesProbe;
 import io.skep.adapter.connector.core.Trees;
 import io.skep.adapter.connector.http.AllowedHost;
 import io.skep.adapter.connector.http.GuardedHttp;
@@ -26,6 +27,8 @@ import io.skep.adapter.connector.webhook.WebhookSettings;
 import io.skep.domain.access.caller.Caller;
 import io.skep.domain.cluster.Topology;
 import io.skep.domain.engine.Answer;
+import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.ModelRules;
 import io.skep.domain.engine.Tenants;
 import io.skep.domain.engine.kernel.trace.Sampling;
 import io.skep.domain.engine.process.job.ActivatedJob;
@@ -39,6 +42,7 @@ import io.skep.domain.protocol.PartitionQuery.ReadDefinition;
 import io.skep.domain.protocol.PartitionRequest;
 import io.skep.domain.protocol.QueryResult.DefinitionRead;
 import io.skep.port.in.Access;
+import io.skep.port.in.CommandGateway;
 import io.skep.port.in.JobActivation;
 import io.skep.port.in.TenantScope;
 import io.skep.port.out.CallSpan;
@@ -61,6 +65,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /// The worker with its connectors, between a test that plays the gateway and hosts on loopback.
 public final class WorkerRig implements AutoCloseable {
@@ -98,6 +103,16 @@ public final class WorkerRig implements AutoCloseable {
 
   /// The cluster's reply; where it gives `null`, the usual one.
   public volatile Function<PartitionRequest, Reply> replies = _ -> null;
+
+  /// What the broker sends with each job if it is asked; `null` for a broker before 0.6.
+  public volatile ModelRules rules = ModelRules.CURRENT;
+
+  volatile boolean typeHasRetryPolicy;
+
+  /// The release of the oldest broker.
+  volatile ModelRules oldestBroker = ModelRules.CURRENT;
+
+  final RulesProbe probe = new RulesProbe(FEEL);
 
   final BlockingQueue<ConnectorMetrics.Outcome> counted = new LinkedBlockingQueue<>();
   public final List<CallSpan> spans = new CopyOnWriteArrayList<>();
@@ -164,15 +179,14 @@ public final class WorkerRig implements AutoCloseable {
             List.of());
     var webhooks = new WebhookSettings(1, 1, Duration.ZERO);
     var cluster =
-        new Cluster(
-            (request, _, _, listener) -> listener.onReply(reply(request)), access(isMultiTenant));
+        new Cluster(new Brokers(), access(isMultiTenant));
     InstantSource time = () -> Instant.ofEpochMilli(nowMs.get());
     core =
         new ConnectorCore(
             new ConnectorSettings(
                 disabledTypes, MAX_CALLS, MAX_MESSAGE_BYTES, http, webhooks, enabled, urls),
             cluster,
-            new JsonFeel(FEEL, time),
+            new JsonFeel(probe, time),
             new GuardedHttp(http, new MemberPorts(Set::of, 0, List::of), Resolver.SYSTEM),
             new Documents(store, cluster),
             secrets);
@@ -233,7 +247,7 @@ public final class WorkerRig implements AutoCloseable {
   }
 
   FailureRule rule(ActivatedJob job, CallProgress progress) {
-    return new FailureRule(job, progress, new Refusals(), ticker, new Counts());
+    return new FailureRule(job, rules, progress, new Refusals(), ticker, new Counts());
   }
 
   ConnectorCore core() {
@@ -303,7 +317,13 @@ public final class WorkerRig implements AutoCloseable {
   /// Hands jobs of one type to the worker as soon as it asks.
   public void offer(ActivatedJob... jobs) {
     Poll poll = take(polls(jobs[0].type()));
-    poll.receiver().onJobs(List.of(jobs));
+    boolean sendsRules =
+        rules != null && poll.command().fetchVariables().contains(ActivatedJob.FETCH_RULES);
+    poll.receiver()
+        .onJobs(
+            Stream.of(jobs)
+                .map(job -> sendsRules ? job.withRules(rules, typeHasRetryPolicy) : job)
+                .toList());
     poll.receiver().onDone();
   }
 
@@ -352,6 +372,19 @@ public final class WorkerRig implements AutoCloseable {
   public void close() {
     worker.stop(Duration.ZERO);
     core.http().close();
+  }
+
+  private final class Brokers implements CommandGateway {
+    @Override
+    public void send(
+        PartitionRequest request, long timeoutMs, long patienceMs, Reply.Listener listener) {
+      listener.onReply(reply(request));
+    }
+
+    @Override
+    public boolean supports(Feature feature) {
+      return feature.isIn(oldestBroker.number());
+    }
   }
 
   private final class ManualScheduler implements Scheduler {

@@ -2,6 +2,7 @@ package io.skep.adapter.connector.webhook;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.skep.domain.engine.ModelRules;
 import io.skep.domain.engine.process.deployment.InboundVersion;
 import io.skep.domain.engine.process.element.model.ConnectorElement;
 import io.skep.domain.engine.process.element.model.ConnectorElement.Trigger;
@@ -30,7 +31,7 @@ class ContextTest {
     return new Listener(
         new InboundVersion(number, 0, "<default>", "shop", number, isDefault, elements, List.of()),
         elements,
-        new WebhookReader(Requests.FEEL, Duration.ofHours(1), _ -> true));
+        new WebhookReader(Requests.FEEL, Duration.ofHours(1), _ -> true, () -> ModelRules.CURRENT));
   }
 
   private static ConnectorElement element(String name, Trigger trigger) {

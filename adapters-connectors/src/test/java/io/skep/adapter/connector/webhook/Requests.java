@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.skep.adapter.bpmn.ResourceReader_Factory;
 import io.skep.adapter.connector.ConnectorSettings;
 import io.skep.adapter.connector.core.JsonFeel;
+import io.skep.domain.engine.ModelRules;
 import io.skep.domain.engine.process.element.model.ConnectorElement;
 import io.skep.domain.engine.process.element.model.ConnectorElement.Property;
 import io.skep.domain.engine.process.element.model.ConnectorElement.Trigger;
@@ -58,7 +59,7 @@ final class Requests {
     for (String each : properties)
       all.add(new Property(each.split(" ", 2)[0], each.split(" ", 2)[1]));
     all.add(new Property(ConnectorElement.CONTEXT, "hook"));
-    return new WebhookReader(FEEL, Duration.ofHours(1), _ -> true)
+    return new WebhookReader(FEEL, Duration.ofHours(1), _ -> true, () -> ModelRules.CURRENT)
         .read(new ConnectorElement("element", type, trigger, "message", all));
   }
 }

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TokensTest {
   private static final String URL = "https://example.com/keys";
@@ -128,6 +129,47 @@ class TokensTest {
 
     if (isAccepted) assertDoesNotThrow(request);
     else assertEquals(401, assertThrows(Problem.class, request).status());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          0.4 | ''     | {}         | true
+          0.4 | true   | {}         | false
+          0.4 | ''     | {"exp": -100} | false
+          0.5 | ''     | {}         | false
+          0.5 | false  | {}         | true
+          0.6 | ''     | {}         | false
+          0.6 | =""    | {}         | false
+          0.6 | =false | {}         | true
+          0.6 | false  | {"exp": -100} | false
+          """)
+  void shouldAcceptATokenWithoutExpiryByTheRulesOrTheProperty(
+      String rules, String requireExpiry, String claims, boolean isAccepted) throws JOSEException {
+    var token = new JWSObject(new JWSHeader(JWSAlgorithm.ES256), new Payload(claims));
+    token.sign(new ECDSASigner(published));
+
+    Executable request =
+        () ->
+            send(
+                token.serialize(),
+                "skep.rules " + rules,
+                "inbound.auth.jwt.requireExpiry " + requireExpiry);
+
+    if (isAccepted) assertDoesNotThrow(request);
+    else assertEquals(401, assertThrows(Problem.class, request).status());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"issuer", "audience"})
+  void shouldCheckIssuerAndAudienceUnderTheRulesOf04(String name) throws JOSEException {
+    String token = token(published, 100);
+
+    Executable request = () -> send(token, "skep.rules 0.4", "inbound.auth.jwt." + name + " a");
+
+    assertEquals(401, assertThrows(Problem.class, request).status());
   }
 
   private void check(String required) throws JOSEException {

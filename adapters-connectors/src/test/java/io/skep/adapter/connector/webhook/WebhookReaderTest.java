@@ -7,9 +7,22 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.adapter.connector.ConnectorCore;
+import io.skep.adapter.connector.ConnectorSettings;
 import io.skep.adapter.connector.core.InputException;
+import io.skep.adapter.connector.core.JsonFeel;
+import io.skep.adapter.connector.core.RulesProbe;
+import io.skep.adapter.connector.core.Trees;
+import io.skep.domain.engine.ModelRules;
+import io.skep.domain.engine.process.deployment.InboundVersion;
+import io.skep.domain.engine.process.element.model.ConnectorElement;
+import io.skep.domain.engine.process.element.model.ConnectorElement.Property;
 import io.skep.domain.engine.process.element.model.ConnectorElement.Trigger;
+import io.skep.port.out.secret.SecretStore;
+import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -57,6 +70,8 @@ class WebhookReaderTest {
           NONE_START    | inbound.auth.type JWT;inbound.auth.jwt.jwkUrl https://id/keys;inbound.auth.jwt.audience =[] | inbound.auth.jwt.audience
           NONE_START    | inbound.auth.type JWT;inbound.auth.jwt.jwkUrl https://id/keys;inbound.auth.jwt.issuer ;inbound.auth.jwt.issuer a | inbound.auth.jwt.issuer
           NONE_START    | inbound.auth.type NONE;inbound.auth.allowedIps 10.0.0.1 | inbound.auth.allowedIps
+          NONE_START    | skep.rules 0.4;inbound.auth.type NONE;inbound.auth.allowedIps 10.0.0.1 | inbound.auth.allowedIps
+          NONE_START    | inbound.auth.type JWT;inbound.auth.jwt.jwkUrl https://id/keys;inbound.auth.jwt.requireExpiry no | inbound.auth.jwt.requireExpiry
           NONE_START    | inbound.auth.type NONE;inbound.authorizationType JWT | inbound.authorizationType
           NONE_START    | inbound.hmacSecrets hunter2;inbound.hmacHeader h | inbound.hmacSecrets
           NONE_START    | inbound.shouldValidateHMAC enabled | inbound.shouldValidateHMAC
@@ -90,6 +105,37 @@ class WebhookReaderTest {
     Webhook webhook = webhook(Trigger.NONE_START, properties.split(";", -1));
 
     assertEquals(type, webhook.authentication().type());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"RELEASE_0_4, false", "RELEASE_0_5, false", "RELEASE_0_6, true", ", false"})
+  void shouldEvaluateEachExpressionByTheRulesOfTheVersion(ModelRules sent, boolean isStandard) {
+    // given
+    var probe = new RulesProbe(Requests.FEEL.reader());
+    var feel = new JsonFeel(probe, InstantSource.system());
+    var element =
+        new ConnectorElement(
+            "start",
+            ConnectorSettings.WEBHOOK,
+            Trigger.MESSAGE_START,
+            "=\"order\"",
+            List.of(
+                new Property(ConnectorElement.CONTEXT, "hook"),
+                new Property("correlationKeyExpression", "=1"),
+                new Property("resultExpression", "={}")));
+    var settings = new ConnectorSettings(List.of(), 1, 1_000, null, null, Set.of(), null);
+    var core = new ConnectorCore(settings, null, feel, null, null, SecretStore.NONE);
+    var version = new InboundVersion(1, 0, "t", "p", 1, true, List.of(), List.of());
+
+    // when
+    Webhook webhook =
+        new WebhookReader(feel, Duration.ZERO, _ -> true, () -> ModelRules.RELEASE_0_5)
+            .read(sent == null ? element : element.with(sent));
+    new Triggers(core, new Formulas(feel, SecretStore.NONE, "t"))
+        .command(version, webhook, Trees.object());
+
+    // then
+    assertEquals(List.of(isStandard, isStandard, isStandard), probe.isStandard);
   }
 
   @Test
