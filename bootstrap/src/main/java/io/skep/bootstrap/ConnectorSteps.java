@@ -87,6 +87,7 @@ final class ConnectorSteps {
             core,
             ports.jobs(),
             ports.topology(),
+            ports.origin(),
             ports.scheduler(),
             ports.connectorMetrics(),
             ports.spans());

@@ -12,6 +12,7 @@ import io.skep.http.RequestHead;
 import io.skep.http.Service;
 import io.skep.port.in.DeploymentWarnings;
 import io.skep.port.in.TenantScope;
+import io.skep.port.in.query.ClusterOrigin;
 import io.skep.port.in.query.Webhooks;
 import io.skep.port.in.query.Workers;
 import jakarta.inject.Inject;
@@ -29,13 +30,15 @@ import org.jspecify.annotations.Nullable;
 final class InboundConnectors implements Service, Webhooks, DeploymentWarnings {
   private final Provider<ProcessReader> reader;
   private final Provider<Workers> workers;
+  private final Provider<ClusterOrigin> origin;
   private volatile @Nullable ConnectorSettings settings;
   private volatile @Nullable WebhookConnector webhooks;
 
   @Inject
-  InboundConnectors(Provider<ProcessReader> reader, Provider<Workers> workers) {
+  InboundConnectors(Provider<ProcessReader> reader, Provider<Workers> workers, Provider<ClusterOrigin> origin) {
     this.reader = reader;
     this.workers = workers;
+    this.origin = origin;
   }
 
   /// @param webhooks `null` if they are left to another runtime
@@ -64,7 +67,7 @@ final class InboundConnectors implements Service, Webhooks, DeploymentWarnings {
 
   @Override
   public CompletionStage<List<Warning>> of(List<Resource> files, ResourcesDeployed deployed) {
-    return new ConnectorWarnings(settings, reader.get(), workers.get(), this::webhooksOf)
+    return new ConnectorWarnings(settings, reader.get(), workers.get(), origin.get(), this::webhooksOf)
         .of(files, deployed);
   }
 

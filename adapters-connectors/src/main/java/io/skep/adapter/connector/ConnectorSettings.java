@@ -11,6 +11,7 @@ import java.util.Set;
 /// @param maxCalls how many jobs of one type are worked on at once, 1 or more
 /// @param maxMessageBytes of the largest command
 /// @param enabled the optional connectors that are switched on
+/// @param takesAllAgentTypes whether the agent takes the [AddedAgentTypes] in any cluster
 public record ConnectorSettings(
     List<String> disabledTypes,
     int maxCalls,
@@ -18,7 +19,8 @@ public record ConnectorSettings(
     HttpSettings http,
     WebhookSettings webhooks,
     Set<OptionalConnector> enabled,
-    ServiceUrls urls) {
+    ServiceUrls urls,
+    boolean takesAllAgentTypes) {
   public static final String REST = "io.camunda:http-json:1";
   public static final String SEND_MESSAGE = "io.camunda:sendMessage:1";
   public static final String WEBHOOK = "io.camunda:webhook:1";

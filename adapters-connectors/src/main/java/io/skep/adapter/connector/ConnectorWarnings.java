@@ -11,6 +11,7 @@ import io.skep.domain.engine.process.element.model.ConnectorElement;
 import io.skep.domain.engine.process.element.model.ProcessModel;
 import io.skep.domain.expression.ProcessReader;
 import io.skep.port.in.DeploymentWarnings;
+import io.skep.port.in.query.ClusterOrigin;
 import io.skep.port.in.query.Webhooks;
 import io.skep.port.in.query.Workers;
 import java.util.ArrayList;
@@ -40,6 +41,7 @@ public final class ConnectorWarnings implements DeploymentWarnings {
   private final @Nullable ConnectorSettings settings;
   private final ProcessReader reader;
   private final Workers workers;
+  private final ClusterOrigin origin;
   private final Function<Collection<Long>, List<Webhooks.Item>> webhooks;
 
   /// @param settings `null` if connectors are off
@@ -48,10 +50,12 @@ public final class ConnectorWarnings implements DeploymentWarnings {
       @Nullable ConnectorSettings settings,
       ProcessReader reader,
       Workers workers,
+      ClusterOrigin origin,
       Function<Collection<Long>, List<Webhooks.Item>> webhooks) {
     this.settings = settings;
     this.reader = reader;
     this.workers = workers;
+    this.origin = origin;
     this.webhooks = webhooks;
   }
 
@@ -118,7 +122,7 @@ public final class ConnectorWarnings implements DeploymentWarnings {
   }
 
   private boolean isServed(ConnectorElement element) {
-    return settings != null && isBuiltIn(element) && settings.serves(element.type());
+    return settings != null && isBuiltIn(element) && settings.serves(element.type()) && !AddedAgentTypes.isLeftOut(element.type(), settings, origin);
   }
 
   private String unserved(ConnectorElement element) {
@@ -140,6 +144,9 @@ public final class ConnectorWarnings implements DeploymentWarnings {
     String disabled = "The connector '%s' is disabled. ".formatted(type);
     if (optional != null && !settings.enabled().contains(optional))
       return disabled + "Set " + optional.key() + "=true";
+    if (settings.serves(type))
+      return "This cluster was upgraded from 0.4, where the AI agent did not take jobs of type '%s'. Set %s=true"
+          .formatted(type, AddedAgentTypes.KEY);
     return disabled + "Remove it from skep.connectors.disabledTypes";
   }
 

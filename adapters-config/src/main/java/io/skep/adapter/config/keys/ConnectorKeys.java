@@ -219,6 +219,7 @@ public final class ConnectorKeys {
             configuration.of(WEBHOOK_RATE),
             configuration.of(MESSAGE_TTL)),
         OptionalConnectorKeys.enabled(configuration),
-        OptionalConnectorKeys.urls(configuration));
+        OptionalConnectorKeys.urls(configuration),
+        configuration.of(OptionalConnectorKeys.ALL_AGENT_TYPES));
   }
 }

@@ -3,6 +3,7 @@ package io.skep.adapter.connector.job;
 import io.skep.adapter.connector.ConnectorCore;
 import io.skep.port.in.JobActivation;
 import io.skep.port.in.TopologyQuery;
+import io.skep.port.in.query.ClusterOrigin;
 import io.skep.port.out.ConnectorMetrics;
 import io.skep.port.out.Scheduler;
 import io.skep.port.out.SpanSink;
@@ -26,10 +27,11 @@ public final class ConnectorWorker {
       ConnectorCore core,
       JobActivation activation,
       TopologyQuery topology,
+      ClusterOrigin origin,
       Scheduler scheduler,
       ConnectorMetrics metrics,
       SpanSink spans) {
-    this(connectors, core, activation, topology, scheduler, metrics, spans, Ticker.SYSTEM);
+    this(connectors, core, activation, topology, origin, scheduler, metrics, spans, Ticker.SYSTEM);
   }
 
   ConnectorWorker(
@@ -37,6 +39,7 @@ public final class ConnectorWorker {
       ConnectorCore core,
       JobActivation activation,
       TopologyQuery topology,
+      ClusterOrigin origin,
       Scheduler scheduler,
       ConnectorMetrics metrics,
       SpanSink spans,
@@ -63,7 +66,7 @@ public final class ConnectorWorker {
             served.stream().map(Outbound::type).toList(), core.cluster(), topology, scheduler);
     pollers =
         served.stream()
-            .map(connector -> new JobPoller(connector, activation, tenants::known, shared))
+            .map(connector -> new JobPoller(connector, activation, origin, tenants::known, shared))
             .toList();
   }
 

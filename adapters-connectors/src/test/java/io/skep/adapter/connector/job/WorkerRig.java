@@ -31,6 +31,7 @@ import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.ModelRules;
 import io.skep.domain.engine.Tenants;
 import io.skep.domain.engine.kernel.trace.Sampling;
+import io.skep.domain.engine.process.deployment.UpgradeOrigin;
 import io.skep.domain.engine.process.job.ActivatedJob;
 import io.skep.domain.engine.process.job.JobCommand;
 import io.skep.domain.engine.process.job.JobCommand.ActivateJobs;
@@ -45,6 +46,7 @@ import io.skep.port.in.Access;
 import io.skep.port.in.CommandGateway;
 import io.skep.port.in.JobActivation;
 import io.skep.port.in.TenantScope;
+import io.skep.port.in.query.ClusterOrigin;
 import io.skep.port.out.CallSpan;
 import io.skep.port.out.ConnectorMetrics;
 import io.skep.port.out.Reply;
@@ -59,6 +61,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -167,6 +170,24 @@ public final class WorkerRig implements AutoCloseable {
       String allowedHost,
       Set<OptionalConnector> enabled,
       String serviceUrl) {
+    this(
+        isMultiTenant,
+        disabledTypes,
+        allowedHost,
+        enabled,
+        serviceUrl,
+        () -> CompletableFuture.completedFuture(new UpgradeOrigin(null)),
+        false);
+  }
+
+  WorkerRig(
+      boolean isMultiTenant,
+      List<String> disabledTypes,
+      String allowedHost,
+      Set<OptionalConnector> enabled,
+      String serviceUrl,
+      ClusterOrigin origin,
+      boolean takesAllAgentTypes) {
     var urls =
         new ServiceUrls(serviceUrl, serviceUrl, serviceUrl, serviceUrl, serviceUrl, serviceUrl);
     var http =
@@ -184,7 +205,7 @@ public final class WorkerRig implements AutoCloseable {
     core =
         new ConnectorCore(
             new ConnectorSettings(
-                disabledTypes, MAX_CALLS, MAX_MESSAGE_BYTES, http, webhooks, enabled, urls),
+                disabledTypes, MAX_CALLS, MAX_MESSAGE_BYTES, http, webhooks, enabled, urls, takesAllAgentTypes),
             cluster,
             new JsonFeel(probe, time),
             new GuardedHttp(http, new MemberPorts(Set::of, 0, List::of), Resolver.SYSTEM),
@@ -199,6 +220,7 @@ public final class WorkerRig implements AutoCloseable {
               return () -> {};
             },
             () -> new Topology(List.of(), 1, 2, 1),
+            origin,
             new ManualScheduler(),
             new Counts(),
             new SpanSink() {

@@ -123,7 +123,7 @@ class WebhookReaderTest {
                 new Property(ConnectorElement.CONTEXT, "hook"),
                 new Property("correlationKeyExpression", "=1"),
                 new Property("resultExpression", "={}")));
-    var settings = new ConnectorSettings(List.of(), 1, 1_000, null, null, Set.of(), null);
+    var settings = new ConnectorSettings(List.of(), 1, 1_000, null, null, Set.of(), null, false);
     var core = new ConnectorCore(settings, null, feel, null, null, SecretStore.NONE);
     var version = new InboundVersion(1, 0, "t", "p", 1, true, List.of(), List.of());
 
