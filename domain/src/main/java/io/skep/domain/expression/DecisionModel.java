@@ -1,5 +1,6 @@
 package io.skep.domain.expression;
 
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.ModelRules;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +22,12 @@ public interface DecisionModel {
     return null;
   }
 
+  /// The decision tables whose result depends on the rules, in file order. Differences within FEEL
+  /// expressions are not included.
+  default List<RuleDifference> ruleDifferences() {
+    return List.of();
+  }
+
   /// The decisions in file order; may be empty.
   List<Decision> decisions();
 
@@ -34,4 +41,10 @@ public interface DecisionModel {
   ///
   /// @param versionTag empty if the model gives it none
   record Decision(String id, String name, String versionTag) {}
+
+  /// A reason why a result can differ between rules with and without a feature.
+  ///
+  /// @param decisionId the ID of the decision or knowledge model that contains the table
+  /// @param text complete sentences that name the decision and say what differs
+  record RuleDifference(String decisionId, Feature feature, String text) {}
 }

@@ -183,6 +183,11 @@ public final class Mocks implements ProcessReader {
     }
 
     @Override
+    public List<RuleDifference> ruleDifferences() {
+      return real == null ? List.of() : real.ruleDifferences();
+    }
+
+    @Override
     public List<Decision> decisions() {
       if (real != null) return real.decisions();
       return missingDecisions.stream()
