@@ -114,6 +114,7 @@
     <jmh.version>1.37</jmh.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
+    <kie.version>10.2.0</kie.version>
     <logback.version>1.6.8</logback.version>
     <mcp.version>2.2.0</mcp.version>
     <micrometer.version>1.18.1</micrometer.version>

@@ -61,6 +61,13 @@
       <artifactId>harness</artifactId>
       <type>test-jar</type>
     </dependency>
+    <dependency>
+      <!-- An independent implementation of FEEL and DMN, with which tests compare results. -->
+      <groupId>org.kie</groupId>
+      <artifactId>kie-dmn-core</artifactId>
+      <version>${kie.version}</version>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
