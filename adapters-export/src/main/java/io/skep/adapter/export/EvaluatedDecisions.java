@@ -17,12 +17,11 @@ final class EvaluatedDecisions {
   /// The evaluated decisions as a JSON array.
   static String json(DecisionResult result) {
     List<EvaluatedDecision> evaluated = result.evaluated();
-    int[] index = {0};
+    var keys = result.instanceKeys().iterator();
     return JsonLine.list(
         evaluated,
         (each, to) -> {
-          String instance = result.key() + "-" + ++index[0];
-          write(each, result.requirements().decision(each.id()), instance, to);
+          write(each, result.requirements().decision(each.id()), keys.next(), to);
           to.text("tenantId", result.requirements().tenantId());
         });
   }

@@ -99,11 +99,11 @@ final class DecisionResponses {
     } else {
       response.setDecisionOutputBytes(json(result.output()));
     }
-    int number = 0;
+    var keys = result.instanceKeys().iterator();
     for (EvaluatedDecision decision : result.evaluated()) {
       response.addEvaluatedDecisions(
           evaluated(decision, requirements)
-              .setDecisionEvaluationInstanceKey(result.key() + "-" + ++number));
+              .setDecisionEvaluationInstanceKey(keys.next()));
     }
     return response.build();
   }

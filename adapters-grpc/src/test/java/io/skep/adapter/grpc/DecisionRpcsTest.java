@@ -121,10 +121,11 @@ class DecisionRpcsTest {
     assertEquals(30, response.getDecisionEvaluationKey());
     assertEquals("", response.getFailedDecisionId());
     assertEquals(-1, response.getEvaluatedDecisions(0).getDecisionKey());
+    assertEquals("", response.getEvaluatedDecisions(0).getDecisionEvaluationInstanceKey());
     var evaluated = response.getEvaluatedDecisions(1);
     assertEquals(21, evaluated.getDecisionKey());
     assertEquals("DECISION_TABLE", evaluated.getDecisionType());
-    assertEquals("30-2", evaluated.getDecisionEvaluationInstanceKey());
+    assertEquals("30-1", evaluated.getDecisionEvaluationInstanceKey());
     assertEquals("5", evaluated.getEvaluatedInputs(0).getInputValue());
     assertEquals(4, evaluated.getMatchedRules(0).getRuleIndex());
     assertEquals("Output", evaluated.getMatchedRules(0).getEvaluatedOutputs(0).getOutputName());

@@ -4785,7 +4785,7 @@ components:
         matchedRules: {type: array, items: {$ref: '#/components/schemas/MatchedRule'}}
         evaluatedInputs: {type: array, items: {$ref: '#/components/schemas/EvaluatedInput'}}
         decisionDefinitionKey: {$ref: '#/components/schemas/Key'}
-        decisionEvaluationInstanceKey: {type: string}
+        decisionEvaluationInstanceKey: {type: string, description: 'The key of the decision instance; empty for a business knowledge model, which has none'}
     EvaluatedInput:
       type: object
       required: [inputId, inputName, inputValue]

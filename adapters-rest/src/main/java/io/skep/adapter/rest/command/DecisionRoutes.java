@@ -127,9 +127,9 @@ public final class DecisionRoutes implements RouteTable.Source {
             .text("output", json(result.output()))
             .text("tenantId", requirements.tenantId())
             .openArray("evaluatedDecisions");
-    int number = 0;
+    var keys = result.instanceKeys().iterator();
     for (EvaluatedDecision decision : result.evaluated())
-      write(decision, requirements, result.key() + "-" + ++number, body);
+      write(decision, requirements, keys.next(), body);
     return Response.json(body.closeArray().close());
   }
 

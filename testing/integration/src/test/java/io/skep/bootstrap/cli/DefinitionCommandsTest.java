@@ -258,6 +258,25 @@ class DefinitionCommandsTest {
   }
 
   @Test
+  void shouldFindADecisionThatCallsAKnowledgeModelByItsKey() {
+    skep.deploy(
+        """
+        <definitions xmlns="https://www.omg.org/spec/DMN/20191111/MODEL/" id="prices" name="Prices" namespace="x">
+          <businessKnowledgeModel id="rate" name="rate">
+            <encapsulatedLogic><literalExpression><text>10</text></literalExpression></encapsulatedLogic>
+          </businessKnowledgeModel>
+          <decision id="price" name="Price">
+            <knowledgeRequirement><requiredKnowledge href="#rate"/></knowledgeRequirement>
+            <literalExpression><text>rate() + 1</text></literalExpression>
+          </decision>
+        </definitions>""");
+
+    var keys = skep.json("evaluate price").findValuesAsText("decisionEvaluationInstanceKey");
+
+    assertEquals(List.of("", skep.single("decisions", "decisionEvaluationInstanceKey")), keys);
+  }
+
+  @Test
   void shouldFailIfADecisionFails() {
     skep.deploy(Models.RATE);
 

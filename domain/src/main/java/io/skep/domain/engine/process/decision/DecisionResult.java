@@ -8,6 +8,7 @@ import io.skep.domain.expression.DecisionOutcome.Decided;
 import io.skep.domain.expression.DecisionOutcome.Failed;
 import io.skep.domain.expression.EvaluatedDecision;
 import io.skep.domain.json.Json;
+import java.util.ArrayList;
 import java.util.List;
 
 /// The result of evaluating a decision.
@@ -44,6 +45,17 @@ public record DecisionResult(
               failedId,
               "Expected to evaluate decision '%s', but %s".formatted(decision.id(), message));
     };
+  }
+
+  /// The key of each item of [#evaluated] in the history: the evaluation's key and the decision's
+  /// number from 1, as in `2251799813685249-1`. It is empty for a knowledge model, which the
+  /// history does not list.
+  public List<String> instanceKeys() {
+    var keys = new ArrayList<String>();
+    int number = 0;
+    for (EvaluatedDecision each : evaluated)
+      keys.add(requirements.decision(each.id()) == null ? "" : key + "-" + ++number);
+    return keys;
   }
 
   public boolean isFailure() {
