@@ -22,8 +22,20 @@ public interface DecisionModel {
     return null;
   }
 
-  /// The decision tables whose result depends on the rules, in file order. Differences within FEEL
-  /// expressions are not included.
+  /// Why a new version with these rules cannot be deployed, in the form of
+  /// [ProcessReader.Unreadable]; empty if it can. Versions that exist keep running.
+  default String objections(ModelRules rules) {
+    return "";
+  }
+
+  /// As [#objections(ModelRules)], for a file that has never been deployed.
+  default String objections() {
+    ModelRules selected = rules();
+    return objections(selected == null ? ModelRules.CURRENT : selected);
+  }
+
+  /// The decision tables whose result depends on the rules, as far as the file shows it.
+  /// Differences within FEEL expressions are not included.
   default List<RuleDifference> ruleDifferences() {
     return List.of();
   }

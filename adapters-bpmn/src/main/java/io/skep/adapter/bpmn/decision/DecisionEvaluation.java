@@ -2,6 +2,7 @@ package io.skep.adapter.bpmn.decision;
 
 import io.skep.adapter.bpmn.feel.EmbeddedFeel;
 import io.skep.adapter.bpmn.feel.EmbeddedFeel.EvaluationException;
+import io.skep.domain.engine.Feature;
 import io.skep.domain.expression.DecisionOutcome;
 import io.skep.domain.expression.DecisionOutcome.Decided;
 import io.skep.domain.expression.DecisionOutcome.Failed;
@@ -35,6 +36,7 @@ import org.camunda.dmn.parser.ParsedLiteralExpression;
 import org.camunda.dmn.parser.ParsedRelation;
 import org.camunda.feel.syntaxtree.Val;
 import org.camunda.feel.syntaxtree.ValBoolean;
+import org.jspecify.annotations.Nullable;
 import scala.Tuple2;
 import scala.collection.immutable.Map;
 import scala.collection.immutable.Map$;
@@ -49,8 +51,12 @@ import scala.util.Right;
 /// clock and dice, and every replica must come to the same result.
 final class DecisionEvaluation {
   private final EmbeddedFeel feel;
+
+  /// `null` under earlier rules, where the library evaluates the tables.
+  private final @Nullable Tables tables;
+
   private final DecisionEvaluator decisions;
-  private final DecisionTableEvaluator tables = new DecisionTableEvaluator(this::evaluate);
+  private final DecisionTableEvaluator earlierTables = new DecisionTableEvaluator(this::evaluate);
   private final BusinessKnowledgeEvaluator knowledge =
       new BusinessKnowledgeEvaluator(this::evaluate, EmbeddedFeel.values());
   private final InvocationEvaluator invocations =
@@ -61,16 +67,17 @@ final class DecisionEvaluation {
   private final FunctionDefinitionEvaluator functions =
       new FunctionDefinitionEvaluator(this::evaluate);
 
-  private DecisionEvaluation(EmbeddedFeel feel) {
+  private DecisionEvaluation(EmbeddedFeel feel, @Nullable Tables tables) {
     this.feel = feel;
+    this.tables = tables;
     decisions = new DecisionEvaluator(this::evaluate, knowledge::createFunction);
   }
 
   /// @param parameters names of the parameters of all knowledge models
   static DecisionOutcome evaluate(
-      ParsedDmn model, String decisionId, Set<String> parameters, EvaluationContext context) {
+      ParsedDmn model, Tables tables, String decisionId, Set<String> parameters, EvaluationContext context) {
     var feel = new EmbeddedFeel(context);
-    var evaluation = new DecisionEvaluation(feel);
+    var evaluation = new DecisionEvaluation(feel, context.has(Feature.STANDARD_DECISIONS) ? tables : null);
     ParsedDecision decision = model.decisionsById().apply(decisionId);
     try {
       return feel.run(() -> evaluation.run(model, decision, parameters));
@@ -103,7 +110,10 @@ final class DecisionEvaluation {
 
   private Either<Failure, Val> evaluate(ParsedDecisionLogic logic, EvalContext context) {
     return switch (logic) {
-      case ParsedDecisionTable table -> tables.eval(table, context);
+      case ParsedDecisionTable table ->
+          tables == null
+              ? earlierTables.eval(table, context)
+              : TableEvaluation.evaluate(tables.get(table), feel, context);
       case ParsedLiteralExpression literal -> evaluate(literal, context);
       case ParsedContext boxed -> contexts.eval(boxed, context);
       case ParsedInvocation invocation -> invocations.eval(invocation, context);

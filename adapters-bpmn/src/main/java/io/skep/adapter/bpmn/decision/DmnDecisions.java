@@ -1,5 +1,7 @@
 package io.skep.adapter.bpmn.decision;
 
+import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.ModelRules;
 import io.skep.domain.expression.DecisionModel;
 import io.skep.domain.expression.DecisionOutcome;
 import io.skep.domain.expression.EvaluationContext;
@@ -7,11 +9,14 @@ import java.util.List;
 import java.util.Set;
 import org.camunda.bpm.model.dmn.instance.Definitions;
 import org.camunda.dmn.parser.ParsedDmn;
+import org.jspecify.annotations.Nullable;
 
 /// The decisions of a DMN file, with their syntax trees.
 final class DmnDecisions implements DecisionModel {
   private final ParsedDmn parsed;
   private final Set<String> parameters;
+  private final Tables tables;
+  private final SelectedRules selected;
   private final String id;
   private final String name;
   private final String namespace;
@@ -19,8 +24,10 @@ final class DmnDecisions implements DecisionModel {
 
   /// @param parameters names of the parameters of all knowledge models
   DmnDecisions(
-      ParsedDmn parsed, Definitions definitions, List<Decision> decisions, Set<String> parameters) {
+      ParsedDmn parsed, Definitions definitions, List<Decision> decisions, Set<String> parameters, Tables tables, SelectedRules selected) {
     this.parsed = parsed;
+    this.tables = tables;
+    this.selected = selected;
     this.parameters = parameters;
     this.decisions = List.copyOf(decisions);
     id = definitions.getId();
@@ -44,12 +51,27 @@ final class DmnDecisions implements DecisionModel {
   }
 
   @Override
+  public @Nullable ModelRules rules() {
+    return selected.rules();
+  }
+
+  @Override
+  public String objections(ModelRules rules) {
+    return selected.problems() + (rules.has(Feature.STANDARD_DECISIONS) ? tables.problems() : "");
+  }
+
+  @Override
+  public List<RuleDifference> ruleDifferences() {
+    return TableDifferences.of(tables.all());
+  }
+
+  @Override
   public List<Decision> decisions() {
     return decisions;
   }
 
   @Override
   public DecisionOutcome evaluate(String decisionId, EvaluationContext context) {
-    return DecisionEvaluation.evaluate(parsed, decisionId, parameters, context);
+    return DecisionEvaluation.evaluate(parsed, tables, decisionId, parameters, context);
   }
 }

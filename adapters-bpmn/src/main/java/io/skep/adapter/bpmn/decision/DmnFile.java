@@ -20,6 +20,7 @@ import org.camunda.bpm.model.dmn.instance.Definitions;
 import org.camunda.bpm.model.dmn.instance.FormalParameter;
 import org.camunda.bpm.model.dmn.instance.InformationItem;
 import org.camunda.bpm.model.dmn.instance.ItemDefinition;
+import org.camunda.bpm.model.dmn.instance.LiteralExpression;
 import org.camunda.bpm.model.dmn.instance.NamedElement;
 import org.camunda.bpm.model.dmn.instance.Text;
 import org.camunda.dmn.DmnEngine;
@@ -76,7 +77,12 @@ public final class DmnFile {
     ParsedDmn parsed = parse();
     if (parsed == null || !problems.isEmpty()) throw refusal(content);
     return new DmnDecisions(
-        parsed, definitions, decisions(definitions), namesOf(model, FormalParameter.class));
+        parsed,
+        definitions,
+        decisions(definitions),
+        namesOf(model, FormalParameter.class),
+        Tables.read(definitions, parsed, names, content),
+        SelectedRules.read(model, content));
   }
 
   private UnreadableModelException refusal(byte[] content) {
@@ -132,8 +138,13 @@ public final class DmnFile {
   }
 
   private void addWhereItStands(String expression, String problem) {
+    // Input entries with such a text are valid.
+    boolean isNoValue = expression.isBlank() || expression.strip().equals("-");
     for (Text text : model.getModelElementsByType(Text.class)) {
-      if (text.getTextContent().equals(expression)) problems.add(text.getParentElement(), problem);
+      if (!text.getTextContent().equals(expression)) continue;
+      if (!isNoValue) problems.add(text.getParentElement(), problem);
+      else if (text.getParentElement() instanceof LiteralExpression cell)
+        problems.add(cell, "Must have an expression. Write null for no value");
     }
   }
 

@@ -30,12 +30,15 @@ final class TableColumns {
     for (int i = 0; i < outputs.size() && outputs.size() > 1; i++) {
       if (outputs.get(i).getName() != null) continue;
       found = true;
-      problems.add(
-          outputs.get(i),
-          "Output column %d of '%s' must have a name, since the table has several"
-              .formatted(i + 1, ownerOf(table)));
+      problems.add(outputs.get(i), unnamedOutput(i + 1, ownerOf(table)));
     }
     return found;
+  }
+
+  /// @param column from 1
+  static String unnamedOutput(int column, String ownerId) {
+    return "Output column %d of '%s' must have a name, since the table has several"
+        .formatted(column, ownerId);
   }
 
   /// The id of the decision or knowledge model.

@@ -2,10 +2,11 @@ package io.skep.adapter.bpmn.model;
 
 import io.skep.adapter.bpmn.model.ProcessOutline.Placed;
 import io.skep.domain.engine.ModelRules;
+import org.camunda.bpm.model.xml.instance.ModelElementInstance;
 import org.jspecify.annotations.Nullable;
 
-/// Reads the `zeebe:property` with which a process selects its [ModelRules].
-final class RulesReader {
+/// Reads the `zeebe:property` with which a process or DMN file selects its [ModelRules].
+public final class RulesReader {
   private RulesReader() {}
 
   /// `null` for a process without the property, or with an unknown value, which is reported.
@@ -21,19 +22,27 @@ final class RulesReader {
     }
     ModelRules selected = null;
     for (var property : Extensions.properties(outline.process())) {
-      if (!property.getKey().equals(ModelRules.PROPERTY)) continue;
-      ModelRules rules = ModelRules.named(property.getValue().strip());
-      if (rules == null)
-        problems.add(
-            outline.process(),
-            "Expected the property '%s' to be one of %s, but it is '%s'. Correct or remove it"
-                .formatted(ModelRules.PROPERTY, ModelRules.names(), property.getValue()));
-      else if (selected != null && selected != rules)
-        problems.add(
-            outline.process(),
-            "The property '%s' has several values. Keep one".formatted(ModelRules.PROPERTY));
-      else selected = rules;
+      if (property.getKey().equals(ModelRules.PROPERTY))
+        selected = select(selected, property.getValue(), outline.process(), problems);
     }
     return selected;
+  }
+
+  /// Reads one more value of the property, and reports it if it is unknown or conflicts.
+  ///
+  /// @param selected the rules that the earlier values select; `null` if there are none
+  /// @return the rules that are selected now
+  public static @Nullable ModelRules select(
+      @Nullable ModelRules selected, String value, ModelElementInstance owner, Problems problems) {
+    ModelRules rules = ModelRules.named(value.strip());
+    if (rules == null)
+      problems.add(
+          owner,
+          "Expected the property '%s' to be one of %s, but it is '%s'. Correct or remove it"
+              .formatted(ModelRules.PROPERTY, ModelRules.names(), value));
+    else if (selected != null && selected != rules)
+      problems.add(
+          owner, "The property '%s' has several values. Keep one".formatted(ModelRules.PROPERTY));
+    return selected == null ? rules : selected;
   }
 }

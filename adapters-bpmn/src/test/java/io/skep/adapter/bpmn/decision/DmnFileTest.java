@@ -84,6 +84,17 @@ class DmnFileTest {
     assertTrue(message.contains("failed to parse expression 'a +'"), message);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"", "-"})
+  void shouldRefuseAnEmptyOutputEntryButNotAnEmptyInputEntry(String cell) {
+    // when
+    var message = refusal(file(decision("pick", table("FIRST", "%s | %1$s ".formatted(cell)))));
+
+    // then
+    assertTrue(message.contains("rule1 > outputEntry\n    - ERROR: Must have an expr"), message);
+    assertFalse(message.contains("inputEntry"), message);
+  }
+
   @Test
   void shouldRefuseADecisionWithoutLogic() {
     var message = refusal(file(decision("none")));

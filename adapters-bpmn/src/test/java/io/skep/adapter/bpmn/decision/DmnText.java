@@ -69,6 +69,14 @@ final class DmnText {
     return table.append("</decisionTable>").toString();
   }
 
+  /// Gives an output column of a [#table] its values or its default.
+  ///
+  /// @param column from 1
+  static String withOutput(String table, int column, String content) {
+    String label = "label=\"Output %d\"".formatted(column);
+    return table.replace(label + "/>", label + ">" + content + "</output>");
+  }
+
   static DecisionModel read(String file) {
     try {
       return DmnFile.read(file.getBytes(UTF_8));

@@ -155,7 +155,9 @@ final class TestModels {
       case ProcessReader.Unreadable(String problems, _) -> problems;
       case ProcessReader.Readable model ->
           model.objections().isEmpty() ? null : model.objections().getFirst().text();
-      case ProcessReader.Decisions _, ProcessReader.Document _ -> null;
+      case ProcessReader.Decisions(var model) ->
+          model.objections().isEmpty() ? null : model.objections();
+      case ProcessReader.Document _ -> null;
     };
   }
 

@@ -39,6 +39,24 @@ class ModelCheckTest {
   }
 
   @Test
+  void shouldReportTheLineOfARuleWithAMissingCell() {
+    String dmn =
+        """
+        <definitions xmlns="https://www.omg.org/spec/DMN/20191111/MODEL/" id="r" name="r" namespace="n">
+          <decision id="ragged" name="Ragged"><decisionTable><output name="a"/><output name="b"/>
+            <rule id="short"><outputEntry><text>1</text></outputEntry></rule>
+          </decisionTable></decision>
+        </definitions>""";
+
+    Finding finding = check(new Resource("r.dmn", dmn.getBytes(UTF_8))).findings().getFirst();
+
+    assertEquals("short:3", finding.elementId() + ":" + finding.line());
+    assertEquals(
+        "Rule 1 of 'ragged' must have one output entry for each output column, but it has 1 for 2",
+        finding.message());
+  }
+
+  @Test
   void shouldFindADeadlockAfterAnErrorOrEscalation() {
     Sketch error = Sketch.of("s>p1>t1>p2>e1, p1>p2, b>e2").boundary("b", "t1", true, ERROR_A);
     Sketch escalation =

@@ -148,6 +148,24 @@ class TestCommandTest {
   }
 
   @Test
+  void shouldLeaveOutATableWithAMissingCell() throws IOException {
+    write("a.test.yaml", SMALL);
+    write(
+        "ragged.dmn",
+        """
+        <definitions xmlns="https://www.omg.org/spec/DMN/20191111/MODEL/" id="r" name="r" namespace="n">
+          <decision id="ragged" name="Ragged"><decisionTable><output name="a"/><output name="b"/>
+            <rule><outputEntry><text>1</text></outputEntry></rule>
+          </decisionTable></decision>
+        </definitions>""");
+
+    Result result = test();
+
+    assertContains("ragged.dmn is left out, because it cannot be deployed", result.out());
+    assertContains("Rule 1 of 'ragged' must have one output entry", result.out());
+  }
+
+  @Test
   void shouldNameASketchAsSuchWhenItIsLeftOut() throws IOException {
     // given
     write("a.test.yaml", SMALL);

@@ -77,7 +77,8 @@ public final class DraftModels implements ProcessReader {
     Definition repeated = definitions.stream().filter(given::contains).findFirst().orElse(null);
     boolean isInvalid =
         reading instanceof Unreadable
-            || (reading instanceof Readable model && !model.objections().isEmpty());
+            || (reading instanceof Readable model && !model.objections().isEmpty())
+            || (reading instanceof Decisions(var decisions) && !decisions.objections().isEmpty());
     if (isInvalid && !isDraft)
       warnings.add("%s is left out, because it cannot be deployed".formatted(file.name()));
     else if (repeated != null)

@@ -24,6 +24,16 @@ public record DecisionsWithRules(DecisionModel model, ModelRules rules) implemen
   }
 
   @Override
+  public String objections(ModelRules chosen) {
+    return model.objections(chosen);
+  }
+
+  @Override
+  public List<RuleDifference> ruleDifferences() {
+    return model.ruleDifferences();
+  }
+
+  @Override
   public List<Decision> decisions() {
     return model.decisions();
   }

@@ -183,6 +183,11 @@ public final class Mocks implements ProcessReader {
     }
 
     @Override
+    public String objections(ModelRules rules) {
+      return real == null ? "" : real.objections(rules);
+    }
+
+    @Override
     public List<RuleDifference> ruleDifferences() {
       return real == null ? List.of() : real.ruleDifferences();
     }

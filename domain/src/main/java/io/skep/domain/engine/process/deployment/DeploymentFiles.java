@@ -37,12 +37,22 @@ final class DeploymentFiles {
   record NewResource(
       ResourceKind kind, String id, String versionTag, DecisionModel decisions, Resource file) {}
 
-  static DeploymentFiles read(List<Resource> files, Turn turn) {
+  static DeploymentFiles read(List<Resource> files, RulesChoice rules, Turn turn) {
     var read = new DeploymentFiles();
     for (Resource file : files) read.add(file, turn);
+    if (turn.has(Feature.VERSION_RULES))
+      read.resources.forEach(resource -> read.checkDecisions(resource, rules, turn));
     if (turn.has(Feature.CHECKED_DEPLOYMENT_BINDINGS) && read.problems.isEmpty())
       read.processes.forEach(read::checkBindings);
     return read;
+  }
+
+  /// A file that inherits earlier rules stays deployable, because applications deploy their files
+  /// at every start.
+  private void checkDecisions(NewResource resource, RulesChoice rules, Turn turn) {
+    if (resource.decisions() == null) return;
+    String objections = resource.decisions().objections(turn.rulesOf(rules.of(resource)));
+    if (!objections.isEmpty()) refuse(resource.file(), objections);
   }
 
   private void checkBindings(NewProcess process) {

@@ -39,8 +39,9 @@ public final class Deployments {
           Reason.INVALID_ARGUMENT, "Expected to deploy at least one resource, but none given");
       return;
     }
-    var files = DeploymentFiles.read(command.resources(), turn);
-    String problems = files.problems();
+    var rules = new RulesChoice(command.fileRules(), command.tenantId(), turn);
+    var files = DeploymentFiles.read(command.resources(), rules, turn);
+    String problems = files.problems().isEmpty() ? rules.contradictions(files) : files.problems();
     if (!problems.isEmpty()) {
       turn.reject(
           Reason.INVALID_ARGUMENT,
@@ -71,25 +72,17 @@ public final class Deployments {
           "A staged deployment needs a process, because forms and decisions are released with it. Add the process that uses these files.");
       return;
     }
-    accept(command, files, publish, turn);
+    accept(command, files, rules, publish, turn);
   }
 
   private static void accept(
       DeployResources command,
       DeploymentFiles files,
+      RulesChoice rules,
       BiConsumer<Rollouts, Turn> publish,
       Turn turn) {
     // The key is drawn once nothing can be rejected.
     long deploymentKey = turn.lastKey() + 1;
-    var rules = new RulesChoice(command.fileRules(), command.tenantId(), turn);
-    String contradictions = rules.contradictions(files);
-    if (!contradictions.isEmpty()) {
-      turn.reject(
-          Reason.INVALID_ARGUMENT,
-          "Expected to deploy new resources, but encountered the following errors:"
-              + contradictions);
-      return;
-    }
     var byDefault = new Versioning(deploymentKey, command.tenantId(), false, rules, turn);
     boolean isDefault = byDefault.isUnchanged(files);
     boolean stages = command.isStaged() && !isDefault;
