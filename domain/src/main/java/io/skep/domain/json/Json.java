@@ -54,6 +54,13 @@ public final class Json {
     }
   }
 
+  /// Like [#wholeNumber], but also for the unsigned 64-bit integers that canonical JSON has.
+  public static String integerDigits(byte[] number) {
+    return JsonNumbers.isFraction(number, 0, number.length)
+        ? wholeNumber(number)
+        : new String(number, UTF_8);
+  }
+
   /// A number without its fraction; of one that is too large the lowest 32 bits.
   public static int intValue(byte[] number) {
     int value = 0;

@@ -197,6 +197,11 @@ public final class Budget {
     return end("it takes more than %d steps".formatted(STEPS), false);
   }
 
+  /// The evaluation cannot give a correct result.
+  ExceededError fail(String reason) {
+    return end(reason, false);
+  }
+
   /// Something takes a few frames of the stack for each of so many levels.
   public void descend(long levels) {
     if (levels > (deep ? LEVELS : SHALLOW_NESTING)) {

@@ -1,5 +1,9 @@
 package io.skep.adapter.bpmn.feel;
 
+import org.camunda.feel.syntaxtree.ArithmeticNegation;
+import io.skep.adapter.bpmn.feel.syntax.EscapedSyntax;
+import io.skep.adapter.bpmn.feel.function.StandardFunctions;
+import io.skep.adapter.bpmn.feel.function.CodePoints;
 import io.skep.adapter.bpmn.feel.function.TurnFunctions;
 import io.skep.adapter.bpmn.feel.juel.JuelRules;
 import io.skep.domain.engine.Feature;
@@ -70,6 +74,9 @@ public final class CountedInterpreter extends FeelInterpreter {
   /// Whether [Instants] applies. It does not for log entries of older logic versions.
   private final boolean comparesInstants;
 
+  /// Whether [Feature#STANDARD_EXPRESSIONS] applies.
+  private final boolean isStandard;
+
   /// What it takes to look at the input of the unary tests that are evaluated, which each of them
   /// may do.
   private long inputSteps;
@@ -89,6 +96,7 @@ public final class CountedInterpreter extends FeelInterpreter {
     this.scope = scope;
     this.evaluation = evaluation;
     this.comparesInstants = evaluation.has(Feature.EQUAL_INSTANTS);
+    this.isStandard = evaluation.has(Feature.STANDARD_EXPRESSIONS);
   }
 
   /// A part of an expression that is evaluated already.
@@ -99,6 +107,8 @@ public final class CountedInterpreter extends FeelInterpreter {
 
   @Override
   public Val eval(Exp expression, EvalContext context) {
+    if (expression instanceof EscapedSyntax both)
+      return eval(isStandard ? both.standard() : both.earlier(), context);
     int depth = budget.enter();
     long held = budget.held();
     Val value = juel == null ? null : juel.evaluate(expression, context);
@@ -127,7 +137,7 @@ public final class CountedInterpreter extends FeelInterpreter {
       case Comparison comparison -> {
         Val x = eval(comparison.x(), context);
         Val y = eval(comparison.y(), context);
-        Val quick = Operators.compare(comparison, x, y);
+        Val quick = Operators.compare(comparison, x, y, isStandard);
         yield quick != null ? quick : compare(comparison, known(x), known(y), context);
       }
       case Known known -> known.value();
@@ -145,29 +155,38 @@ public final class CountedInterpreter extends FeelInterpreter {
       case Subtraction difference -> {
         Val x = eval(difference.x(), context);
         Val y = eval(difference.y(), context);
-        yield x instanceof ValNumber a && y instanceof ValNumber b
-            ? number(new ValNumber(a.value().$minus(b.value())))
-            : super.eval(new Subtraction(known(x), known(y)), context);
+        if (x instanceof ValNumber a && y instanceof ValNumber b)
+          yield number(new ValNumber(a.value().$minus(b.value())));
+        Val temporal = isStandard ? TemporalArithmetic.difference(x, y) : null;
+        yield temporal != null ? temporal : super.eval(new Subtraction(known(x), known(y)), context);
       }
       case Multiplication product -> {
         Val x = eval(product.x(), context);
         Val y = eval(product.y(), context);
-        yield x instanceof ValNumber a && y instanceof ValNumber b
-            ? number(new ValNumber(a.value().$times(b.value())))
-            : super.eval(new Multiplication(known(x), known(y)), context);
+        if (x instanceof ValNumber a && y instanceof ValNumber b)
+          yield number(new ValNumber(a.value().$times(b.value())));
+        Val temporal = isStandard ? TemporalArithmetic.product(x, y) : null;
+        yield temporal != null ? temporal : super.eval(new Multiplication(known(x), known(y)), context);
       }
       case Division quotient -> {
         Val x = eval(quotient.x(), context);
         Val y = eval(quotient.y(), context);
-        yield number(super.eval(new Division(known(x), known(y)), context));
+        Val temporal = isStandard ? TemporalArithmetic.quotient(x, y) : null;
+        yield number(temporal != null ? temporal : super.eval(new Division(known(x), known(y)), context));
+      }
+      case ArithmeticNegation negation when isStandard -> {
+        Val x = eval(negation.x(), context);
+        if (x instanceof ValNumber a) yield new ValNumber(a.value().unary_$minus());
+        Val temporal = TemporalArithmetic.negation(x);
+        yield temporal != null ? temporal : super.eval(new ArithmeticNegation(known(x)), context);
       }
       case Exponentiation power -> {
         Val x = eval(power.x(), context);
         Val y = eval(power.y(), context);
         Val fractional = Operators.fractionalPower(x, y);
-        yield fractional != null
-            ? fractional
-            : number(super.eval(new Exponentiation(known(x), known(y)), context));
+        if (fractional != null) yield fractional;
+        Val exponent = isStandard ? StandardFunctions.bounded(y) : y;
+        yield number(super.eval(new Exponentiation(known(x), known(exponent)), context));
       }
 
       case SomeItem some -> loop(some.iterators(), context).some(some.condition());
@@ -178,7 +197,9 @@ public final class CountedInterpreter extends FeelInterpreter {
         if (list instanceof ValList items)
           budget.hold((long) Budget.PLACE_BYTES * items.itemsAsSeq().size());
         else budget.weigh(list);
-        yield super.eval(new Filter(new Known(list), filter.filter()), context);
+        yield isStandard && list instanceof ValList items
+            ? new Filters(this, items, context).evaluate(filter.filter())
+            : super.eval(new Filter(new Known(list), filter.filter()), context);
       }
       case PathExpression path -> path(eval(path.path(), context), path.key(), context);
       case ConstList list -> {
@@ -209,8 +230,7 @@ public final class CountedInterpreter extends FeelInterpreter {
           test(new InputGreaterOrEqual(new Weighed(test.x())), context);
       case InputInRange test ->
           test(comparesInstants && !isOfNumbers(test) ? weighed(test) : test, context);
-      case UnaryTestExpression test ->
-          test(new UnaryTestExpression(new Weighed(test.exp())), context);
+      case UnaryTestExpression test -> expressionTest(test.exp(), context);
 
       case Assignments assignments -> assignments.evaluate(this, budget, context);
       case MappingTrace trace -> trace.evaluate(this, budget, context);
@@ -223,9 +243,23 @@ public final class CountedInterpreter extends FeelInterpreter {
     return super.eval(Operators.with(comparison, x, other), context);
   }
 
-  private Val operand(Exp part, EvalContext context) {
+  private Val expressionTest(Exp test, EvalContext context) {
+    Val input = isStandard ? input(context) : null;
+    if (input == null || input instanceof ValError)
+      return test(new UnaryTestExpression(new Weighed(test)), context);
+    budget.spend(inputSteps);
+    return new UnaryTests(this, budget, input, context).evaluate(test);
+  }
+
+  /// Evaluates what a unary test compares its input with, in a form that the library compares
+  /// correctly.
+  Val operand(Exp part, EvalContext context) {
     Val value = eval(part, context);
     budget.weigh(value);
+    if (isStandard
+        && value instanceof ValString text
+        && CodePoints.affectsOrder(text.value())
+        && input(context) instanceof ValString input) return CodePoints.align(text, input.value());
     return comparesInstants && Instants.mayContainZoned(value)
         ? Instants.align(value, input(context))
         : value;
@@ -360,7 +394,8 @@ public final class CountedInterpreter extends FeelInterpreter {
 
   private Val path(Val of, String name, EvalContext context) {
     if (of instanceof ValList list) budget.spread(list);
-    return super.eval(new PathExpression(new Known(of), name), context);
+    Val target = isStandard ? TemporalArithmetic.withWholeSeconds(of) : of;
+    return super.eval(new PathExpression(new Known(target), name), context);
   }
 
   private Iterations loop(List<Tuple2<String, Exp>> iterators, EvalContext context) {

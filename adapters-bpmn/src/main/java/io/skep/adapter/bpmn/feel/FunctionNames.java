@@ -1,5 +1,6 @@
 package io.skep.adapter.bpmn.feel;
 
+import io.skep.adapter.bpmn.feel.function.StandardFunctions;
 import io.skep.adapter.bpmn.feel.function.BuiltIns;
 import io.skep.adapter.bpmn.feel.function.TurnFunctions;
 import io.skep.adapter.bpmn.feel.juel.JuelMethods;
@@ -77,6 +78,6 @@ public final class FunctionNames {
   }
 
   private static List<ValFunction> overloads(String name) {
-    return CollectionConverters.asJava(BuiltIns.named(name));
+    return CollectionConverters.asJava(StandardFunctions.named(name));
   }
 }

@@ -48,7 +48,7 @@ final class Instants {
   }
 
   /// Whether two values contain times and differ at most in the offsets and zones of those.
-  static boolean areSame(Val x, Val y) {
+  public static boolean areSame(Val x, Val y) {
     if (x.getClass() != y.getClass() || !mayContainZoned(x) || !mayContainZoned(y)) return false;
     var budget = Budget.current();
     long held = budget.held();
@@ -134,7 +134,7 @@ final class Instants {
   }
 
   /// Copies the list only if an item changes.
-  private static Val map(ValList list, UnaryOperator<Val> change) {
+  static Val map(ValList list, UnaryOperator<Val> change) {
     VectorBuilder<Val> copy = null;
     var items = list.itemsAsSeq().iterator();
     for (int i = 0; items.hasNext(); i++) {

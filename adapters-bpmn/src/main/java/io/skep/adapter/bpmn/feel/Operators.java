@@ -1,5 +1,6 @@
 package io.skep.adapter.bpmn.feel;
 
+import io.skep.adapter.bpmn.feel.function.CodePoints;
 import org.camunda.feel.syntaxtree.Comparison;
 import org.camunda.feel.syntaxtree.Equal;
 import org.camunda.feel.syntaxtree.Exp;
@@ -19,11 +20,16 @@ final class Operators {
   private Operators() {}
 
   /// `null` for other operands.
-  static Val compare(Comparison comparison, Val x, Val y) {
+  ///
+  /// @param byCodePoints whether strings are ordered by code points instead of UTF-16 units
+  static Val compare(Comparison comparison, Val x, Val y, boolean byCodePoints) {
     int order;
     if (x instanceof ValNumber a && y instanceof ValNumber b) order = a.value().compare(b.value());
     else if (x instanceof ValString a && y instanceof ValString b)
-      order = a.value().compareTo(b.value());
+      order =
+          byCodePoints && !(comparison instanceof Equal)
+              ? CodePoints.compare(a.value(), b.value())
+              : a.value().compareTo(b.value());
     else return null;
     return new ValBoolean(
         switch (comparison) {

@@ -2,6 +2,8 @@ package io.skep.adapter.bpmn.feel;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.math.MathContext;
+import java.math.BigDecimal;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.expression.EvaluationContext;
 import io.skep.domain.expression.ValueType;
@@ -33,6 +35,13 @@ import scala.collection.Iterator;
 public final class ValueWriter {
   private static final byte[] NULL = Json.nullValue();
 
+  /// The range of integers in variables.
+  private static final BigDecimal LOWEST = BigDecimal.valueOf(Long.MIN_VALUE);
+
+  private static final BigDecimal LARGEST = new BigDecimal(Long.toUnsignedString(-1));
+  private static final int LONG_DIGITS = 19;
+  private static final MathContext SHOWN_DIGITS = new MathContext(50);
+
   private final TextBuilder json = new TextBuilder();
 
   /// Knows the texts that large values were read from; `null` outside of an evaluation.
@@ -40,12 +49,21 @@ public final class ValueWriter {
 
   private final EvaluationContext evaluation;
 
-  private ValueWriter(EvaluationContext evaluation) {
+  /// Whether an integer beyond 64 bits keeps only its lower bits, as in Zeebe.
+  private final boolean wrapsIntegers;
+
+  private ValueWriter(EvaluationContext evaluation, boolean wrapsIntegers) {
     this.evaluation = evaluation;
+    this.wrapsIntegers = wrapsIntegers;
   }
 
+  /// Ends the current evaluation if the value has a number that a variable cannot hold.
   public static byte[] write(Val value, EvaluationContext evaluation) {
-    var writer = new ValueWriter(evaluation);
+    return write(value, evaluation, !evaluation.has(Feature.STANDARD_EXPRESSIONS));
+  }
+
+  private static byte[] write(Val value, EvaluationContext evaluation, boolean wrapsIntegers) {
+    var writer = new ValueWriter(evaluation, wrapsIntegers);
     writer.value(value);
     return writer.json.build();
   }
@@ -116,11 +134,23 @@ public final class ValueWriter {
     return dateTime.getZone() instanceof ZoneOffset ? text : text + "[" + dateTime.getZone() + "]";
   }
 
-  /// Whole numbers as 64-bit integers, of which those out of range keep the lower bits as in Zeebe;
-  /// other numbers as 64-bit floats.
-  private static String number(java.math.BigDecimal number) {
+  /// Whole numbers as 64-bit integers, signed or unsigned, and other numbers as 64-bit floats.
+  private String number(BigDecimal number) {
     boolean whole = number.scale() <= 0 || number.stripTrailingZeros().scale() <= 0;
-    return whole ? Long.toString(number.longValue()) : Double.toString(number.doubleValue());
+    if (whole && (wrapsIntegers || number.precision() - number.scale() < LONG_DIGITS))
+      return Long.toString(number.longValue());
+    if (whole && number.compareTo(LOWEST) >= 0 && number.compareTo(LARGEST) <= 0)
+      return number.toBigInteger().toString();
+    double nearest = number.doubleValue();
+    // A number with a negative scale was a float, or has been rounded already.
+    boolean isExact = whole && number.scale() >= 0;
+    if (wrapsIntegers
+        || (Double.isFinite(nearest)
+            && (!isExact || BigDecimal.valueOf(nearest).compareTo(number) == 0)))
+      return Double.toString(nearest);
+    throw budget.fail(
+        "its result has the number %s, which a variable cannot hold. Integers range from %s to %s. Convert it with string()"
+            .formatted(number.round(SHOWN_DIGITS), LOWEST, LARGEST));
   }
 
   private void string(ValString string) {
@@ -134,7 +164,8 @@ public final class ValueWriter {
     JsonList source = budget == null ? null : budget.sourceOf(items);
     if (source == null
         || !source.isPrefixOf(items)
-        || !source.isVerbatim(item -> write(item, evaluation))) {
+        // The answer is cached for all rules, so it has to hold under the earlier ones.
+        || !source.isVerbatim(item -> write(item, evaluation, true))) {
       if (items.isEmpty()) json.append('[');
       items('[', items.iterator());
     } else if (source.value().itemsAsSeq().size() == items.size()) {

@@ -177,7 +177,7 @@ public final class ReferenceScan extends DefaultHandler {
           && expression.paths().stream()
               .anyMatch(path -> Collections.indexOfSubList(path, SECRETS) == 0))
         addTrap(Trap.SECRET);
-      if (source.matches("-?\\d{19,100}") && new BigInteger(source).bitLength() >= Long.SIZE)
+      if (source.matches("-?\\d{19,100}") && !fitsInVariable(new BigInteger(source)))
         addTrap(Trap.LONG_INTEGER);
       // A date keeps its type between the mappings of one element.
       if (!owners.getLast().mapped.containsAll(VariableNames.usedAsDates(expression)))
@@ -185,6 +185,10 @@ public final class ReferenceScan extends DefaultHandler {
     } catch (FeelSyntaxException _) {
       // The file was deployed, so the engine does not read this value as an expression.
     }
+  }
+
+  private static boolean fitsInVariable(BigInteger number) {
+    return number.bitLength() < Long.SIZE + (number.signum() < 0 ? 0 : 1);
   }
 
   @Override

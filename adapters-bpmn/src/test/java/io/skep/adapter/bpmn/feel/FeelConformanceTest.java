@@ -19,8 +19,8 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/// Expressions with the results that Zeebe gives for them, except that times have seconds and equal
-/// instants are equal.
+/// Expressions with the results that Zeebe gives for them, except that times have seconds, equal
+/// instants are equal, integers do not overflow, and durations can be negated.
 class FeelConformanceTest {
   private static final ObjectMapper JSON = new ObjectMapper();
 

@@ -54,7 +54,7 @@ record Triggers(ConnectorCore core, Formulas formulas) {
     if (!formula.isSet()) return "";
     JsonNode value = formulas.evaluate(formula, scope);
     if (value.isNull() && !isNeeded) return "";
-    String text = value.isNumber() ? Json.wholeNumber(Trees.bytes(value)) : value.textValue();
+    String text = value.isNumber() ? Json.integerDigits(Trees.bytes(value)) : value.textValue();
     if (text != null) return text;
     throw Problem.of(
         422,

@@ -115,10 +115,10 @@ class TrapsTest {
 
   @Test
   void shouldReportExpressionsThatLoseTheirValue() {
-    assertSays(script("12345678901234567890", "id"), "lost-value a", "overflows");
+    assertSays(script("18446744073709551616", "id"), "lost-value a", "cannot hold");
     assertSays(script("camunda.secrets.KEY", "key"), "lost-value a", "secret");
     assertSays(script("1", "camunda"), "lost-value a", "hides");
-    assertFinds(script("9223372036854775807", "id"));
+    assertFinds(script("18446744073709551615", "id"));
     assertFinds(
         activity(
             "serviceTask",

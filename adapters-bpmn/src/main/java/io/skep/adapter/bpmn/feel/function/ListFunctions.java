@@ -1,5 +1,7 @@
 package io.skep.adapter.bpmn.feel.function;
 
+import org.camunda.feel.syntaxtree.ValContext;
+import io.skep.adapter.bpmn.feel.Instants;
 import io.skep.adapter.bpmn.feel.Budget;
 import io.skep.adapter.bpmn.feel.Evaluator;
 import java.util.Arrays;
@@ -47,6 +49,19 @@ public final class ListFunctions {
       counts.merge(new Item(item, key.apply(item), budget), 1, Integer::sum);
     }
     return counts;
+  }
+
+  /// Whether an item equals the value by FEEL's `=`. The caller must have weighed the list.
+  public static boolean contains(ValList list, Val value) {
+    var items = list.itemsAsSeq().iterator();
+    while (items.hasNext()) {
+      Val item = items.next();
+      if (item.getClass() != value.getClass()) continue;
+      // Each comparison visits the value again.
+      if (value instanceof ValContext || value instanceof ValList) Budget.current().weigh(value);
+      if (COMPARATOR.equals(item, value) || Instants.areSame(item, value)) return true;
+    }
+    return false;
   }
 
   static Val distinct(ValList list, UnaryOperator<Val> key) {

@@ -1,5 +1,6 @@
 package io.skep.adapter.bpmn.feel.function;
 
+import java.util.regex.Matcher;
 import io.skep.adapter.bpmn.feel.Budget;
 import java.util.function.BiFunction;
 import java.util.regex.Pattern;
@@ -11,15 +12,19 @@ import org.camunda.feel.syntaxtree.ValString;
 import scala.collection.immutable.VectorBuilder;
 
 /// Functions that take regular expressions. The library's own ones may search for ever.
-final class PatternFunctions {
-  private PatternFunctions() {}
+enum PatternFunctions {
+  /// With the library's results.
+  EARLIER,
 
-  static Val matches(String input, String pattern, String flags) {
+  /// Ignores case in all alphabets, never cuts a code point in two, and honors or refuses each flag.
+  STANDARD;
+
+  Val matches(String input, String pattern, String flags) {
     return search(
-        pattern, flags, (search, _) -> new ValBoolean(search.in(input, TextSearch.Matches::find)));
+        pattern, flags, (search, _) -> new ValBoolean(search.in(input, matches -> find(matches, input))));
   }
 
-  static Val extract(String input, String pattern) {
+  Val extract(String input, String pattern) {
     return search(
         pattern,
         "",
@@ -28,13 +33,13 @@ final class PatternFunctions {
                 input,
                 matches -> {
                   var found = new VectorBuilder<Val>();
-                  while (matches.find())
+                  while (find(matches, input))
                     add(found, input.substring(matches.start(), matches.end()), budget);
                   return ListFunctions.list(found);
                 }));
   }
 
-  static Val split(String input, String delimiter) {
+  Val split(String input, String delimiter) {
     return search(
         delimiter,
         "",
@@ -44,7 +49,7 @@ final class PatternFunctions {
                 matches -> {
                   var parts = new VectorBuilder<Val>();
                   int at = 0;
-                  while (matches.find()) {
+                  while (find(matches, input)) {
                     // An empty match at the beginning separates nothing.
                     if (matches.end() == 0) continue;
                     add(parts, input.substring(at, matches.start()), budget);
@@ -55,8 +60,8 @@ final class PatternFunctions {
                 }));
   }
 
-  static Val replace(String input, String pattern, String replacement, String flags) {
-    var by = new Replacement(replacement);
+  Val replace(String input, String pattern, String replacement, String flags) {
+    var by = new Replacement(isLiteral(flags) ? Matcher.quoteReplacement(replacement) : replacement);
     return search(
         pattern,
         flags,
@@ -66,7 +71,7 @@ final class PatternFunctions {
                 matches -> {
                   var result = new StringBuilder();
                   int at = 0;
-                  while (matches.find()) {
+                  while (find(matches, input)) {
                     int before = result.length();
                     result.append(input, at, matches.start());
                     by.appendTo(result, matches);
@@ -77,14 +82,23 @@ final class PatternFunctions {
                 }));
   }
 
+  /// After an empty match, Java continues at the next UTF-16 unit.
+  private boolean find(TextSearch.Matches matches, String input) {
+    while (matches.find())
+      if (this == EARLIER || !CodePoints.isInside(input, matches.start())) return true;
+    return false;
+  }
+
   private static void add(VectorBuilder<Val> to, String text, Budget budget) {
     budget.spend(1);
     budget.hold(Budget.ITEM_BYTES + text.length());
     to.addOne(new ValString(text));
   }
 
-  private static Val search(
+  private Val search(
       String pattern, String flags, BiFunction<TextSearch, Budget, Val> action) {
+    if (this == STANDARD && !flags.chars().allMatch(flag -> "smixq".indexOf(flag) >= 0))
+      return new ValError("Expected the flags s, m, i, x or q, but got '%s'".formatted(flags));
     var budget = Budget.current();
     TextSearch search;
     try {
@@ -99,8 +113,14 @@ final class PatternFunctions {
     }
   }
 
-  private static int flags(String letters) {
-    return (letters.contains("s") ? Pattern.DOTALL : 0)
+  private boolean isLiteral(String flags) {
+    return this == STANDARD && flags.contains("q");
+  }
+
+  private int flags(String letters) {
+    return (this == STANDARD ? Pattern.UNICODE_CASE : 0)
+        | (isLiteral(letters) ? Pattern.LITERAL : 0)
+        | (letters.contains("s") ? Pattern.DOTALL : 0)
         | (letters.contains("m") ? Pattern.MULTILINE : 0)
         | (letters.contains("i") ? Pattern.CASE_INSENSITIVE : 0)
         | (letters.contains("x") ? Pattern.COMMENTS : 0);

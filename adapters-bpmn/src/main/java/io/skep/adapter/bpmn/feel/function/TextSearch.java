@@ -105,9 +105,10 @@ final class TextSearch {
   /// `null` if RE2 might find something else.
   private com.google.re2j.Pattern linear(String text) {
     int flags = 0;
-    if ((pattern.flags() & ~(Pattern.DOTALL | Pattern.CASE_INSENSITIVE)) != 0) return null;
+    int known = Pattern.DOTALL | Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE;
+    if ((pattern.flags() & ~known) != 0) return null;
     if ((pattern.flags() & Pattern.CASE_INSENSITIVE) != 0) {
-      // Java takes upper and lower case for the same in ASCII only.
+      // Beyond ASCII, the two libraries may pair upper and lower case differently.
       if (!Re2Syntax.isAscii(text) || !Re2Syntax.isAscii(pattern.pattern())) return null;
       flags = com.google.re2j.Pattern.CASE_INSENSITIVE;
     }

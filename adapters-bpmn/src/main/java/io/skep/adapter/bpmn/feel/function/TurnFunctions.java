@@ -54,6 +54,7 @@ public final class TurnFunctions implements FunctionProvider {
       default -> {
         var added = context.functions(name);
         if (!added.isEmpty()) yield HostFunctions.of(added, context);
+        if (context.has(Feature.STANDARD_EXPRESSIONS)) yield StandardFunctions.named(name);
         var comparing = InstantFunctions.named(name);
         if (comparing != null && context.has(Feature.EQUAL_INSTANTS)) yield comparing;
         yield context.has(Feature.LIBRARY_EXP_AND_LOG)

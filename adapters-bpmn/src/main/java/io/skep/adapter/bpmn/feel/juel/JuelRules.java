@@ -2,6 +2,8 @@ package io.skep.adapter.bpmn.feel.juel;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.skep.adapter.bpmn.feel.TemporalArithmetic;
+import io.skep.domain.engine.Feature;
 import io.skep.adapter.bpmn.feel.Budget;
 import io.skep.adapter.bpmn.feel.CountedInterpreter;
 import io.skep.adapter.bpmn.feel.CountedInterpreter.Known;
@@ -194,10 +196,18 @@ public final class JuelRules {
       temporal = new Addition(new Known(JuelDates.toDate(x)), new Known(y));
     else if (isDuration(y) && operator == '-')
       temporal = new Subtraction(new Known(JuelDates.toDate(x)), new Known(y));
-    else if (isDuration(x) && operator == '*')
-      temporal = new Multiplication(new Known(x), new Known(JuelNumbers.of(JuelNumbers.toLong(y))));
+    else if (isDuration(x) && operator == '*') {
+      Val factor = JuelNumbers.of(JuelNumbers.toLong(y));
+      Val exact = isStandard() ? TemporalArithmetic.product(x, factor) : null;
+      if (exact != null) return exact;
+      temporal = new Multiplication(new Known(x), new Known(factor));
+    }
     if (temporal == null) return JuelNumbers.calculate(operator, x, y);
     return checked(interpreter.byLibrary(temporal, context), "'" + operator + "'", List.of(x, y));
+  }
+
+  private boolean isStandard() {
+    return evaluation.has(Feature.STANDARD_EXPRESSIONS);
   }
 
   private static boolean isDuration(Val value) {
@@ -233,6 +243,9 @@ public final class JuelRules {
       case "not/1" -> new ValBoolean(!toBoolean(first));
       case "string/1" -> new ValString(toText(first));
       case "toString/1" -> new ValString(toText(JuelMethods.target(function, first)));
+      // Java's length() counts UTF-16 units, as its substring() does.
+      case "string length/1" ->
+          isStandard() && first instanceof ValString text ? JuelNumbers.of(text.value().length()) : null;
       case "modulo/2" -> JuelNumbers.calculate('%', first, last);
       case "date and time/1" -> new ValDateTime(JuelDates.toZoned(first));
       case "S/1" ->

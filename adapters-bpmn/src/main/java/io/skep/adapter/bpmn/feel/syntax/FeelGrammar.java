@@ -55,6 +55,20 @@ public final class FeelGrammar {
 
   private static Exp parse(String text, Function1<ParsingRun<Object>, ParsingRun<Exp>> grammar)
       throws FeelSyntaxException {
+    Exp syntax = parseAsWritten(text, grammar);
+    String unescaped = EscapedSyntax.unescape(text);
+    if (unescaped.equals(text)) return syntax;
+    try {
+      return EscapedSyntax.of(syntax, parseAsWritten(unescaped, grammar));
+    } catch (FeelSyntaxException _) {
+      // Whether a deployed file can be read must not change.
+      return syntax;
+    }
+  }
+
+  private static Exp parseAsWritten(
+      String text, Function1<ParsingRun<Object>, ParsingRun<Exp>> grammar)
+      throws FeelSyntaxException {
     if (Brackets.depth(text) > MAX_BRACKETS) {
       throw failure(text, "expected at most %d brackets within each other".formatted(MAX_BRACKETS));
     }

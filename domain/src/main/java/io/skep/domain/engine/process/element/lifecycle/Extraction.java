@@ -1,5 +1,6 @@
 package io.skep.domain.engine.process.element.lifecycle;
 
+import io.skep.domain.engine.process.deployment.ProcessDefinition;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.element.ElementInstance;
@@ -29,7 +30,21 @@ public final class Extraction {
   public static Integer number(ElementInstance self, Expression expression, Turn turn) {
     Evaluation.Value value = value(self, expression, ValueType.NUMBER, turn);
     if (value == null) return null;
-    return Json.intValue(value.json());
+    if (!overflows(value.json(), self.definition(), turn)) return Json.intValue(value.json());
+    raise(
+        self,
+        "Expected '%s' to be a number from -2147483648 to 2147483647, but it was '%s'"
+            .formatted(expression.text(), new String(value.json(), StandardCharsets.UTF_8)),
+        turn);
+    return null;
+  }
+
+  /// Whether a number must be refused for exceeding 32 bits. Earlier rules keep its lowest bits.
+  public static boolean overflows(byte[] number, ProcessDefinition process, Turn turn) {
+    if (number.length < 4) return false;
+    double value = Double.parseDouble(new String(number, StandardCharsets.UTF_8));
+    return (value <= Integer.MIN_VALUE - 1.0 || value >= Integer.MAX_VALUE + 1.0)
+        && turn.rulesOf(process.deployed().rules()).has(Feature.STANDARD_EXPRESSIONS);
   }
 
   /// @return what fits into 32 bits, and has no fraction
@@ -83,7 +98,7 @@ public final class Extraction {
     Evaluation evaluation = turn.evaluate(expression, self.key());
     if (evaluation instanceof Evaluation.Value value) {
       if (value.type() == ValueType.STRING) return Json.unquote(value.json());
-      String number = value.type() == ValueType.NUMBER ? Json.wholeNumber(value.json()) : null;
+      String number = value.type() == ValueType.NUMBER ? Json.integerDigits(value.json()) : null;
       if (number != null) return number;
     }
     ValueType type = Incidents.type(evaluation);

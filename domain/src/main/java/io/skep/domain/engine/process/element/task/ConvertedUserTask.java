@@ -1,5 +1,6 @@
 package io.skep.domain.engine.process.element.task;
 
+import io.skep.domain.engine.process.element.lifecycle.Extraction;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.deployment.DeployedResource;
@@ -51,7 +52,7 @@ public final class ConvertedUserTask {
             header("followUpDate"),
             formKey,
             externalForm,
-            priority(assignment.priority()));
+            priority(assignment.priority(), target));
   }
 
   /// The key of the job that the task replaces.
@@ -95,10 +96,12 @@ public final class ConvertedUserTask {
     }
   }
 
-  private int priority(Expression expression) {
+  private int priority(Expression expression, ProcessDefinition target) {
     byte[] number = value("priority", expression, ValueType.NUMBER);
     int priority = number == null ? UserTaskDetails.USUAL_PRIORITY : Json.intValue(number);
-    if (priority < UserTaskDetails.LOWEST_PRIORITY || priority > UserTaskDetails.HIGHEST_PRIORITY)
+    if (number != null && Extraction.overflows(number, target, turn))
+      refuse("its priority would not be from 0 to 100.");
+    else if (priority < UserTaskDetails.LOWEST_PRIORITY || priority > UserTaskDetails.HIGHEST_PRIORITY)
       refuse("its priority would be %d, which is not from 0 to 100.".formatted(priority));
     return priority;
   }

@@ -1,0 +1,4 @@
+# An integer result keeps its value. Zeebe 8.6.0 keeps its lowest 64 bits.
+s/-9223372036854775808/9223372036854775808/g
+s/(:|: )-1248/\18.507059173023462E37/
+s/5076944270305263616/1.0E30/
