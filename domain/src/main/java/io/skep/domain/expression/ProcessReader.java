@@ -1,5 +1,6 @@
 package io.skep.domain.expression;
 
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.HeapLimits;
 import io.skep.domain.engine.process.deployment.ProcessSummary;
 import io.skep.domain.engine.process.deployment.Resource;
@@ -108,8 +109,25 @@ public interface ProcessReader {
   /// @param objections why the file is not deployed any more; none for nearly all. What was
   ///   deployed from it before goes on
   /// @param sinceLogic the first logic version that takes the file
-  record Readable(List<ProcessModel> processes, List<Objection> objections, int sinceLogic)
-      implements Reading {}
+  /// @param underRules why a process is not deployed under some rules; none for nearly all
+  record Readable(
+      List<ProcessModel> processes,
+      List<Objection> objections,
+      int sinceLogic,
+      List<RulesObjection> underRules)
+      implements Reading {
+    public Readable(List<ProcessModel> processes, List<Objection> objections, int sinceLogic) {
+      this(processes, objections, sinceLogic, List.of());
+    }
+  }
+
+  /// A constant of a start event that is invalid under some rules. Only a deployment knows which
+  /// rules the new version gets.
+  ///
+  /// @param isStandard whether those are the rules with [Feature#STANDARD_EXPRESSIONS], or the
+  ///   earlier ones
+  /// @param text as in [Unreadable]
+  record RulesObjection(String bpmnProcessId, boolean isStandard, String text) {}
 
   /// @param sinceLogic the first logic version that refuses a file for it
   /// @param text as in [Unreadable]

@@ -56,7 +56,7 @@ final class Plants {
     ProcessReader reader = cluster.models();
     if (!cluster.bugs().contains(Bug.UNORDERED_ITERATION) || nodeId != 1) return reader;
     return (name, content) ->
-        reader.read(name, content) instanceof ProcessReader.Readable(var models, _, _)
+        reader.read(name, content) instanceof ProcessReader.Readable(var models, _, _, _)
             ? new ProcessReader.Readable(
                 models.stream()
                     .<ProcessModel>map(model -> cluster.models().reversed(model))

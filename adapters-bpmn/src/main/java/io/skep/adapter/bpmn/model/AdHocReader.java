@@ -111,7 +111,7 @@ record AdHocReader(Expressions expressions) {
     if (source == null || !source.startsWith("=")) return List.of();
     try {
       Expression expression = Feel.parse(source.substring(1));
-      return AiParameters.of(expression, new NoVariables(), naming);
+      return AiParameters.of(expression, new NoVariables(false), naming);
     } catch (FeelSyntaxException _) {
       // Reported where the mappings are read.
       return List.of();

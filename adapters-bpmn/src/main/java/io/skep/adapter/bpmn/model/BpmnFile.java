@@ -98,15 +98,20 @@ public final class BpmnFile {
     for (var outline : outlines) RulesReader.read(outline, rules);
     if (!rules.isEmpty())
       objections.add(new Objection(Feature.VERSION_RULES.sinceLogic(), rules.text(content)));
+    int firstLogic = firstLogic(outlines, limitsTimeouts, wereFlowsUnlisted, sinceLogic);
+    return new Readable(processes, objections, firstLogic, problems.underRules(content));
+  }
+
+  /// The first logic version that takes the file.
+  private static int firstLogic(
+      List<ProcessOutline> outlines, boolean limitsTimeouts, boolean wereFlowsUnlisted, int parsedSince) {
     if (outlines.stream().anyMatch(ProcessOutline::hasFlowsOutsideTheirScope))
-      return new Readable(processes, objections, Feature.FLOWS_OUTSIDE_THEIR_SCOPE.sinceLogic());
+      return Feature.FLOWS_OUTSIDE_THEIR_SCOPE.sinceLogic();
     if (outlines.stream().anyMatch(ProcessOutline::hasBoundaryEventsWithoutFlows))
-      return new Readable(
-          processes, objections, Feature.BOUNDARY_EVENTS_WITHOUT_FLOWS.sinceLogic());
-    if (limitsTimeouts)
-      return new Readable(processes, objections, Feature.JOB_TIMEOUTS.sinceLogic());
+      return Feature.BOUNDARY_EVENTS_WITHOUT_FLOWS.sinceLogic();
+    if (limitsTimeouts) return Feature.JOB_TIMEOUTS.sinceLogic();
     boolean hasLater = outlines.stream().anyMatch(Extensions::hasLater);
-    return new Readable(processes, objections, wereFlowsUnlisted ? 3 : hasLater ? 2 : sinceLogic);
+    return wereFlowsUnlisted ? 3 : hasLater ? 2 : parsedSince;
   }
 
   private static Problems misplacedSecrets(List<ProcessOutline> outlines) {

@@ -123,15 +123,32 @@ final class EventReader {
         : new TriggeredStartEvent(node, Trigger.SIGNAL, known(signal.name(), event));
   }
 
-  /// The name as it is before there is any instance.
+  /// The name as it is before there is any instance. All versions of a file share one model, so it
+  /// can have only one name, whatever their rules are.
   private String known(Expression name, ModelElementInstance event) {
-    var evaluation = name.evaluate(new NoVariables());
-    if (evaluation instanceof Evaluation.Value value && value.type() == ValueType.STRING)
-      return Json.unquote(value.json());
-    problems.add(
-        event,
+    String earlier = constant(name, new NoVariables(false));
+    String standard = constant(name, new NoVariables(true));
+    if (earlier != null && earlier.equals(standard)) return earlier;
+    String missing =
         "Expected the name '%s' of what starts a process to be a string that needs no variables"
-            .formatted(name.text()));
-    return "";
+            .formatted(name.text());
+    if (earlier == null && standard == null) problems.add(event, missing);
+    else if (earlier == null || standard == null)
+      problems.addUnderRules(standard == null, event, missing);
+    else
+      problems.addUnderRules(
+          true,
+          event,
+          "The name '%s' of what starts a process is '%s', but was '%s' under earlier rules. Write the name that you mean without an expression"
+              .formatted(name.text(), standard, earlier));
+    return earlier != null ? earlier : standard != null ? standard : "";
+  }
+
+  /// `null` unless the expression gives a string.
+  private static String constant(Expression name, NoVariables constants) {
+    return name.evaluate(constants) instanceof Evaluation.Value value
+            && value.type() == ValueType.STRING
+        ? Json.unquote(value.json())
+        : null;
   }
 }

@@ -7,12 +7,14 @@ import io.skep.domain.expression.EvaluationContext;
 import java.util.function.Supplier;
 
 /// The empty variable scope in which expressions are evaluated when a model is deployed.
-record NoVariables(HeapLimits limits) implements EvaluationContext {
+///
+/// @param isStandard whether the rules have [Feature#STANDARD_EXPRESSIONS]
+record NoVariables(HeapLimits limits, boolean isStandard) implements EvaluationContext {
   /// Bound while a file is read with limits.
   static final ScopedValue<Supplier<HeapLimits>> LIMITS = ScopedValue.newInstance();
 
-  NoVariables() {
-    this(LIMITS.isBound() ? LIMITS.get().get() : HeapLimits.UNKNOWN);
+  NoVariables(boolean isStandard) {
+    this(LIMITS.isBound() ? LIMITS.get().get() : HeapLimits.UNKNOWN, isStandard);
   }
 
   @Override
@@ -23,6 +25,7 @@ record NoVariables(HeapLimits limits) implements EvaluationContext {
   /// A model is read again after each restart, and its constants must keep their values.
   @Override
   public boolean has(Feature feature) {
+    if (isStandard) return ModelRules.RELEASE_0_6.has(feature);
     return feature != Feature.TIMES_WITH_SECONDS
         && feature != Feature.EQUAL_INSTANTS
         && ModelRules.RELEASE_0_5.has(feature);

@@ -1,6 +1,9 @@
 package io.skep.adapter.bpmn.model;
 
 import io.skep.adapter.bpmn.model.xml.LongTexts;
+import io.skep.domain.expression.ProcessReader.RulesObjection;
+import java.util.ArrayList;
+import java.util.List;
 import io.skep.adapter.bpmn.model.xml.SourceLines;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -21,6 +24,10 @@ public final class Problems {
   private final Map<Place, Set<String>> byPlace = new LinkedHashMap<>();
   private boolean isBroken;
 
+  private record Rules(String bpmnProcessId, boolean isStandard) {}
+
+  private final Map<Rules, Problems> byRules = new LinkedHashMap<>();
+
   public void add(ModelElementInstance element, String text) {
     add(element.getDomElement(), text);
   }
@@ -35,6 +42,25 @@ public final class Problems {
 
   void addToProcess(ModelElementInstance process, String text) {
     addAt(new Place("Process", process.getDomElement()), text);
+  }
+
+  /// Adds a problem that a start event of a process has under some rules only. The file stays
+  /// readable.
+  ///
+  /// @param isStandard see [RulesObjection#isStandard]
+  void addUnderRules(boolean isStandard, ModelElementInstance event, String text) {
+    var rules = new Rules(event.getParentElement().getAttributeValue("id"), isStandard);
+    byRules.computeIfAbsent(rules, _ -> new Problems()).add(event, text);
+  }
+
+  /// What [#addUnderRules] has added.
+  List<RulesObjection> underRules(byte[] content) {
+    var objections = new ArrayList<RulesObjection>();
+    byRules.forEach(
+        (rules, problems) ->
+            objections.add(
+                new RulesObjection(rules.bpmnProcessId, rules.isStandard, problems.text(content))));
+    return List.copyOf(objections);
   }
 
   void addAll(Problems others) {

@@ -48,18 +48,25 @@ final class TimerReader {
       return timer;
     }
     if (timer.expression() instanceof StaticText) return timer;
-    var evaluation = timer.expression().evaluate(new NoVariables());
+    String earlier = problemAtStart(timer, new NoVariables(false));
+    String standard = problemAtStart(timer, new NoVariables(true));
+    if (earlier != null && standard != null) problems.add(event, standard);
+    else if (earlier != null) problems.addUnderRules(false, event, earlier);
+    else if (standard != null) problems.addUnderRules(true, event, standard);
+    return timer;
+  }
+
+  /// `null` if there is none.
+  private static String problemAtStart(TimerDefinition timer, NoVariables constants) {
+    var evaluation = timer.expression().evaluate(constants);
     var problem =
         evaluation instanceof Evaluation.Value value && value.json()[0] == '"'
             ? problemOf(Json.unquote(value.json()), timer.expression().text(), timer.kind())
             : "Expected a %s that needs no variables".formatted(word(timer.kind()));
-    if (problem != null) {
-      problems.add(
-          event,
-          "Invalid timer %s expression '%s' (%s)"
-              .formatted(word(timer.kind()), timer.expression().text(), problem));
-    }
-    return timer;
+    return problem == null
+        ? null
+        : "Invalid timer %s expression '%s' (%s)"
+            .formatted(word(timer.kind()), timer.expression().text(), problem);
   }
 
   private TimerDefinition read(

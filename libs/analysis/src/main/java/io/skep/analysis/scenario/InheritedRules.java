@@ -43,11 +43,12 @@ public record InheritedRules(String modelId, String checksum, ModelRules rules) 
   /// Gives the models of a file their inherited rules.
   public static Reading apply(List<InheritedRules> all, byte[] content, Reading reading) {
     if (all.isEmpty()) return reading;
-    if (reading instanceof Readable(var processes, var objections, int sinceLogic))
+    if (reading instanceof Readable(var processes, var objections, int sinceLogic, var underRules))
       return new Readable(
           processes.stream().map(each -> apply(all, content, each)).toList(),
           objections,
-          sinceLogic);
+          sinceLogic,
+          underRules);
     if (reading instanceof Decisions(DecisionModel model) && model.rules() == null) {
       ModelRules rules = find(all, model.id(), content);
       if (rules != null) return new Decisions(new DecisionsWithRules(model, rules));

@@ -86,13 +86,14 @@ public final class Mocks implements ProcessReader {
     Reading reading = reader.read(name, content);
     if (name.startsWith(FOLDER)) return reading;
     return switch (reading) {
-      case Readable(var models, var objections, int sinceLogic) ->
+      case Readable(var models, var objections, int sinceLogic, var underRules) ->
           new Readable(
               models.stream()
                   .filter(model -> !environment.processes().containsKey(model.bpmnProcessId()))
                   .toList(),
               objections,
-              sinceLogic);
+              sinceLogic,
+              underRules);
       case Decisions(DecisionModel model) -> new Decisions(new MockedDecisions(model));
       case Document _, Unreadable _ -> reading;
     };

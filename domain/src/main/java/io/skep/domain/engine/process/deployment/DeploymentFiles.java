@@ -1,5 +1,6 @@
 package io.skep.domain.engine.process.deployment;
 
+import io.skep.domain.expression.ProcessReader.RulesObjection;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.element.model.ProcessModel;
@@ -23,6 +24,7 @@ final class DeploymentFiles {
   private final List<NewProcess> processes = new ArrayList<>();
   private final List<NewResource> resources = new ArrayList<>();
   private final StringBuilder problems = new StringBuilder();
+  private final List<RulesObjection> underRules = new ArrayList<>();
   private boolean isLater;
   private boolean belongTogether;
 
@@ -44,6 +46,7 @@ final class DeploymentFiles {
       read.resources.forEach(resource -> read.checkDecisions(resource, rules, turn));
     if (turn.has(Feature.CHECKED_DEPLOYMENT_BINDINGS) && read.problems.isEmpty())
       read.processes.forEach(read::checkBindings);
+    for (NewProcess process : read.processes) read.checkConstants(process, rules, turn);
     return read;
   }
 
@@ -64,6 +67,14 @@ final class DeploymentFiles {
           process.file(),
           "Expected %s '%s' in this deployment, since element '%s' has the binding type 'deployment', but no file has it. Deploy them together, or choose another binding type."
               .formatted(bound.kind(), id.text(), bound.elementId()));
+    }
+  }
+
+  private void checkConstants(NewProcess process, RulesChoice rules, Turn turn) {
+    for (RulesObjection objection : underRules) {
+      if (!objection.bpmnProcessId().equals(process.model().bpmnProcessId())) continue;
+      boolean isStandard = turn.rulesOf(rules.of(process)).has(Feature.STANDARD_EXPRESSIONS);
+      if (isStandard == objection.isStandard()) refuse(process.file(), objection.text());
     }
   }
 
@@ -89,7 +100,8 @@ final class DeploymentFiles {
         if (turn.logicVersion() < sinceLogic) throw new IllegalArgumentException(text);
         refuse(file, text);
       }
-      case Readable(var models, var objections, int sinceLogic) -> {
+      case Readable(var models, var objections, int sinceLogic, var objectionsUnderRules) -> {
+        underRules.addAll(objectionsUnderRules);
         for (Objection objection : objections)
           if (turn.logicVersion() >= objection.sinceLogic()) refuse(file, objection.text());
         isLater |= turn.logicVersion() < sinceLogic;
