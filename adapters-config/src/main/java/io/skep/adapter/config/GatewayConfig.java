@@ -128,7 +128,8 @@ public record GatewayConfig(
         AuditKeys.settings(configuration),
         configuration.of(TracingKeys.ENABLED),
         configuration.of(GatewayKeys.IDEMPOTENCY_RETENTION),
-        RateLimitKeys.settings(configuration));
+        RateLimitKeys.settings(configuration),
+        configuration.of(GatewayKeys.REJECT_IF_RUNNING));
   }
 
   static GatewayApiSettings gatewayApi(

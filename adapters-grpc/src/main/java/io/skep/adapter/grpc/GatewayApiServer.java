@@ -23,6 +23,7 @@ import io.skep.port.in.CommandGateway;
 import io.skep.port.in.DeploymentWarnings;
 import io.skep.port.in.JobActivation;
 import io.skep.port.in.JobStreaming;
+import io.skep.port.in.ResourceDeletions;
 import io.skep.port.in.TopologyQuery;
 import io.skep.port.in.query.ResourceHistory;
 import io.skep.port.out.GatewayMetrics;
@@ -57,6 +58,7 @@ public final class GatewayApiServer {
   private final JobStreaming streaming;
   private final TopologyQuery topology;
   private final ResourceHistory history;
+  private final ResourceDeletions deletions;
   private final DeploymentWarnings warnings;
   private final GatewayMetrics metrics;
   private final Access access;
@@ -77,6 +79,7 @@ public final class GatewayApiServer {
       JobStreaming streaming,
       TopologyQuery topology,
       ResourceHistory history,
+      ResourceDeletions deletions,
       DeploymentWarnings warnings,
       GatewayMetrics metrics,
       Access access) {
@@ -88,6 +91,7 @@ public final class GatewayApiServer {
     this.streaming = streaming;
     this.topology = topology;
     this.history = history;
+    this.deletions = deletions;
     this.warnings = warnings;
     this.metrics = metrics;
     this.access = access;
@@ -114,6 +118,7 @@ public final class GatewayApiServer {
             streaming,
             topology,
             history,
+            deletions,
             warnings,
             settings,
             open::isRoomForAnswers);

@@ -56,7 +56,6 @@ import io.skep.domain.engine.Answer.InstanceCreated;
 import io.skep.domain.engine.Answer.ResourcesDeployed;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.admin.envelope.Envelopes;
-import io.skep.domain.engine.process.deployment.DeploymentCommand.DeleteResource;
 import io.skep.domain.engine.process.incident.IncidentCommand.ResolveIncident;
 import io.skep.domain.engine.process.instance.InstanceCommand.CancelProcessInstance;
 import io.skep.domain.engine.process.job.JobChanges;
@@ -66,6 +65,7 @@ import io.skep.port.in.CommandGateway;
 import io.skep.port.in.DeploymentWarnings;
 import io.skep.port.in.JobActivation;
 import io.skep.port.in.JobStreaming;
+import io.skep.port.in.ResourceDeletions;
 import io.skep.port.in.TopologyQuery;
 import io.skep.port.in.query.ResourceHistory;
 import java.util.Set;
@@ -91,6 +91,7 @@ final class GatewayService extends GatewayImplBase {
   private final JobStreaming streaming;
   private final TopologyQuery topology;
   private final ResourceHistory history;
+  private final ResourceDeletions deletions;
   private final DeploymentWarnings warnings;
   private final GatewayApiSettings settings;
   private final BooleanSupplier roomForAnswers;
@@ -104,6 +105,7 @@ final class GatewayService extends GatewayImplBase {
       JobStreaming streaming,
       TopologyQuery topology,
       ResourceHistory history,
+      ResourceDeletions deletions,
       DeploymentWarnings warnings,
       GatewayApiSettings settings,
       BooleanSupplier roomForAnswers) {
@@ -112,6 +114,7 @@ final class GatewayService extends GatewayImplBase {
     this.streaming = streaming;
     this.topology = topology;
     this.history = history;
+    this.deletions = deletions;
     this.warnings = warnings;
     this.settings = settings;
     this.roomForAnswers = roomForAnswers;
@@ -409,12 +412,11 @@ final class GatewayService extends GatewayImplBase {
   private void deleteResourceAndHistory(
       DeleteResourceRequest request, StreamObserver<DeleteResourceResponse> client) {
     var call = new HistoryDeletionCall(commands, history, request);
+    var plan = deletions.plan(request.getResourceKey(), null, Tenants.SCOPE.get());
     UnaryCall.run(
-        call,
+        plan.guard().apply(call),
         client,
-        () ->
-            Envelopes.referenced(
-                new DeleteResource(request.getResourceKey()), request.getOperationReference()),
+        () -> Envelopes.referenced(plan.command(), request.getOperationReference()),
         CONFIGURED_TIMEOUT,
         Done.class,
         _ -> call.response());

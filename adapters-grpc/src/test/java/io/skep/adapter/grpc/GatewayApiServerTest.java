@@ -26,6 +26,7 @@ import io.skep.domain.engine.Answer.Done;
 import io.skep.domain.engine.Rejection;
 import io.skep.port.in.Access;
 import io.skep.port.in.DeploymentWarnings;
+import io.skep.port.in.ResourceDeletions;
 import io.skep.port.out.Reply.Answered;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -248,6 +249,7 @@ class GatewayApiServerTest {
             gateway,
             gateway,
             gateway,
+            ResourceDeletions.UNCHECKED,
             DeploymentWarnings.NONE,
             gateway,
             Access.OPEN);

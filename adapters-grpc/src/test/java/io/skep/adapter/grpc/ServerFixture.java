@@ -16,6 +16,7 @@ import io.netty.channel.nio.NioIoHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.skep.port.in.Access;
 import io.skep.port.in.DeploymentWarnings;
+import io.skep.port.in.ResourceDeletions;
 import java.time.Duration;
 import org.junit.jupiter.api.function.Executable;
 
@@ -92,6 +93,7 @@ final class ServerFixture implements AutoCloseable {
         gateway,
         gateway,
         gateway,
+        ResourceDeletions.UNCHECKED,
         DeploymentWarnings.NONE,
         gateway,
         access);

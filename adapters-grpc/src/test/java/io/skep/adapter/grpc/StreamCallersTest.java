@@ -13,6 +13,7 @@ import io.skep.domain.access.caller.Caller;
 import io.skep.domain.access.caller.Role;
 import io.skep.port.in.Access;
 import io.skep.port.in.DeploymentWarnings;
+import io.skep.port.in.ResourceDeletions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -65,6 +66,7 @@ class StreamCallersTest {
             gateway,
             gateway,
             gateway,
+            ResourceDeletions.UNCHECKED,
             DeploymentWarnings.NONE,
             gateway,
             access);

@@ -478,7 +478,8 @@ paths:
       summary: Delete a deployed version of a process, decision requirements, form or other resource
       description: >-
         A deleted process version starts no more instances, and is `DRAINING` until its running instances have ended. With
-        `rejectIfRunning`, they prevent the deletion, unless they start between the check and the deletion.
+        `rejectIfRunning`, they prevent the deletion, unless they start between the check and the deletion. Its default depends on
+        `skep.gateway.deletion.rejectIfRunning`, and on whether the cluster was upgraded from release 0.4.
         `deleteHistory` deletes only the instances that the
         caller can delete.
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/DeleteResourceRequest'}}}}
@@ -4247,7 +4248,7 @@ components:
       properties:
         operationReference: {type: integer, format: int64, description: A number of your choice that is included in the resulting records}
         deleteHistory: {type: boolean, description: 'Also deletes the finished instances of the process, or the decision instances of the decisions'}
-        rejectIfRunning: {type: boolean, description: 'Skep extension. Rejects the deletion with 409 if the process version has running instances on any partition.'}
+        rejectIfRunning: {type: boolean, description: 'Skep extension. Rejects the deletion with 409 if the process version has running instances on any partition. With false, the version drains whatever the cluster''s default is.'}
     DeletedResource:
       type: object
       required: [resourceKey, batchOperation]

@@ -524,6 +524,10 @@ public enum Feature {
   /// A file that lacks a part which the model libraries need is rejected, instead of causing a
   /// fault.
   INCOMPLETE_FILES_REJECTED(18),
+
+  /// A cluster that comes from release 0.4 still refuses to delete a version with running
+  /// instances, unless the command asks for draining.
+  KEPT_DELETION_REFUSAL(18),
   ;
 
   /// What decides whether a feature applies.

@@ -2,14 +2,14 @@ package io.skep.gateway.deployment;
 
 import dagger.Binds;
 import dagger.Module;
-import io.skep.port.in.VersionUse;
+import io.skep.port.in.ResourceDeletions;
 import io.skep.port.in.rollout.ProcessRollouts;
 
-/// Binds the ports for rollouts, and for checking whether a process version is in use.
+/// Binds the ports for rollouts, and for deleting resources.
 @Module
 public interface DeploymentModule {
   @Binds
-  VersionUse versionUse(VersionUseUseCase useCase);
+  ResourceDeletions deletions(ResourceDeletionsUseCase useCase);
 
   @Binds
   ProcessRollouts rollouts(ProcessRolloutsUseCase useCase);

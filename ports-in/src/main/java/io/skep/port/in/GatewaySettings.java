@@ -2,6 +2,7 @@ package io.skep.port.in;
 
 import io.skep.port.in.rate.RateLimitSettings;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /// How a gateway serves its clients.
 ///
@@ -14,6 +15,7 @@ import java.time.Duration;
 /// @param takesTraces whether it passes the `traceparent` of calls on
 /// @param keyRetention how long idempotency keys are kept, more than zero
 /// @param rateLimits how many requests it accepts for each tenant
+/// @param rejectIfRunning for a deletion that does not say so itself: see [ResourceDeletions]
 public record GatewaySettings(
     Duration requestTimeout,
     LongPolling longPolling,
@@ -22,7 +24,8 @@ public record GatewaySettings(
     AuditSettings audit,
     boolean takesTraces,
     Duration keyRetention,
-    RateLimitSettings rateLimits) {
+    RateLimitSettings rateLimits,
+    @Nullable Boolean rejectIfRunning) {
 
   /// How requests for jobs wait when there are none.
   ///
@@ -64,7 +67,8 @@ public record GatewaySettings(
         AuditSettings.DEFAULT,
         false,
         Duration.ofHours(24),
-        RateLimitSettings.OFF);
+        RateLimitSettings.OFF,
+        null);
   }
 
   /// For the gateway in a broker with these partitions.
@@ -77,7 +81,8 @@ public record GatewaySettings(
         audit,
         takesTraces,
         keyRetention,
-        rateLimits);
+        rateLimits,
+        rejectIfRunning);
   }
 
   public static GatewaySettings defaults() {

@@ -86,6 +86,15 @@ public final class GatewayKeys {
           "How long an [idempotency key](idempotency.md) and its response are kept after the first"
               + " request. A change applies to new keys. Should be the same on all gateways");
 
+  public static final Key<Boolean> REJECT_IF_RUNNING =
+      Key.optional(
+          "skep.gateway.deletion.rejectIfRunning",
+          bool(),
+          "as in release 0.4 if the cluster was upgraded from it and never ran 0.5, otherwise `false`",
+          "Whether running instances prevent [deleting their process"
+              + " version](rest.md#deleting-a-version), unless the request says otherwise. `true`"
+              + " needs the history. Should be the same on all gateways");
+
   public final Key<String> host;
   public final Key<Integer> port;
   public final Key<Duration> minKeepAliveInterval;
@@ -187,6 +196,7 @@ public final class GatewayKeys {
         multiTenancy,
         MAX_CALLS,
         IDEMPOTENCY_RETENTION,
+        REJECT_IF_RUNNING,
         RateLimitKeys.PER_SECOND,
         RateLimitKeys.OVERRIDES,
         RateLimitKeys.BURST);

@@ -20,7 +20,7 @@ import io.skep.port.in.CommandGateway;
 import io.skep.port.in.DeploymentWarnings;
 import io.skep.port.in.DeploymentWarnings.Warning;
 import io.skep.port.in.ModelWarnings;
-import io.skep.port.in.VersionUse;
+import io.skep.port.in.ResourceDeletions;
 import io.skep.port.in.access.Operation;
 import io.skep.port.in.query.ResourceHistory;
 import jakarta.inject.Inject;
@@ -37,7 +37,7 @@ public final class DeploymentRoutes implements RouteTable.Source {
   private final ResourceHistory history;
   private final DeploymentWarnings warnings;
   private final ModelWarnings modelWarnings;
-  private final VersionUse use;
+  private final ResourceDeletions deletions;
 
   @Inject
   DeploymentRoutes(
@@ -45,10 +45,10 @@ public final class DeploymentRoutes implements RouteTable.Source {
       ResourceHistory history,
       DeploymentWarnings warnings,
       ModelWarnings modelWarnings,
-      VersionUse use) {
+      ResourceDeletions deletions) {
     this.warnings = warnings;
     this.modelWarnings = modelWarnings;
-    this.use = use;
+    this.deletions = deletions;
     this.commands = commands;
     this.history = history;
   }
@@ -59,7 +59,7 @@ public final class DeploymentRoutes implements RouteTable.Source {
         .requiring(Operation.DEPLOY)
         .post("/v2/deployments", (OneCommandHandler) this::handleDeployment)
         .requiring(Operation.DELETE_RESOURCE)
-        .post("/v2/resources/{resourceKey}/deletion", new ResourceDeletion(commands, history, use));
+        .post("/v2/resources/{resourceKey}/deletion", new ResourceDeletion(commands, history, deletions));
   }
 
   private void handleDeployment(Request request, Client client) {

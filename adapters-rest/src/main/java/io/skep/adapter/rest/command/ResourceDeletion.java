@@ -3,12 +3,11 @@ package io.skep.adapter.rest.command;
 import io.skep.adapter.rest.http.Handler;
 import io.skep.adapter.rest.http.Request;
 import io.skep.domain.engine.Answer.Done;
-import io.skep.domain.engine.process.deployment.DeploymentCommand.DeleteResource;
 import io.skep.http.Client;
 import io.skep.http.JsonWriter;
 import io.skep.http.Response;
 import io.skep.port.in.CommandGateway;
-import io.skep.port.in.VersionUse;
+import io.skep.port.in.ResourceDeletions;
 import io.skep.port.in.query.ReadingException;
 import io.skep.port.in.query.ResourceHistory;
 import io.skep.port.in.query.ResourceHistory.Deletion;
@@ -17,7 +16,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /// Deletes a resource, and then its history if the client asks for that.
-record ResourceDeletion(CommandGateway commands, ResourceHistory history, VersionUse use)
+record ResourceDeletion(CommandGateway commands, ResourceHistory history, ResourceDeletions deletions)
     implements Handler {
   @Override
   public void handle(Request request, Client client) {
@@ -25,25 +24,15 @@ record ResourceDeletion(CommandGateway commands, ResourceHistory history, Versio
     var begun = new AtomicReference<Deletion>();
     CommandGateway deleting =
         request.body().bool("deleteHistory", false) ? withHistory(key, request, begun) : commands;
+    Boolean rejects =
+        request.body().has("rejectIfRunning") ? request.body().bool("rejectIfRunning", false) : null;
+    ResourceDeletions.Plan plan = deletions.plan(key, rejects, request.tenants());
     CommandCall.of(
-            request.body().bool("rejectIfRunning", false)
-                ? ifUnused(key, request, deleting)
-                : deleting,
-            _ -> OperationReferences.of(request.body(), new DeleteResource(key)),
+            plan.guard().apply(deleting),
+            _ -> OperationReferences.of(request.body(), plan.command()),
             Done.class,
             _ -> deleted(key, begun.get()))
         .handle(request, client);
-  }
-
-  /// Sends the command only if no partition has running instances of the version.
-  private CommandGateway ifUnused(long key, Request request, CommandGateway deleting) {
-    return (command, timeoutMs, patienceMs, listener) ->
-        use.requireUnused(key, request.tenants())
-            .whenComplete(
-                (_, failure) -> {
-                  if (failure == null) deleting.send(command, timeoutMs, patienceMs, listener);
-                  else listener.onReply(ReadingException.replyOf(failure));
-                });
   }
 
   /// Holds the answer to the command back until the deletion of the history has begun.

@@ -12,6 +12,7 @@ import io.skep.port.in.Access;
 import io.skep.port.in.CommandGateway;
 import io.skep.port.in.DeploymentWarnings;
 import io.skep.port.in.JobActivation;
+import io.skep.port.in.ResourceDeletions;
 import io.skep.port.in.query.ResourceHistory;
 import io.skep.port.out.Reply;
 import io.skep.port.out.Reply.Answered;
@@ -61,7 +62,7 @@ final class FakeEngine implements CommandGateway, JobActivation {
                         new ResourceHistory.Deletion(key + 1, BatchType.DELETE_PROCESS_INSTANCE))),
             DeploymentWarnings.NONE,
             _ -> DeploymentWarnings.NONE,
-            (_, _) -> CompletableFuture.completedFuture(null))
+            ResourceDeletions.UNCHECKED)
         .addTo(table);
     new InstanceRoutes(this).addTo(table);
     new JobRoutes(this, this, settings, Access.OPEN).addTo(table);

@@ -56,7 +56,8 @@ final class DeploymentCodec {
         }
         yield message.limit();
       }
-      case DeleteResource(long resourceKey) ->
+      case DeleteResource delete when delete.drains() -> NamedCodec.encode(delete, to, at);
+      case DeleteResource(long resourceKey, _) ->
           new DeleteResourceEncoder()
               .wrapAndApplyHeader(to, at, new MessageHeaderEncoder())
               .resourceKey(resourceKey)

@@ -16,6 +16,7 @@ import io.skep.domain.engine.kernel.permission.OnlyProcesses;
 import io.skep.domain.engine.operation.batch.BatchWork;
 import io.skep.domain.engine.process.deployment.DeployedProcess;
 import io.skep.domain.engine.process.deployment.DeployedResource;
+import io.skep.domain.engine.process.deployment.DeploymentCommand.DeleteResource;
 import io.skep.domain.engine.process.deployment.DeploymentCommand.DeployResources;
 import io.skep.domain.engine.process.evaluation.EvaluationCommand.EvaluateExpression;
 import io.skep.domain.engine.process.incident.IncidentCommand.ResolveIncident;
@@ -180,6 +181,8 @@ public final class MadeUpMessages {
     if (kind == CancelProcessInstance.class) components = Arrays.copyOf(components, 1);
     // A staged one goes by name: PinnedMessagesTest has it.
     if (kind == DeployResources.class) components = Arrays.copyOf(components, 2);
+    // One that drains goes by name: PinnedMessagesTest has it.
+    if (kind == DeleteResource.class) components = Arrays.copyOf(components, 1);
     // A staged one goes by name: StagedAnswerTest has it.
     if (kind == ResourcesDeployed.class) components = Arrays.copyOf(components, 4);
     // With rules it is longer: PinnedMessagesTest has it.

@@ -15,6 +15,7 @@ import io.skep.domain.engine.Answer.JobsActivated;
 import io.skep.domain.engine.Answer.ResourcesDeployed;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.operation.batch.BatchCommand.CreateBatch;
+import io.skep.domain.engine.process.deployment.DeploymentCommand.DeleteResource;
 import io.skep.domain.engine.process.deployment.DeploymentCommand.DeployResources;
 import io.skep.domain.engine.process.deployment.DeployedProcess;
 import io.skep.domain.engine.process.deployment.DeployedResource;
@@ -365,6 +366,16 @@ class PinnedMessagesTest {
 
     assertPinned("CancelProcessInstance@reason", bytes);
     assertEquals(cancel, codec.decode(bytes));
+  }
+
+  @Test
+  void shouldWriteAndReadADrainingDeletionAsEver() {
+    var delete = new DeleteResource(1, true);
+
+    byte[] bytes = codec.encode(delete);
+
+    assertPinned("DeleteResource@drains", bytes);
+    assertEquals(delete, codec.decode(bytes));
   }
 
   @Test

@@ -2,8 +2,10 @@ package io.skep.domain.engine.process.deployment;
 
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.ModelRules;
 import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.process.deployment.DeploymentCommand.DeleteResource;
 import io.skep.domain.engine.process.deployment.DeploymentCommand.DistributeDeletion;
 import io.skep.domain.engine.process.deployment.DeploymentEvent.DecisionDeleted;
 import io.skep.domain.engine.process.deployment.DeploymentEvent.ProcessDeleted;
@@ -17,7 +19,8 @@ import java.util.function.BiConsumer;
 final class Deletions {
   private Deletions() {}
 
-  static void delete(long resourceKey, BiConsumer<Rollouts, Turn> publish, Turn turn) {
+  static void delete(DeleteResource command, BiConsumer<Rollouts, Turn> publish, Turn turn) {
+    long resourceKey = command.resourceKey();
     ProcessDefinition definition = turn.state().processes().get(resourceKey);
     DeployedResource resource = turn.state().resources().get(resourceKey);
     boolean isVisible =
@@ -30,7 +33,7 @@ final class Deletions {
       return;
     }
     int running = turn.state().elements().countInstances(resourceKey);
-    if (running > 0 && !turn.has(Feature.DRAINING_VERSIONS)) {
+    if (running > 0 && !drains(command, turn)) {
       turn.reject(
           Reason.INVALID_STATE,
           "Expected to delete the resource with key '%d', but %d of its instances are still running"
@@ -45,6 +48,11 @@ final class Deletions {
         key, new Answer.Done(key), List.of(new DistributeDeletion(resourceKey)), turn);
     // After the deletion, so that no partition releases the version in between.
     Deployments.updateRollouts(Withholding::afterDeletion, publish, turn);
+  }
+
+  private static boolean drains(DeleteResource command, Turn turn) {
+    if (!turn.has(Feature.KEPT_DELETION_REFUSAL)) return turn.has(Feature.DRAINING_VERSIONS);
+    return command.drains() || UpgradeOrigin.of(turn.state()).rules() != ModelRules.RELEASE_0_4;
   }
 
   /// Deletes a version on this partition. Its running instances continue.

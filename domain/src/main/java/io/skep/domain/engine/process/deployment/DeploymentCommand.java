@@ -103,7 +103,9 @@ public sealed interface DeploymentCommand extends Command {
   ///
   /// @param resourceKey the key of the process definition, the decision requirements, the form or
   ///   the file
-  record DeleteResource(long resourceKey) implements DeploymentCommand {
+  /// @param drains whether to delete a version with running instances also in a cluster that comes
+  ///   from release 0.4
+  record DeleteResource(long resourceKey, boolean drains) implements DeploymentCommand {
     private static final CommandKind KIND =
         CommandKind.toKey("RESOURCE_DELETION", "DELETE", DeleteResource::resourceKey)
             .permission(
@@ -114,10 +116,16 @@ public sealed interface DeploymentCommand extends Command {
             .sizeNotCounted()
             .endingWork()
             .byPeople();
+    private static final CommandKind DRAINING = KIND.needing(Feature.KEPT_DELETION_REFUSAL);
+
+    /// A deletion for which the cluster's [UpgradeOrigin] decides about running instances.
+    public DeleteResource(long resourceKey) {
+      this(resourceKey, false);
+    }
 
     @Override
     public CommandKind kind() {
-      return KIND;
+      return drains ? DRAINING : KIND;
     }
   }
 

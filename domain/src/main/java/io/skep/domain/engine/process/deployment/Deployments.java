@@ -23,7 +23,7 @@ public final class Deployments {
       case DeployResources deploy -> deploy(deploy, publish, turn);
       case DistributeDeployment deployment -> take(deployment, turn);
       case DistributeResources(_, var resources) -> take(resources, turn);
-      case DeleteResource(long key) -> Deletions.delete(key, publish, turn);
+      case DeleteResource delete -> Deletions.delete(delete, publish, turn);
       case DistributeDeletion(long key) -> Deletions.take(key, turn);
       case NoteDelivery(int partitionId, long upToNumber) ->
           Distributions.noteDelivery(partitionId, upToNumber, turn);

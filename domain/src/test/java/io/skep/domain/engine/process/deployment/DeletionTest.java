@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.engine.Answer;
+import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.EngineFixture;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.ModelBuilder;
@@ -16,6 +17,8 @@ import io.skep.domain.engine.Partitions;
 import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.process.deployment.DeploymentCommand.DeleteResource;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DeletionTest {
   private final EngineFixture partition = new EngineFixture();
@@ -91,6 +94,31 @@ class DeletionTest {
     partition.work("a");
     assertFalse(partition.isRunning(instance));
     assertEquals(0, partition.state().processes().retiredCount());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"16, false, true", "16, true, false", "17, false, false", "18, false, false"})
+  void shouldKeepTheRefusalOfRelease04FromTheFirstCommandAfterAnUpgrade(
+      int formerLogic, boolean drains, boolean isRefused) {
+    // given
+    partition.follow(formerLogic);
+    long key = partition.deploy(task("a")).key();
+    partition.create("order");
+    partition.restart();
+    partition.follow(Engine.LOGIC_VERSION);
+
+    // when
+    Answer answer = partition.process(new DeleteResource(key, drains)).answer();
+
+    // then
+    if (isRefused) {
+      assertRejected(Reason.INVALID_STATE, answer);
+      partition.restart();
+      assertRejected(Reason.INVALID_STATE, delete(key));
+      partition.work("a");
+      answer = delete(key);
+    }
+    assertInstanceOf(Answer.Done.class, answer);
   }
 
   @Test
