@@ -25,17 +25,17 @@ public record ChangeFilter(Condition condition, ExpectedCount expected) {
   /// @throws Problem if it has neither a valid filter nor `all`, or has an unknown property
   public static ChangeFilter of(Entity entity, @Nullable JsonNode body, String... others) {
     if (body == null) throw noFilter();
-    return read(entity, body, EmptyParts.of(entity, body.path("filter")), others);
+    return read(entity, body, false, others);
   }
 
   /// The same for an erasure, which accepts no empty part at all.
   public static ChangeFilter ofErasure(@Nullable JsonNode body) {
     if (body == null) throw noFilter();
-    return read(Entity.PROCESS_INSTANCE, body, EmptyParts.OF_ERASURE);
+    return read(Entity.PROCESS_INSTANCE, body, true);
   }
 
   private static ChangeFilter read(
-      Entity entity, JsonNode body, EmptyParts emptyParts, String... others) {
+      Entity entity, JsonNode body, boolean isErasure, String... others) {
     JsonNode filter = body.path("filter");
     boolean isAll = body.has("all") && ValueReader.flag(body.get("all"), "all");
     if (!filter.isObject() && !(isAll && filter.isMissingNode())) throw noFilter();
@@ -43,12 +43,14 @@ public record ChangeFilter(Condition condition, ExpectedCount expected) {
     known.addAll(List.of(others));
     SearchReader.checkNames(body, known, "");
     Condition condition = new FilterReader(entity).read(filter, "filter");
-    emptyParts.check(filter);
+    long most = Long.MAX_VALUE;
+    if (isErasure) EmptyParts.OF_ERASURE.check(filter);
+    else most = EmptyParts.checkChange(entity, filter, isAll);
     if (body.has("all") && isAll != filter.valueStream().allMatch(ComparisonReader::isNothing))
       throw Problem.invalid(
           "Expected either a filter with conditions or 'all': true, but got "
               + (isAll ? "both" : "neither"));
-    return new ChangeFilter(condition, expectedCount(body));
+    return new ChangeFilter(condition, new ExpectedCount(expectedCount(body).count(), most));
   }
 
   private static Problem noFilter() {

@@ -17,6 +17,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// What protects a change by a filter: its dry run, its expected count, and its refusals.
 class ChangeByFilterTest {
   private static final String CANCEL = "process-instances/cancellation";
+  private static final String UNSET =
+      "'tags':[],'variables':null,'state':null,'startDate':null,'endDate':null,'tenantId':null,"
+          + "'hasIncident':null,'elementId':null,'processDefinitionKey':null";
 
   private final SearchFixture api = new SearchFixture();
 
@@ -31,6 +34,8 @@ class ChangeByFilterTest {
               "ACTIVE",
               "processDefinitionId",
               id,
+              "businessId",
+              "B-1",
               "hasIncident",
               true)
           .with(Entity.VARIABLE, key + 1, owner, key, "name", "email", "value", '"' + id + "@a\"")
@@ -123,7 +128,7 @@ class ChangeByFilterTest {
     assertRefused(400, "", post(CANCEL, body));
   }
 
-  /// All but the last are requests of `camunda-client-java` 8.9.
+  /// These are requests of `camunda-client-java` 8.9.
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -133,13 +138,71 @@ class ChangeByFilterTest {
           process-instances/cancellation | 2 | {'variables':[],'tags':[],'$or':[]}
           process-instances/cancellation | 1 | {'state':{'$eq':'ACTIVE','$in':[]},'variables':[],'processInstanceKey':{'$in':[],'$notIn':['1']},'tags':[],'$or':[{'variables':[],'tags':[],'processDefinitionId':{'$eq':'ship','$in':[],'$notIn':[]}}]}
           decision-instances/deletion    | 2 | {'decisionDefinitionKey':{'$neq':'5','$in':[],'$notIn':[]}}
-          process-instances/cancellation | 1 | {'processDefinitionId':{'$eq':'ship','$like':null},'businessId':null,'tags':null,'variables':null,'$or':null,'state':null,'startDate':null,'endDate':null,'tenantId':null}
           """)
   void shouldAcceptWhatClientsSendForUnsetProperties(String path, int count, String filter) {
     String answer = post(path, "{'filter':" + filter + "}");
 
     assertTrue(answer.startsWith("200 "), answer);
     assertEquals(count, api.batches.getLast().items().size());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "'tenantId':null",
+        "'tags':[]",
+        "'variables':[]",
+        "'state':{'$eq':'ACTIVE','$neq':null,'$in':[]}",
+        UNSET
+      })
+  void shouldIgnoreUnsetPropertiesBesideAKey(String unset) {
+    for (String filter :
+        List.of(
+            "{'processInstanceKey':'KEY',UNSET}",
+            "{'processInstanceKey':{'$in':['KEY'],'$eq':null},UNSET}",
+            "{'$or':[{'processInstanceKey':{'$eq':'KEY'},UNSET}],UNSET}",
+            "{'$or':[{'processInstanceKey':'KEY',UNSET},{'processDefinitionId':'none'}]}")) {
+      String body = filter.replace("UNSET", unset).replace("KEY", String.valueOf(K + 10));
+
+      String answer = post(CANCEL, "{'filter':" + body + "}");
+
+      assertTrue(answer.startsWith("200 "), answer);
+      assertEquals(1, api.batches.getLast().items().size());
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "'processDefinitionId':'order','businessId':null",
+        "'processDefinitionId':'order','processInstanceKey':null",
+        "'processInstanceKey':{'$neq':'1'},'businessId':null",
+        "'processInstanceKey':{'$gt':'1','$in':[]}",
+        "'$or':[{'processInstanceKey':'1'},{'processDefinitionId':'order'}]",
+        "'businessId':null"
+      })
+  void shouldRefuseANullAmongManyUnsetProperties(String properties) {
+    String body = "{'filter':{%s,%s}}".formatted(properties, UNSET);
+
+    assertRefused(400, "to have a value", post(CANCEL, body));
+    assertRefused(400, "to have a value", post(CANCEL + "/dry-run", body));
+  }
+
+  @Test
+  void shouldIgnoreUnsetPropertiesBesideABusinessIdThatSelectsOneInstance() {
+    String body = "{'filter':{'businessId':'B-1','processDefinitionId':%s," + UNSET + "}}";
+
+    assertRefused(400, "but it selects 2", post(CANCEL, body.formatted("null")));
+    assertRefused(400, "but it selects 2", post(CANCEL + "/dry-run", body.formatted("null")));
+
+    assertTrue(post(CANCEL, body.formatted("'order'")).startsWith("200 "));
+    assertEquals(1, api.batches.getLast().items().size());
+  }
+
+  @Test
+  void shouldIgnoreUnsetPropertiesIfAllAreMeant() {
+    assertTrue(post(CANCEL, "{'all':true,'filter':{" + UNSET + "}}").startsWith("200 "));
+    assertEquals(2, api.batches.getLast().items().size());
   }
 
   @ParameterizedTest

@@ -10,29 +10,36 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.adapter.rest.search.ChangeFilter;
 import io.skep.adapter.rest.search.SearchFixture;
+import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.operation.batch.BatchItem;
 import io.skep.domain.engine.operation.batch.BatchType;
+import io.skep.domain.search.QueryRejectedException;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.field.Condition;
 import io.skep.http.Problem;
 import io.skep.port.in.TenantScope;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Replacing a part of a filter by null or an empty value never makes a change select an item that
-/// the whole filter does not select.
+/// the whole filter does not select, except one that the filter still names.
 class EmptyFilterPropertyTest {
   private static final long SEED =
       Long.getLong("seed", Long.getLong("firstSeed", System.nanoTime()));
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final List<String> EMPTY = List.of("null", "[]", "{}", "\"\"");
+  private static final List<String> UNSET =
+      List.of(
+          "state", "startDate", "endDate", "tenantId", "hasIncident", "duration", "traceId", "importId");
   private static final int INSTANCES = 16;
   private static final int FILTERS = 12;
 
@@ -99,17 +106,44 @@ class EmptyFilterPropertyTest {
       for (JsonPointer part : parts(body.get("filter"), JsonPointer.compile("/filter"))) {
         for (String empty : EMPTY) {
           ObjectNode broken = with(body, part, parse(empty));
+          if (route.startsWith("process-instances") && random.nextBoolean())
+            UNSET.forEach(((ObjectNode) broken.get("filter"))::putNull);
           String repeat = "%s as %s, repeat with -Dseed=%d".formatted(body, broken, SEED);
           try {
-            // when, then
-            assertTrue(meant.containsAll(selected(route, broken)), repeat);
+            // when
+            var added = new HashSet<>(selected(route, broken));
+            added.removeAll(meant);
+
+            // then
+            assertTrue(added.isEmpty() || areNamed(added, route, broken), repeat);
           } catch (Problem refused) {
             assertEquals(400, refused.status(), repeat);
+            assertEquals(List.of(), api.batches, repeat);
+          } catch (QueryRejectedException refused) {
+            assertEquals(Rejection.Reason.INVALID_ARGUMENT, refused.reason(), repeat);
             assertEquals(List.of(), api.batches, repeat);
           }
         }
       }
     }
+  }
+
+  /// Whether a filter has the keys of these items, or a business ID for each.
+  private boolean areNamed(Set<BatchItem> items, String route, ObjectNode body) {
+    if (route.endsWith("erasure")) return false;
+    JsonNode filter = body.get("filter");
+    var keys = new HashSet<String>();
+    for (String name : List.of("processInstanceKey", "decisionEvaluationKey"))
+      filter.findValues(name).forEach(said -> keys.addAll(listed(said)));
+    return items.stream().allMatch(item -> keys.contains(String.valueOf(item.processInstanceKey())))
+        || selected(route, body).size() <= listed(filter.path("businessId")).size();
+  }
+
+  private static List<String> listed(JsonNode said) {
+    return Stream.concat(Stream.of(said, said.path("$eq")), said.path("$in").valueStream())
+        .filter(JsonNode::isTextual)
+        .map(JsonNode::asText)
+        .toList();
   }
 
   private Set<BatchItem> selected(String route, JsonNode body) {
