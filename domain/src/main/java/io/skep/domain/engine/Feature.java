@@ -528,6 +528,10 @@ public enum Feature {
   /// A cluster that comes from release 0.4 still refuses to delete a version with running
   /// instances, unless the command asks for draining.
   KEPT_DELETION_REFUSAL(18),
+
+  /// A date or cycle around a job or user task that a catch-up has withheld leaves time for that
+  /// work, and keeps its place in the order of events.
+  DATES_OF_WITHHELD_WORK(18, Scope.VERSION),
   ;
 
   /// What decides whether a feature applies.

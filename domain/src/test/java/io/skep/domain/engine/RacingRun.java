@@ -30,6 +30,9 @@ final class RacingRun {
   private static final int STEPS = 25;
   private static final Duration LONG_ENOUGH = Duration.ofDays(7);
 
+  /// How long a date waits at most for work that a slow delivery has withheld.
+  private static final int GRACE_MINUTES = 5;
+
   private final SplittableRandom inputs;
   private final SplittableRandom delays;
   private final RacingModel drawn;
@@ -105,9 +108,11 @@ final class RacingRun {
   /// Workers or the clock compete with the delivery. Together they would compete with each other,
   /// and a duration counts from when its element starts.
   private void catchUp() {
-    if (drawn.timers == RacingModel.Timers.DATES && inputs.nextBoolean())
+    if (drawn.timers == RacingModel.Timers.DATES && inputs.nextBoolean()) {
       deliver(List.of(), 1 + inputs.nextInt(15), true);
-    else deliver(someJobTypes(), 0, true);
+      moveClocks(GRACE_MINUTES);
+      deliver(List.of(), 0, true);
+    } else deliver(someJobTypes(), 0, true);
   }
 
   private void publish() {

@@ -109,6 +109,11 @@ public final class DueIndex {
     return untilMs == null ? atMs : untilMs;
   }
 
+  /// Whether anything is postponed, which is rare.
+  public boolean hasPostponed() {
+    return !postponed.isEmpty();
+  }
+
   public void apply(DueEvent event) {
     switch (event) {
       case DuePostponed(_, Due due, long untilMs) -> {

@@ -100,23 +100,41 @@ public final class CatchUpStarts {
     turn.then(new ContinueCatchUp(root.key()));
   }
 
-  /// A message has arrived that ends its element's wait. Older messages for the non-interrupting
-  /// events that it may close can still be queued on other partitions, and must come first.
+  /// A timer is due. [WithheldDates] that compete with it must come first.
+  public static void onTimer(Timer timer, Turn turn) {
+    ElementInstance root = turn.state().elements().get(timer.place().processInstanceKey());
+    if (root.catchUp() != null || root.isTerminating()) return;
+    long dueAtMs = timer.start().dueAtMs();
+    if (!WithheldDates.precede(timer.elementInstanceKey(), timer.key(), dueAtMs, turn)) return;
+    start(root, turn.lastKey(), turn);
+    turn.then(new ContinueCatchUp(root.key()));
+  }
+
+  /// A message has arrived. [WithheldDates] that compete with it must come first. If it ends its
+  /// element's wait, so must older messages for the non-interrupting events that it may close,
+  /// which can still be queued on other partitions.
   static void onMessage(long subscriptionKey, Turn turn) {
     ProcessSubscription subscription = turn.state().processSubscriptions().get(subscriptionKey);
-    if (!subscription.start().interrupting() || !turn.has(Feature.CATCH_UP)) return;
+    if (!turn.has(Feature.CATCH_UP)) return;
     var elements = turn.state().elements();
     ElementInstance holder = elements.get(subscription.elementInstanceKey());
     ElementInstance root = elements.get(holder.processInstanceKey());
     if (root.catchUp() != null || root.isSuspended() || root.isTerminating()) return;
-    for (long key = holder.scopeKey(); key != 0; key = elements.get(key).scopeKey())
-      queryQueues(elements.get(key), root.key(), turn);
-    if (!holder.hasChildren()) queryQueues(holder, root.key(), turn);
-    else
-      for (ElementInstance inner : Children.withDescendants(holder, turn))
-        queryQueues(inner, root.key(), turn);
+    if (WithheldDates.precede(holder.key(), subscriptionKey, turn.nowMs(), turn))
+      start(root, turn.lastKey(), turn);
+    if (subscription.start().interrupting()) queryQueuesAround(holder, root.key(), turn);
     if (elements.get(root.key()).catchUp() != null)
       CatchUps.query(root.key(), subscriptionKey, turn);
+  }
+
+  private static void queryQueuesAround(ElementInstance holder, long rootKey, Turn turn) {
+    var elements = turn.state().elements();
+    for (long key = holder.scopeKey(); key != 0; key = elements.get(key).scopeKey())
+      queryQueues(elements.get(key), rootKey, turn);
+    if (!holder.hasChildren()) queryQueues(holder, rootKey, turn);
+    else
+      for (ElementInstance inner : Children.withDescendants(holder, turn))
+        queryQueues(inner, rootKey, turn);
   }
 
   /// Queries the subscriptions of an element that can have a queue. The first starts the catch-up.

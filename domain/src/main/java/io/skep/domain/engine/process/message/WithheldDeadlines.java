@@ -14,7 +14,8 @@ import io.skep.domain.engine.process.timer.Timers;
 import org.jspecify.annotations.NullMarked;
 
 /// Keeps a [catch-up][CatchUps] from using up the time that a model allows for work. A duration
-/// that started together with withheld work counts from when that work is released.
+/// that started together with withheld work counts from when that work is released. For
+/// other timers, see [WithheldDates].
 @NullMarked
 final class WithheldDeadlines {
   /// A shorter wait is an ordinary round trip. It is not worth the records of a new timer.
@@ -35,11 +36,11 @@ final class WithheldDeadlines {
         && hasWorkAfter(Math.max(timer.key(), catchUp.heldAfterKey()), holder, turn);
   }
 
-  private static long withheldAtMs(ElementInstance holder, CatchUp catchUp) {
+  static long withheldAtMs(ElementInstance holder, CatchUp catchUp) {
     return Math.max(holder.startedAtMs(), catchUp.startedAtMs());
   }
 
-  private static boolean hasWorkAfter(long key, ElementInstance holder, Turn turn) {
+  static boolean hasWorkAfter(long key, ElementInstance holder, Turn turn) {
     for (ElementInstance element : Children.withDescendants(holder, turn)) {
       if (element.calledKey() > key) return true;
       for (int i = 0; i < element.partCount(); i++) {
@@ -59,8 +60,9 @@ final class WithheldDeadlines {
       for (long key : element.parts(PartKind.TIMER)) {
         Timer timer = turn.state().timers().get(key);
         if (turn.nowMs() - sinceMs <= NEGLIGIBLE_MS && !Timers.isOverdue(timer, turn)) continue;
-        if (!isDeadline(timer, catchUp, turn)) continue;
-        TimerControls.move(timer, turn.after(timer.start().dueAtMs() - sinceMs), turn);
+        if (isDeadline(timer, catchUp, turn))
+          TimerControls.move(timer, turn.after(timer.start().dueAtMs() - sinceMs), turn);
+        else WithheldDates.release(timer, catchUp, turn);
       }
     }
   }

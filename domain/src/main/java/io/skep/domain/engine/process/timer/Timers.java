@@ -10,6 +10,7 @@ import io.skep.domain.engine.process.element.event.Subscriptions;
 import io.skep.domain.engine.process.element.event.definition.TimerDefinition;
 import io.skep.domain.engine.process.element.lifecycle.Extraction;
 import io.skep.domain.engine.process.incident.Incidents;
+import io.skep.domain.engine.process.message.CatchUpStarts;
 import io.skep.domain.engine.process.timer.TimerCommand.*;
 import io.skep.domain.engine.process.timer.TimerEvent.*;
 import io.skep.domain.expression.Evaluation;
@@ -119,12 +120,18 @@ public final class Timers {
   private static void triggerOrPark(long key, Turn turn) {
     Timer timer = turn.state().timers().get(key);
     if (timer == null) return;
-    if (turn.state().elements().get(timer.place().processInstanceKey()).catchUp() == null) {
+    CatchUpStarts.onTimer(timer, turn);
+    if (turn.state().elements().get(timer.place().processInstanceKey()).catchUp() == null)
       trigger(key, turn);
-      return;
-    }
-    var due = new DueIndex.Due(scheduledAtMs(timer, turn), DueIndex.Kind.TIMER, key);
-    turn.append(new DueEvent.DuePostponed(-1, due, Long.MAX_VALUE));
+    else park(timer, Long.MAX_VALUE, turn);
+  }
+
+  /// Keeps a timer from firing by itself before a time, without changing its date.
+  ///
+  /// @param untilMs epoch milliseconds; [Long#MAX_VALUE] if a catch-up will trigger it
+  public static void park(Timer timer, long untilMs, Turn turn) {
+    var due = new DueIndex.Due(scheduledAtMs(timer, turn), DueIndex.Kind.TIMER, timer.key());
+    turn.append(new DueEvent.DuePostponed(-1, due, untilMs));
   }
 
   /// Whether a timer is due, or was parked before the clock was set back.
@@ -133,7 +140,8 @@ public final class Timers {
     return dueAtMs <= turn.nowMs() || scheduledAtMs(timer, turn) != dueAtMs;
   }
 
-  private static long scheduledAtMs(Timer timer, Turn turn) {
+  /// When a timer fires by itself, in epoch milliseconds: at its date, unless it is parked.
+  public static long scheduledAtMs(Timer timer, Turn turn) {
     return turn.state().due().seenToAtMs(timer.start().dueAtMs(), DueIndex.Kind.TIMER, timer.key());
   }
 

@@ -1,10 +1,12 @@
 package io.skep.domain.engine.process.message;
 
 import static io.skep.domain.engine.Events.after;
+import static io.skep.domain.engine.Events.every;
 import static io.skep.domain.engine.Events.message;
 import static io.skep.domain.engine.Events.on;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.EngineFixture;
 import io.skep.domain.engine.ModelBuilder;
 import io.skep.domain.engine.Partitions;
@@ -58,15 +60,18 @@ class WithheldDeadlinesTest {
   }
 
   private static ModelBuilder model(String shape) {
+    return model(shape, after("PT1M"));
+  }
+
+  private static ModelBuilder model(String shape, TimerDefinition timer) {
     ModelBuilder start = ModelBuilder.process("order").start("start");
-    TimerDefinition minute = after("PT1M");
     return switch (shape) {
-      case "task" -> events(start.task("ship"), "ship", minute);
+      case "task" -> events(start.task("ship"), "ship", timer);
       case "listener" ->
-          events(start.task("ship").heardBy(JobKind.START_LISTENER, "audit"), "ship", minute);
-      case "call" -> events(start.call("call", "child"), "call", minute);
+          events(start.task("ship").heardBy(JobKind.START_LISTENER, "audit"), "ship", timer);
+      case "call" -> events(start.call("call", "child"), "call", timer);
       case "subProcess" ->
-          events(start.subProcess("sub").start("in").task("ship").endSubProcess(), "sub", minute);
+          events(start.subProcess("sub").start("in").task("ship").endSubProcess(), "sub", timer);
       default ->
           start
               .subProcess("sub")
@@ -74,7 +79,7 @@ class WithheldDeadlinesTest {
               .task("ship")
               .interruptedBy("withdrawn", message("withdrawn", "id"))
               .endSubProcess()
-              .interruptedBy("overdue", minute)
+              .interruptedBy("overdue", timer)
               .task("escalate");
     };
   }
@@ -99,15 +104,105 @@ class WithheldDeadlinesTest {
     assertEquals(List.of("escalate"), activeTasks());
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "task,       date,  60,  600,  60",
+    "task,       cycle, 60,  600,  60",
+    "subProcess, date,  60,  600,  60",
+    "around,     cycle, 60,  600,  60",
+    "call,       date,  60,  600,  60",
+    "task,       date,  60,  50,   60",
+    "task,       date,  900, 3600, 300",
+    "task,       date,  900, 100,  800"
+  })
+  void shouldLeaveTimeForTheJobBeforeADate(
+      String shape, String kind, int dueSeconds, int outageSeconds, int leftSeconds) {
+    // given
+    partitions.deploy(ModelBuilder.process("child").start("begin").task("ship"));
+    create(model(shape, kind.equals("date") ? date(dueSeconds) : every("R1/PT" + dueSeconds + "S")));
+    pass(outageSeconds);
+
+    // when
+    partitions.settle();
+    here.restart();
+
+    // then
+    pass(leftSeconds - 1);
+    assertEquals(1, here.activate("ship", 1).size());
+    pass(1);
+    assertEquals(List.of("escalate"), activeTasks());
+  }
+
   @Test
-  void shouldKeepADate() {
-    TimerDefinition date = on(Instant.ofEpochMilli(EngineFixture.START_MS + 60_000).toString());
-    create(events(ModelBuilder.process("order").start("start").task("ship"), "ship", date));
+  void shouldLetTheJobWinInTheGracePeriod() {
+    create(model("task", date(60)));
+    pass(600);
+    partitions.settle();
+
+    here.work("ship");
+
+    pass(600);
+    assertEquals(List.of(), activeTasks());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"30, false, refund", "90, false, escalate", "90, true, escalate"})
+  void shouldOrderAMessageByTheDate(int atSeconds, boolean isAfterRelease, String expected) {
+    // given
+    create(model("task", date(60)));
+    pass(atSeconds);
+    if (isAfterRelease) partitions.settle();
+
+    // when
+    withdraw();
+    if (!isAfterRelease) pass(600);
+    partitions.settle();
+
+    // then
+    assertEquals(List.of(expected), activeTasks());
+  }
+
+  @Test
+  void shouldFireADateBeforeALaterTimerOfTheSameTask() {
+    create(model("task", date(200)).at("ship").interruptedBy("idle", after("PT100S")).end("gone"));
+    pass(600);
+    partitions.settle();
+    assertEquals(List.of("ship"), activeTasks());
+
+    pass(100);
+
+    assertEquals(List.of("escalate"), activeTasks());
+  }
+
+  @Test
+  void shouldKeepTheTimesOfACycle() {
+    create(model("task", date(86_400)).at("ship").accompaniedBy("nag", every("R/PT1M")).task("remind"));
+    pass(610);
+    partitions.settle();
+    assertEquals(0, here.elements("remind").size());
+
+    pass(60);
+    assertEquals(1, here.elements("remind").size());
+    pass(49);
+    assertEquals(1, here.elements("remind").size());
+    pass(1);
+    assertEquals(2, here.elements("remind").size());
+  }
+
+  @Test
+  void shouldFireADateAtOnceUnderTheRulesOfRelease05() {
+    for (int id = 1; id <= 2; id++) partitions.get(id).follow(17);
+    create(model("task", date(60)));
+    for (int id = 1; id <= 2; id++) partitions.get(id).follow(Engine.LOGIC_VERSION);
     pass(600);
 
     partitions.settle();
 
     assertEquals(List.of("escalate"), activeTasks());
+  }
+
+  private static TimerDefinition date(int seconds) {
+    return on(Instant.ofEpochMilli(EngineFixture.START_MS + seconds * 1_000L).toString());
   }
 
   @Test
@@ -137,13 +232,17 @@ class WithheldDeadlinesTest {
   void shouldTakeAMessageThatWasPublishedDuringTheOutage() {
     create(model("task"));
     pass(600);
-    partitions
-        .get(2)
-        .publish("withdrawn", partitions.correlationKeyOf(2), "{}", Duration.ofDays(1));
+    withdraw();
 
     partitions.settle();
 
     assertEquals(List.of("refund"), activeTasks());
+  }
+
+  private void withdraw() {
+    partitions
+        .get(2)
+        .publish("withdrawn", partitions.correlationKeyOf(2), "{}", Duration.ofDays(1));
   }
 
   private long timerKey() {
