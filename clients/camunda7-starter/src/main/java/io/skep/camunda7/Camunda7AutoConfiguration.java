@@ -100,6 +100,7 @@ public class Camunda7AutoConfiguration {
         api,
         packages,
         properties.variableTypes(),
+        properties.refuseTransientVariables(),
         reference ->
             client.download(
                 "/v2/documents/"

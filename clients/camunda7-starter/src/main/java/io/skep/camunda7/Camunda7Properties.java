@@ -17,6 +17,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /// @param processes IDs of processes to serve besides those in the application's models
 /// @param trustedPackages packages, besides the application's, whose classes variables may have
 /// @param variableTypes Java types by variable name, for variables that do not state their type
+/// @param refuseTransientVariables whether setting one throws; otherwise it is stored like others
 /// @param correlationKey FEEL for the correlation key of all messages
 /// @param messageKeys the same by message name
 @ConfigurationProperties("skep.camunda7")
@@ -28,6 +29,7 @@ public record Camunda7Properties(
     @DefaultValue List<String> processes,
     @DefaultValue List<String> trustedPackages,
     @DefaultValue Map<String, String> variableTypes,
+    boolean refuseTransientVariables,
     @Nullable String correlationKey,
     @DefaultValue Map<String, String> messageKeys) {
 

@@ -24,10 +24,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.util.StringUtils;
 
 /// Converts between the variables of Camunda 7's API and Skep's JSON variables. Thread-safe.
@@ -42,6 +45,7 @@ public final class VariableConverter {
   /// empty type variable.
   public static final Object REMOVED = new Object();
 
+  private static final Logger LOG = LoggerFactory.getLogger(VariableConverter.class);
   private static final String TYPE_SUFFIX = "__type";
   private static final String VARIABLES = "engine.variable.Variables";
   private static final String SPIN_VALUES = "spin.plugin.variable.SpinValues";
@@ -70,18 +74,32 @@ public final class VariableConverter {
   private final JavaValues values;
   private final Map<String, String> declaredTypes;
   private final Function<JsonNode, byte[]> documents;
+  private final boolean refusesTransient;
+  private final AtomicBoolean hasWarnedOfTransient = new AtomicBoolean();
 
-  /// Creates a converter.
-  ///
-  /// @param trustedPackages the packages whose classes a variable may name
-  /// @param declaredTypes by variable name, the type of a variable that has no type variable
-  /// @param documents downloads the content of a document reference
+  /// Creates a converter that stores transient variables like others.
   public VariableConverter(
       EngineApi api,
       Collection<String> trustedPackages,
       Map<String, String> declaredTypes,
       Function<JsonNode, byte[]> documents) {
+    this(api, trustedPackages, declaredTypes, false, documents);
+  }
+
+  /// Creates a converter.
+  ///
+  /// @param trustedPackages the packages whose classes a variable may name
+  /// @param declaredTypes by variable name, the type of a variable that has no type variable
+  /// @param refusesTransient whether a transient variable throws, instead of being stored
+  /// @param documents downloads the content of a document reference
+  public VariableConverter(
+      EngineApi api,
+      Collection<String> trustedPackages,
+      Map<String, String> declaredTypes,
+      boolean refusesTransient,
+      Function<JsonNode, byte[]> documents) {
     this.api = api;
+    this.refusesTransient = refusesTransient;
     this.values = new JavaValues(trustedPackages, api.loader());
     this.declaredTypes = Map.copyOf(declaredTypes);
     this.documents = documents;
@@ -147,7 +165,7 @@ public final class VariableConverter {
 
   /// Adds a plain or typed value to `variables`, with its type variable if it needs one.
   ///
-  /// @throws UnsupportedCallException if the value is transient
+  /// @throws UnsupportedCallException if the value is transient, and those are refused
   public void put(ObjectNode variables, String name, @Nullable Object value) {
     try {
       Written written = write(value);
@@ -196,7 +214,7 @@ public final class VariableConverter {
   public @Nullable Object unpack(@Nullable Object value) {
     if (value != null && api.isInstance("engine.variable.value.builder.TypedValueBuilder", value))
       return unpack(get(value, "create"));
-    if (value != null) requireNotTransient(value);
+    if (value != null) checkTransient(value);
     return api.isInstance("engine.variable.value.FileValue", value) ? value : plain(value);
   }
 
@@ -334,7 +352,7 @@ public final class VariableConverter {
     if (REMOVED.equals(value)) return new Written(NullNode.getInstance(), "");
     if (api.isInstance("engine.variable.value.builder.TypedValueBuilder", value))
       return write(get(value, "create"));
-    requireNotTransient(value);
+    checkTransient(value);
     if (api.isInstance("engine.variable.value.FileValue", value)) return writeFile(value);
     if (isTyped(value))
       return isSerialized(value) ? writeSerialized(value) : write(call(value, "getValue"));
@@ -358,11 +376,15 @@ public final class VariableConverter {
         hints.before(type.name().equals(CLASSES.get(shortName)) ? shortName : type.toString()));
   }
 
-  private void requireNotTransient(Object value) {
-    if (isTyped(value) && (Boolean) get(value, "isTransient"))
+  private void checkTransient(Object value) {
+    if (!isTyped(value) || !(Boolean) get(value, "isTransient")) return;
+    if (refusesTransient)
       throw new UnsupportedCallException(
           "A transient variable",
           "Skep would store it, because each step runs in its own transaction. Keep the value in a bean or in your own tables and pass a reference, or set it as an ordinary variable.");
+    if (!hasWarnedOfTransient.getAndSet(true))
+      LOG.warn(
+          "Storing a transient variable like any other, also in the history. To refuse such variables, set skep.camunda7.refuse-transient-variables=true. This is logged once");
   }
 
   private boolean areAll(String type, Collection<?> items) {

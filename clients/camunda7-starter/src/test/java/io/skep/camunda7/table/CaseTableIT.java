@@ -65,6 +65,7 @@ class CaseTableIT {
             .properties(
                 "skep.client.address=" + address,
                 "skep.camunda7.api=camunda",
+                "skep.camunda7.refuse-transient-variables=true",
                 "spring.datasource.url=jdbc:h2:mem:table;DB_CLOSE_DELAY=-1",
                 "spring.datasource.type=org.springframework.jdbc.datasource.SimpleDriverDataSource",
                 "camunda.client.enabled=false",

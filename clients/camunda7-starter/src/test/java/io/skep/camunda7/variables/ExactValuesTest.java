@@ -275,14 +275,24 @@ class ExactValuesTest {
   }
 
   @Test
-  void shouldRefuseTransientValue() {
+  void shouldStoreTransientValueLikeOthers() {
+    Object token = Variables.stringValue("token", true);
+
+    assertEquals(stored("token"), stored(token));
+    assertEquals("token", converter.unpack(token));
+  }
+
+  @Test
+  void shouldRefuseTransientValueIfConfigured() {
+    var api = new EngineApi(Vendor.CAMUNDA, LOADER);
+    var refusing = new VariableConverter(api, List.of(), Map.of(), true, _ -> new byte[0]);
     Object secret = Variables.stringValue("secret", true);
 
-    assertThrows(UnsupportedCallException.class, () -> stored(secret));
-    assertThrows(UnsupportedCallException.class, () -> converter.unpack(secret));
+    assertThrows(UnsupportedCallException.class, () -> refusing.toJson(Map.of("x", secret)));
+    assertThrows(UnsupportedCallException.class, () -> refusing.unpack(secret));
     assertThrows(
         UnsupportedCallException.class,
-        () -> converter.toJson(Variables.putValueTyped("x", Variables.untypedValue(1, true))));
+        () -> refusing.toJson(Variables.putValueTyped("x", Variables.untypedValue(1, true))));
   }
 
   @Test

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/// Finds supported calls that throw because of how a file uses them: with a transient variable, or
-/// to read what the same transaction has changed.
+/// Finds supported calls that throw or differ because of how a file uses them: with a transient
+/// variable, or to read what the same transaction has changed.
 final class FailingUses {
   private static final Pattern CHANGE =
       Pattern.compile(
@@ -54,7 +54,7 @@ final class FailingUses {
       if (text(end - 1).equals("true") && text(end - 2).equals(takesOnlyTheFlag ? "(" : ","))
         report(
             i,
-            "The starter does not support transient variables.",
+            "The starter stores a transient variable like any other, also in the history.",
             "Keep the value in a bean or your own tables, or set it as an ordinary variable.");
     }
   }
