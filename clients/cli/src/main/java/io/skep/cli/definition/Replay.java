@@ -6,9 +6,12 @@ import com.fasterxml.jackson.databind.util.RawValue;
 import io.skep.api.ClientException;
 import io.skep.api.Json;
 import io.skep.api.model.ReplayResult;
+import io.skep.api.model.ReplayUnusedModel;
 import io.skep.cli.argument.ModelFolder;
 import io.skep.cli.argument.TimeArguments;
 import io.skep.cli.connection.Server;
+import io.skep.cli.names.UnknownNames;
+import io.skep.cli.output.NearestName;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
 import io.skep.cli.output.ProgressBar;
@@ -86,6 +89,12 @@ public final class Replay implements Runnable {
   private boolean failsOnDifference;
 
   @Option(
+      names = "--strict",
+      description =
+          "Like --fail-on-difference, and also fail if a named file has a new model that no instance calls")
+  private boolean isStrict;
+
+  @Option(
       names = "--scenario",
       paramLabel = "FILE",
       description = "Scenario file whose workers and mocks respond where no input was recorded")
@@ -108,7 +117,8 @@ public final class Replay implements Runnable {
 
   @Override
   public void run() {
-    int usualLimit = failsOnDifference ? Integer.MAX_VALUE : USUAL_LIMIT;
+    boolean isGate = failsOnDifference || isStrict;
+    int usualLimit = isGate ? Integer.MAX_VALUE : USUAL_LIMIT;
     int limit = givenLimit == null ? usualLimit : givenLimit;
     if (limit < 1) throw new Problem.Misuse("Use a --limit of 1 or more, not " + limit);
     ObjectNode request = request();
@@ -125,7 +135,31 @@ public final class Replay implements Runnable {
       progress.clear();
     }
     if (!output.tookJson(report.json())) report.print(output);
-    if (failsOnDifference) report.requireNoDifference(namedFiles());
+    if (!isGate) return;
+    report.requireNoDifference();
+    requireUse(report);
+  }
+
+  /// A model that replaces nothing is either new, or has a mistyped ID. A directory may have any
+  /// new ones.
+  private void requireUse(ReplayReport report) {
+    var untested = new ArrayList<String>();
+    var hints = new StringBuilder();
+    for (ReplayUnusedModel model : report.unusedModels()) {
+      if (!namedFiles().contains(model.fileName())) continue;
+      String hint = isStrict ? "" : hintFor(model.id());
+      if (!isStrict && hint.isEmpty()) continue;
+      untested.add("'%s' in %s".formatted(model.id(), model.fileName()));
+      hints.append(hint);
+    }
+    if (!untested.isEmpty())
+      throw new Problem(
+          "Not tested: %s. Nothing with the same ID is deployed, and no instance calls it. Check the ID.%s"
+              .formatted(String.join("; ", untested), hints));
+  }
+
+  private String hintFor(String id) {
+    return NearestName.hint(id, UnknownNames.modelsInsteadOf(id, server, tenant));
   }
 
   /// The names of the files that are arguments themselves.

@@ -7,6 +7,7 @@ import io.skep.api.Json;
 import io.skep.api.model.ReplayExample;
 import io.skep.api.model.ReplayGroup;
 import io.skep.api.model.ReplayResult;
+import io.skep.api.model.ReplayUnusedModel;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
 import io.skep.cli.output.Table;
@@ -170,15 +171,15 @@ final class ReplayReport {
       output.say("  %s  %s", example.processInstanceKey(), Table.whole(example.detail()));
   }
 
-  /// @param namedFiles the files whose models must be used. A directory may have new, unrelated
-  ///   ones
   /// @throws Problem if an instance has another outcome, or should have been compared and was not
-  void requireNoDifference(List<String> namedFiles) {
+  void requireNoDifference() {
     long same = countOf(Outcome.SAME);
     long different = total() - same - countOf(Outcome.NOT_REPLAYABLE);
     if (different > 0) throw new Problem("Found a difference in " + instances(different));
     if (same == 0) throw new Problem("No instance could be replayed, so nothing was compared");
-    if (byDescription.values().stream().noneMatch(Sum::hasPassed)) requireUse(namedFiles);
+    if (!hasPassedGroup() && groupsWithUnusedModels().isEmpty())
+      throw new Problem(
+          "The change was not tested: no instance uses a process or decision of the files");
     if (unmatched() > 0)
       throw new Problem("Not all instances were compared: " + describeUnmatched());
     long unknown =
@@ -192,27 +193,24 @@ final class ReplayReport {
               .formatted(instances(unknown)));
   }
 
-  /// A model is unused only if every instance that has reached the change leaves it unused.
-  private void requireUse(List<String> namedFiles) {
-    List<List<String>> unusedByGroup =
-        groupsOf(Outcome.SAME).stream()
-            .filter(sum -> sum.first.obstacle().equals("UNUSED_FILE"))
-            .map(
-                sum ->
-                    sum.first.unusedModels().stream()
-                        .filter(model -> namedFiles.contains(model.fileName()))
-                        .map(model -> "'%s' in %s".formatted(model.id(), model.fileName()))
-                        .toList())
-            .toList();
-    if (unusedByGroup.isEmpty())
-      throw new Problem(
-          "The change was not tested: no instance uses a process or decision of the files");
-    var unused = new ArrayList<>(unusedByGroup.getFirst());
-    unusedByGroup.forEach(unused::retainAll);
-    if (!unused.isEmpty())
-      throw new Problem(
-          "Not tested: %s. Nothing with the same ID is deployed, and no instance calls it. Check the ID."
-              .formatted(String.join("; ", unused)));
+  private boolean hasPassedGroup() {
+    return byDescription.values().stream().anyMatch(Sum::hasPassed);
+  }
+
+  private List<Sum> groupsWithUnusedModels() {
+    return groupsOf(Outcome.SAME).stream()
+        .filter(sum -> sum.first.obstacle().equals("UNUSED_FILE"))
+        .toList();
+  }
+
+  /// The models that replace nothing, and that every instance which has reached the change leaves
+  /// unused.
+  List<ReplayUnusedModel> unusedModels() {
+    List<Sum> groups = groupsWithUnusedModels();
+    if (groups.isEmpty() || hasPassedGroup()) return List.of();
+    var unused = new ArrayList<>(groups.getFirst().first.unusedModels());
+    for (Sum sum : groups) unused.retainAll(sum.first.unusedModels());
+    return unused;
   }
 
   private static String instances(long count) {

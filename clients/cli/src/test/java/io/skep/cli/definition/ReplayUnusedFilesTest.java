@@ -16,8 +16,10 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/// The verdict of `--fail-on-difference` on models that replace nothing.
+/// The verdicts of `--fail-on-difference` and `--strict` on models that replace nothing.
 class ReplayUnusedFilesTest {
   @AutoClose private final StubServer server = new StubServer();
   private final Shell shell = new Shell(server);
@@ -47,11 +49,33 @@ class ReplayUnusedFilesTest {
     server.once("POST /v2/process-instances/replay", _ -> Response.json(200, page));
   }
 
+  @ParameterizedTest
+  @CsvSource({"billing, 0", "names, 1"})
+  void shouldFailANamedFileOnlyIfItsIdLooksMistyped(String deployedId, int code) {
+    // given
+    addPage(true, "named");
+    String none = "{\"items\":[],\"page\":{\"totalItems\":0}}";
+    String one =
+        "{\"items\":[{\"processDefinitionId\":\"%s\"}],\"page\":{\"totalItems\":1}}"
+            .formatted(deployedId);
+    server.on("POST /v2/*/search", _ -> Response.json(200, none));
+    server.once("POST /v2/process-definitions/search", _ -> Response.json(200, none));
+    server.once("POST /v2/process-definitions/search", _ -> Response.json(200, one));
+
+    // when
+    Shell.Result result = shell.run(List.of("replay", named, "--fail-on-difference"));
+
+    // then
+    assertEquals(code, result.code(), result::toString);
+    assertEquals(code == 1, result.err().contains("Did you mean 'names'?"), result::err);
+    assertTrue(result.out().contains("[named]"), result::out);
+  }
+
   @Test
   void shouldExcuseAFileFromADirectory() {
     addPage(true, "new");
 
-    Shell.Result result = shell.run(List.of("replay", directory, named, "--fail-on-difference"));
+    Shell.Result result = shell.run(List.of("replay", directory, named, "--strict"));
 
     assertEquals(0, result.code(), result::toString);
   }
@@ -60,7 +84,7 @@ class ReplayUnusedFilesTest {
   void shouldNotExcuseANamedFileBesideADirectory() {
     addPage(true, "new", "named");
 
-    Shell.Result result = shell.run(List.of("replay", directory, named, "--fail-on-difference"));
+    Shell.Result result = shell.run(List.of("replay", directory, named, "--strict"));
 
     assertEquals(1, result.code(), result::toString);
     assertTrue(result.err().contains("Not tested: 'named' in named.bpmn."), result::err);
@@ -71,7 +95,7 @@ class ReplayUnusedFilesTest {
     addPage(false, "named");
     addPage(true, "other");
 
-    Shell.Result result = shell.run(List.of("replay", named, "--fail-on-difference"));
+    Shell.Result result = shell.run(List.of("replay", named, "--strict"));
 
     assertEquals(0, result.code(), result::toString);
   }

@@ -59,6 +59,11 @@ public final class TestCommand implements Callable<Integer>, ModelCommand {
   private boolean isQuiet;
 
   @Option(
+      names = "--strict",
+      description = "Fail a scenario whose worker or mock matches nothing in the models")
+  private boolean isStrict;
+
+  @Option(
       names = "--from",
       paramLabel = "KEY",
       description = "Do not run scenarios, but save one that repeats this ended process instance")
@@ -84,7 +89,7 @@ public final class TestCommand implements Callable<Integer>, ModelCommand {
   @Override
   public Integer call() {
     if (instanceKey == null) return runScenarios();
-    if (paths != null || name != null || junit != null || coverage != null)
+    if (paths != null || name != null || junit != null || coverage != null || isStrict)
       throw new Problem.Misuse(
           "Use either --from KEY or scenarios to run, not both. Use --to for the new file");
     SavedScenario.save(
@@ -103,7 +108,7 @@ public final class TestCommand implements Callable<Integer>, ModelCommand {
     }
     String part = name == null ? "" : name.toLowerCase(Locale.ROOT);
     TestResults results =
-        new TestRunner(requireNonNull(reader))
+        new TestRunner(requireNonNull(reader), isStrict)
             .run(all, one -> one.toLowerCase(Locale.ROOT).contains(part));
     if (results.isEmpty()) throw nothingToRun(all);
     PrintWriter out = command.commandLine().getOut();

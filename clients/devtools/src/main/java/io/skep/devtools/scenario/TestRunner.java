@@ -40,8 +40,15 @@ import java.util.stream.Stream;
 /// Not thread-safe.
 public final class TestRunner {
   private final ParsedModels reader;
+  private final boolean isStrict;
 
   public TestRunner(ProcessReader reader) {
+    this(reader, false);
+  }
+
+  /// @param isStrict whether a worker or mock that matches nothing fails its scenario
+  TestRunner(ProcessReader reader, boolean isStrict) {
+    this.isStrict = isStrict;
     this.reader = new ParsedModels(reader);
   }
 
@@ -124,6 +131,11 @@ public final class TestRunner {
         for (Timed one : results)
           for (String message : messages(one.result(), uses, Verdict.WARNING))
             warnings.add(file + ": " + message);
+      // Also after a failure, which such a worker or mock may explain.
+      if (!isStrict)
+        for (Timed one : results)
+          for (String message : messages(one.result(), uses, Verdict.UNMATCHED))
+            warnings.add(file + ": " + message);
       return new OfFile(file, results, null);
     } catch (MalformedScenario e) {
       return new OfFile(file, List.of(), new Failure(e.line(), String.valueOf(e.getMessage())));
@@ -148,10 +160,13 @@ public final class TestRunner {
     return new Timed(result, System.nanoTime() - startNanos);
   }
 
-  private static Timed judged(Timed scenario, Map<Stub, Use> usesInFile) {
+  private Timed judged(Timed scenario, Map<Stub, Use> usesInFile) {
     ScenarioResult result = scenario.result();
     for (String message : messages(result, usesInFile, Verdict.ERROR))
       result = result.failing(message);
+    if (isStrict)
+      for (String message : messages(result, usesInFile, Verdict.UNMATCHED))
+        result = result.failing(message);
     return new Timed(result, scenario.nanos());
   }
 

@@ -65,7 +65,6 @@ class ScenariosTest {
           startAt: review, steps: [{fail: review}] | it is a user task, which can only be completed
           workers: {paymnet: {error: DECLINED}, "*": complete} | the worker 'paymnet' to match a job type, or an element that has jobs or is a user task, but no model has one. Did you mean 'payment'?
           workers: {deliver: complete} | To replace a called process or decision, use 'mocks'
-          workers: {"charge:listener": complete} | the worker 'charge:listener' to match
           workers: {charge: complete, payment: {error: DECLINED}} | The worker 'payment' was never used, because the worker 'charge' took its jobs
           workers: {charge: {result: {done: true}}} | Expected a 'result' that 'charge' can use
           mocks: {decisions: {rsik: {result: high}}} | the mock 'rsik' to match a decision that a task calls, but no model has one. Did you mean 'risk'?

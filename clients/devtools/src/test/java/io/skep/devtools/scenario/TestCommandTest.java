@@ -58,6 +58,25 @@ class TestCommandTest {
   }
 
   @Test
+  void shouldOnlyWarnOfLeftoverWorkersAndMocksUnlessStrict() throws IOException {
+    write(
+        "expense.test.yaml",
+        SMALL
+            + "workers: {archive: complete}\n"
+            + "mocks: {processes: {shipping: complete}, decisions: {risk: {result: 1}}}\n");
+
+    Result usual = test();
+    Result strict = shell.run(List.of("test", folder.toString(), "--strict"));
+
+    assertEquals(0, usual.code(), usual::toString);
+    assertEquals(1, strict.code(), strict::toString);
+    for (String stub : List.of("worker 'archive'", "mock 'shipping'", "mock 'risk'")) {
+      assertContains("expense.test.yaml: Expected the " + stub + " to match", usual.out());
+      assertContains("expense.test.yaml:1: Expected the " + stub + " to match", strict.out());
+    }
+  }
+
+  @Test
   void shouldReadJsonWithTabsAndOtherEncodings() throws IOException {
     write(
         "a.test.json", "\uFEFF{\n\t\"process\": \"expense\",\n\t\"variables\": {\"amount\": 5}\n}");

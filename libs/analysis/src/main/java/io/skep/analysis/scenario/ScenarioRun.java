@@ -108,7 +108,7 @@ public final class ScenarioRun {
   /// Runs the whole scenario. Unless it expects incidents, it fails if one remains at the end.
   public ScenarioResult run() {
     List<Step> steps = scenario.steps();
-    for (String problem : stubs.problems()) failures.add(new Failure(scenario.line(), problem));
+    for (String problem : stubs.mistakes()) failures.add(new Failure(scenario.line(), problem));
     if (failures.isEmpty() && reserve(steps)) start(_ -> {});
     for (int i = 0; i < steps.size() && failures.isEmpty(); i++)
       if (reserve(steps.subList(i + 1, steps.size()))) take(steps.get(i));

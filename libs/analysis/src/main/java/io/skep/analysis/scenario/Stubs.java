@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /// Compares the workers and mocks of an environment with the models, and with what a run has used.
 /// One that matches nothing would let a scenario pass without testing what it says.
@@ -42,6 +43,8 @@ public final class Stubs {
   public enum Verdict {
     USED,
     WARNING,
+    /// No model has its name or a similar one. Probably a leftover, or shared with other models.
+    UNMATCHED,
     ERROR
   }
 
@@ -88,13 +91,27 @@ public final class Stubs {
   private void add(Stub stub, String id) {
     stubs.put(stub, id);
     if (stub.kind() == Kind.WORKER) lastWorkers.put(id, stub);
-    Known known = known(stub);
-    if (isAnyJob(stub) || !known.excludes(id)) return;
-    boolean isWorker = stub.kind() == Kind.WORKER;
-    String hint = isWorker ? names.hint(stub.name(), known.names) : names.hint(id, known);
-    if (isWorker && names.has(id, _ -> true))
-      hint = " To replace a called process or decision, use 'mocks'";
-    problems.add(unmatched(stub, "no model has one") + hint);
+  }
+
+  private boolean cannotMatch(Stub stub) {
+    return !isAnyJob(stub) && known(stub).excludes(requireNonNull(stubs.get(stub)));
+  }
+
+  /// What a stub that cannot match was probably meant to be; empty if nothing suggests itself.
+  private String correction(Stub stub) {
+    String id = requireNonNull(stubs.get(stub));
+    if (stub.kind() != Kind.WORKER) return names.hint(id, known(stub));
+    return names.has(id, _ -> true)
+        ? " To replace a called process or decision, use 'mocks'"
+        : names.hint(stub.name(), known(stub).names);
+  }
+
+  private List<String> problemsOf(Predicate<Stub> isIncluded) {
+    var all = new ArrayList<>(problems);
+    for (Stub stub : stubs.keySet())
+      if (cannotMatch(stub) && isIncluded.test(stub))
+        all.add(unmatched(stub, "no model has one") + correction(stub));
+    return all;
   }
 
   private static boolean isAnyJob(Stub stub) {
@@ -121,7 +138,12 @@ public final class Stubs {
 
   /// A sentence for each worker or mock that cannot match, whichever path an instance takes.
   public List<String> problems() {
-    return List.copyOf(problems);
+    return problemsOf(_ -> true);
+  }
+
+  /// The [#problems] that are likely mistakes, such as typos. The others are [Verdict#UNMATCHED].
+  public List<String> mistakes() {
+    return problemsOf(stub -> !correction(stub).isEmpty());
   }
 
   /// Judges each worker and mock after a run.
@@ -138,6 +160,8 @@ public final class Stubs {
   }
 
   private Use use(Stub stub, String id, int turns, Workers workers) {
+    if (cannotMatch(stub) && correction(stub).isEmpty())
+      return new Use(Verdict.UNMATCHED, unmatched(stub, "no model has one"));
     Known known = known(stub);
     boolean isUnmatched =
         turns == 0

@@ -84,7 +84,7 @@ class ReplayCommandsTest {
     appliesPermissionsAndMasks();
     saysWhyInstancesCannotBeReplayed();
 
-    assertEquals(List.of("1", "1"), skep.list("processes", "version"));
+    assertEquals(List.of("1", "1", "1"), skep.list("processes", "version"));
   }
 
   private void groupsByFirstDifference(List<String> keys) throws IOException {
@@ -152,7 +152,10 @@ class ReplayCommandsTest {
     String strict = "replay --process order --fail-on-difference ";
     Path stray = Files.writeString(folder.resolve("child.bpmn"), process("chlid", task("pack")));
     String both = strict + file(ORDER) + " '" + stray + "'";
-    assertTrue(skep.fails(both).contains("Not tested: 'chlid' in child.bpmn."));
+    assertTrue(skep.ok(both).contains("Not tested: 'chlid' in child.bpmn."));
+    assertTrue(skep.fails(both + " --strict").contains("Not tested: 'chlid' in child.bpmn."));
+    skep.deploy(process("child", task("pack")));
+    assertTrue(skep.fails(both).contains("Did you mean 'child'?"));
 
     // A folder may also have new processes that are unrelated.
     assertTrue(
