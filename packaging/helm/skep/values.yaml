@@ -24,6 +24,9 @@ cluster:
 brokers:
   # Extra pods beyond cluster.size. They join the cluster when you run `skep cluster scale --add`.
   joining: 0
+  # Whether `helm upgrade` and `helm rollback` restart changed brokers, one at a time. A Job does that, with a Role for their pods.
+  # If null, they do unless the cluster has zones, or image.tag names a release before 0.6.
+  restartOnUpgrade: null
   # A broker sizes its heap and other memory from the memory limit.
   resources:
     requests: {cpu: "1", memory: 1Gi}

@@ -22,6 +22,33 @@ helm.sh/chart: {{ .Chart.Name }}-{{ .Chart.Version }}
 {{- .Values.serviceAccount.name | default (ternary (include "skep.name" .) "default" .Values.serviceAccount.create) -}}
 {{- end }}
 
+{{- define "skep.image" -}}
+"{{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}{{ with .Values.image.digest }}@{{ . }}{{ end }}"
+{{- end }}
+
+{{- define "skep.userIds" -}}
+{{- /* `helm upgrade --reuse-values` of an earlier chart has no podSecurityContext. */}}
+{{- $ids := ternary .Values.podSecurityContext (dict "runAsUser" 1000 "runAsGroup" 1000 "fsGroup" 1000) (hasKey .Values "podSecurityContext") }}
+{{- $lines := list }}
+{{- range $field, $id := $ids }}
+{{- if not (kindIs "invalid" $id) }}{{ $lines = append $lines (printf "%s: %d" $field (int64 $id)) }}{{ end }}
+{{- end }}
+{{- join "\n" $lines }}
+{{- end }}
+
+{{/* Not empty if an upgrade restarts the brokers. The images of releases up to 0.5 lack the program for that. */}}
+{{- define "skep.restarts" -}}
+{{- $given := .Values.brokers.restartOnUpgrade }}
+{{- $isUsual := and (empty .Values.cluster.zones) (not (regexMatch "^v?0\\.[1-5]\\b" .Values.image.tag)) }}
+{{- if ternary $isUsual $given (kindIs "invalid" $given) }}true{{ end -}}
+{{- end }}
+
+{{/* Not skep.selector, which would admit the Job to the internal ports. */}}
+{{- define "skep.restartSelector" -}}
+app.kubernetes.io/name: skep-restart
+app.kubernetes.io/instance: {{ .Release.Name | quote }}
+{{- end }}
+
 {{- define "skep.contactPoints" -}}
 {{- $name := include "skep.name" . -}}
 {{- $pods := list -}}

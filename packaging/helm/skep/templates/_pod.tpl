@@ -40,13 +40,7 @@ spec:
   terminationGracePeriodSeconds: {{ add $v.preStopSeconds 30 }}
   securityContext:
     runAsNonRoot: true
-    {{- /* `helm upgrade --reuse-values` of an earlier chart has no podSecurityContext. */}}
-    {{- $ids := ternary $v.podSecurityContext (dict "runAsUser" 1000 "runAsGroup" 1000 "fsGroup" 1000) (hasKey $v "podSecurityContext") }}
-    {{- range $field, $id := $ids }}
-    {{- if not (kindIs "invalid" $id) }}
-    {{ $field }}: {{ int64 $id }}
-    {{- end }}
-    {{- end }}
+    {{- include "skep.userIds" $root | nindent 4 }}
     # Else each mount opens all files to the group.
     fsGroupChangePolicy: OnRootMismatch
     seccompProfile: {type: RuntimeDefault}
@@ -68,7 +62,7 @@ spec:
   {{- end }}
   containers:
     - name: {{ $role }}
-      image: "{{ $v.image.repository }}:{{ $v.image.tag | default $root.Chart.AppVersion }}{{ with $v.image.digest }}@{{ . }}{{ end }}"
+      image: {{ include "skep.image" $root }}
       imagePullPolicy: {{ $v.image.pullPolicy }}
       {{- if $isBroker }}
       command:

@@ -21,4 +21,10 @@ spec:
       {{- with .Values.networkPolicy.monitoringFrom }}
       from: {{ toJson . }}
       {{- end }}
+    {{- if include "skep.restarts" . }}
+    - ports: [{port: 9600}]
+      from:
+        - podSelector:
+            matchLabels: {{- include "skep.restartSelector" . | nindent 14 }}
+    {{- end }}
 {{- end }}
