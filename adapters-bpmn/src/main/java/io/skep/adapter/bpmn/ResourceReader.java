@@ -1,17 +1,21 @@
 package io.skep.adapter.bpmn;
 
+import io.skep.adapter.bpmn.decision.DecisionEffects;
 import io.skep.adapter.bpmn.decision.DmnFile;
 import io.skep.adapter.bpmn.description.DescriptionScan;
 import io.skep.adapter.bpmn.description.ModelDrawing;
 import io.skep.adapter.bpmn.feel.Feel;
+import io.skep.adapter.bpmn.feel.RuleEffects;
 import io.skep.adapter.bpmn.feel.syntax.FeelSyntaxException;
 import io.skep.adapter.bpmn.model.BpmnFile;
 import io.skep.adapter.bpmn.model.PositionScan;
 import io.skep.adapter.bpmn.model.ReferenceScan;
+import io.skep.adapter.bpmn.model.RuleEffectScan;
 import io.skep.adapter.bpmn.model.SketchScan;
 import io.skep.adapter.bpmn.model.VersionTagScan;
 import io.skep.adapter.bpmn.model.xml.UnreadableModelException;
 import io.skep.domain.engine.HeapLimits;
+import io.skep.domain.engine.ModelRules;
 import io.skep.domain.engine.admin.document.Document;
 import io.skep.domain.engine.process.decision.Decisions;
 import io.skep.domain.engine.process.deployment.Resource;
@@ -21,6 +25,7 @@ import io.skep.domain.expression.Expression;
 import io.skep.domain.expression.ModelDescription;
 import io.skep.domain.expression.ModelReference;
 import io.skep.domain.expression.ProcessReader;
+import io.skep.domain.expression.RuleEffect;
 import io.skep.domain.expression.SourcePosition;
 import io.skep.domain.expression.StaticText;
 import jakarta.inject.Inject;
@@ -73,6 +78,17 @@ final class ResourceReader implements ProcessReader {
       case "bpmn", "xml" -> ReferenceScan.of(file.content());
       default -> List.of();
     };
+  }
+
+  @Override
+  public List<RuleEffect> ruleEffects(Resource file, ModelRules one, ModelRules other) {
+    var effects = new RuleEffects(one, other);
+    switch (ResourceNames.ending(file.name())) {
+      case "bpmn", "xml" -> RuleEffectScan.scan(file.content(), effects);
+      case "dmn" -> DecisionEffects.scan(file.content(), effects);
+      default -> {}
+    }
+    return effects.all();
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.skep.domain.expression;
 
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.HeapLimits;
+import io.skep.domain.engine.ModelRules;
 import io.skep.domain.engine.process.deployment.ProcessSummary;
 import io.skep.domain.engine.process.deployment.Resource;
 import io.skep.domain.engine.process.deployment.ResourceKind;
@@ -58,6 +59,14 @@ public interface ProcessReader {
   ///
   /// @return empty if the file is not a readable process model
   default List<ModelReference> references(Resource file) {
+    return List.of();
+  }
+
+  /// Finds the places of a BPMN or DMN file whose results can differ between two sets of rules, as
+  /// far as the file shows that. Takes about as long as [#read].
+  ///
+  /// @return in document order; empty if the file cannot be read
+  default List<RuleEffect> ruleEffects(Resource file, ModelRules one, ModelRules other) {
     return List.of();
   }
 

@@ -8,6 +8,7 @@ import io.skep.domain.expression.EvaluationContext;
 import java.util.List;
 import java.util.Set;
 import org.camunda.bpm.model.dmn.instance.Definitions;
+import org.camunda.dmn.parser.ParsedDecision;
 import org.camunda.dmn.parser.ParsedDmn;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +25,12 @@ final class DmnDecisions implements DecisionModel {
 
   /// @param parameters names of the parameters of all knowledge models
   DmnDecisions(
-      ParsedDmn parsed, Definitions definitions, List<Decision> decisions, Set<String> parameters, Tables tables, SelectedRules selected) {
+      ParsedDmn parsed,
+      Definitions definitions,
+      List<Decision> decisions,
+      Set<String> parameters,
+      Tables tables,
+      SelectedRules selected) {
     this.parsed = parsed;
     this.tables = tables;
     this.selected = selected;
@@ -33,6 +39,10 @@ final class DmnDecisions implements DecisionModel {
     id = definitions.getId();
     name = definitions.getName() == null ? "" : definitions.getName();
     namespace = definitions.getNamespace() == null ? "" : definitions.getNamespace();
+  }
+
+  ParsedDecision parsed(String decisionId) {
+    return parsed.decisionsById().apply(decisionId);
   }
 
   @Override

@@ -73,7 +73,12 @@ final class MappingPlan {
       List<List<String>> paths,
       @Nullable Target finished,
       @Nullable Target variable,
-      @Nullable Target earlier) {}
+      @Nullable Target earlier) {
+    /// The target whose mappings can [supply][MappingPlan#supplies] the name.
+    @Nullable Target supplier() {
+      return finished != null ? finished : variable;
+    }
+  }
 
   MappingPlan(List<Mapping> mappings) {
     firstOverlap = new int[mappings.size()];
@@ -149,13 +154,20 @@ final class MappingPlan {
     return names.get(mapping);
   }
 
+  /// Whether a source sees a mapping to or into the [Name#supplier] of one of its names.
+  boolean supplies(int mapping, Name name, int reader) {
+    return name.finished() != null
+        ? mapping < reader || !overwritesAbove(mapping, reader)
+        : mapping < reader && isOverwritten(mapping);
+  }
+
   /// Whether Camunda would drop a mapping in favor of a later one.
-  boolean isOverwritten(int mapping) {
+  private boolean isOverwritten(int mapping) {
     return lastOverlap[mapping] > mapping;
   }
 
   /// Whether a mapping overwrites one that is above `other`.
-  boolean overwritesAbove(int mapping, int other) {
+  private boolean overwritesAbove(int mapping, int other) {
     return firstOverlap[mapping] < other;
   }
 

@@ -108,10 +108,7 @@ final class MappingSources {
     if (names.isEmpty()) return List.of();
     var all = new ArrayList<Suppliers>();
     for (Name name : names) {
-      Collection<Integer> main =
-          name.finished() != null
-              ? of(name.finished(), name, i -> i < reader || !plan.overwritesAbove(i, reader))
-              : of(name.variable(), name, i -> i < reader && plan.isOverwritten(i));
+      Collection<Integer> main = of(name.supplier(), name, i -> plan.supplies(i, name, reader));
       all.add(new Suppliers(name, main, of(name.earlier(), name, i -> i < reader)));
     }
     return all;

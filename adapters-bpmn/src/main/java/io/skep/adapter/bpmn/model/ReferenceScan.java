@@ -32,7 +32,7 @@ import org.xml.sax.helpers.DefaultHandler;
 /// Finds the [ModelReference]s of a BPMN file in one pass over its XML.
 public final class ReferenceScan extends DefaultHandler {
   /// BPMN elements whose text is an expression.
-  private static final Set<String> EXPRESSIONS =
+  static final Set<String> EXPRESSIONS =
       Set.of(
           "conditionExpression",
           "condition",
@@ -40,6 +40,9 @@ public final class ReferenceScan extends DefaultHandler {
           "timeDate",
           "timeDuration",
           "timeCycle");
+
+  /// Matches the tags of the elements whose mappings are ignored.
+  static final String WITHOUT_MAPPINGS = "task|manualTask|.*Gateway";
 
   /// Extensions whose values the engine does not evaluate; a connector may, with its own functions.
   private static final Set<String> NOT_EVALUATED = Set.of("header", "property");
@@ -81,7 +84,7 @@ public final class ReferenceScan extends DefaultHandler {
     depth++;
     if (namespace.equals(BpmnXml.NAMESPACE)) {
       String id = attributes.getValue("", "id");
-      if (id != null && isOwner(name, attributes))
+      if (id != null && isOwner(name, attributes, !owners.isEmpty()))
         owners.addLast(new Owner(id, name, depth, new ArrayList<>(), new HashSet<>()));
       if (!owners.isEmpty()) readPart(name, owners.getLast());
       isInExpression = EXPRESSIONS.contains(name);
@@ -103,8 +106,9 @@ public final class ReferenceScan extends DefaultHandler {
     found.add(new ModelReference.ToTrap(owners.getFirst().id, owners.getLast().id, trap));
   }
 
-  private boolean isOwner(String name, Attributes attributes) {
-    if (!owners.isEmpty())
+  /// Whether a tag is an executable process, or an element that is shown in diagrams.
+  static boolean isOwner(String name, Attributes attributes, boolean isInProcess) {
+    if (isInProcess)
       return name.matches(".*(Task|Event|Gateway|Process)|task|callActivity|sequenceFlow");
     String executable = attributes.getValue("", "isExecutable");
     return name.equals("process") && ("true".equals(executable) || "1".equals(executable));
@@ -113,7 +117,7 @@ public final class ReferenceScan extends DefaultHandler {
   private void readExtension(String name, Attributes attributes) {
     switch (name) {
       case "input", "output" -> {
-        if (owners.getLast().tag.matches("task|manualTask|.*Gateway")) addTrap(Trap.MAPPINGS);
+        if (owners.getLast().tag.matches(WITHOUT_MAPPINGS)) addTrap(Trap.MAPPINGS);
       }
       case "taskDefinition" -> {
         if (owners.getLast().tag.matches("task|manualTask")) addTrap(Trap.TASK_DEFINITION);
