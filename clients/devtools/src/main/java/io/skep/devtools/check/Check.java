@@ -6,6 +6,7 @@ import io.skep.analysis.check.Rule;
 import io.skep.cli.Terminal;
 import io.skep.cli.output.Problem;
 import io.skep.devtools.ModelCommand;
+import io.skep.domain.engine.ModelRules;
 import io.skep.domain.expression.ProcessReader;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -65,6 +66,13 @@ public final class Check implements ModelCommand, Callable<Integer> {
               + ")")
   private int maxSteps = ModelCheck.DEFAULT_MAX_STEPS;
 
+  @Option(
+      names = "--compare-rules",
+      paramLabel = "RELEASE",
+      description =
+          "Also warn where a result differs under the model rules of a release, such as 0.4")
+  private @Nullable String comparedRelease;
+
   private @Nullable CommandSpec command;
   private @Nullable ProcessReader reader;
 
@@ -91,8 +99,10 @@ public final class Check implements ModelCommand, Callable<Integer> {
     if (json && format == Format.SARIF)
       throw new Problem.Misuse("Use either --json or --format sarif, not both");
     List<Rule> rules = ignored.stream().map(Check::warningRule).toList();
+    ModelRules compared = comparedRelease == null ? null : rulesNamed(comparedRelease);
     CheckReport report =
-        ModelCheck.run(CheckFiles.read(files), Objects.requireNonNull(reader), maxSteps)
+        ModelCheck.runAndCompare(
+                CheckFiles.read(files), Objects.requireNonNull(reader), maxSteps, compared)
             .without(rules);
     String text =
         switch (json ? Format.JSON : format) {
@@ -102,6 +112,14 @@ public final class Check implements ModelCommand, Callable<Integer> {
         };
     Objects.requireNonNull(command).commandLine().getOut().print(text);
     return report.hasErrors() || (strict && report.warnings() > 0) ? Terminal.FAILED : 0;
+  }
+
+  private static ModelRules rulesNamed(String release) {
+    ModelRules rules = ModelRules.named(release);
+    if (rules != null) return rules;
+    throw new Problem.Misuse(
+        "Unknown rules '%s' after --compare-rules. Use one of %s"
+            .formatted(release, ModelRules.names()));
   }
 
   private static Rule warningRule(String id) {

@@ -22,7 +22,7 @@ final class CheckJson {
       ArrayNode path =
           findings
               .addObject()
-              .put("severity", finding.rule().severity())
+              .put("severity", finding.severity())
               .put("rule", finding.rule().id())
               .put("file", orNull(finding.file()))
               .put("line", orNull(finding.line()))

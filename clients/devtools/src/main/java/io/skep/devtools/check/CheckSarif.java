@@ -49,7 +49,7 @@ final class CheckSarif {
   }
 
   private static void addResult(ObjectNode result, Finding finding, String file) {
-    result.put("ruleId", finding.rule().id()).put("level", finding.rule().severity());
+    result.put("ruleId", finding.rule().id()).put("level", finding.severity());
     putMessage(result, finding.message());
     ObjectNode location = result.putArray("locations").addObject();
     putLocation(location, file, finding.line());

@@ -16,7 +16,7 @@ public final class CheckText {
     var text = new StringBuilder();
     for (Finding finding : report.findings()) {
       text.append(place(finding.file(), finding.line()))
-          .append(finding.rule().severity())
+          .append(finding.severity())
           .append(": ")
           .append(finding.elementId().isEmpty() ? "" : finding.elementId() + ": ")
           .append(finding.message().strip().replace("\n", "\n    "))

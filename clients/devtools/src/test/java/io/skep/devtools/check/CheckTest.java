@@ -34,6 +34,84 @@ class CheckTest {
         .with("p", "parallelGateway name='All&#10;done&#x9b;'", "");
   }
 
+  private void writeOutputs(String rules, String first, String second) throws IOException {
+    String start = "isExecutable='true'>";
+    Files.writeString(
+        folder.resolve("order.bpmn"),
+        Sketch.of("s>t>e")
+            .with(
+                "t",
+                "serviceTask",
+                "<extensionElements><zeebe:taskDefinition type='io.camunda:http-json:1'/><zeebe:ioMapping><zeebe:output target='order.net' source='=%s'/><zeebe:output target='order.other' source='=%s'/></zeebe:ioMapping></extensionElements>"
+                    .formatted(first, second))
+            .xml("main", "")
+            .replace(
+                start,
+                rules.isEmpty()
+                    ? start
+                    : start
+                        + "<extensionElements><zeebe:properties><zeebe:property name='skep.rules' value='%s'/></zeebe:properties></extensionElements>"
+                            .formatted(rules)));
+  }
+
+  private void assertStrict(int code, List<String> findings, String... options) throws IOException {
+    var arguments = new ArrayList<>(List.of("--strict", "--json"));
+    arguments.addAll(List.of(options));
+    Shell.Result result = check(arguments.toArray(String[]::new));
+    assertEquals(code, result.code(), result::toString);
+    assertEquals(
+        findings,
+        new ObjectMapper()
+            .readTree(result.out())
+            .get("findings")
+            .valueStream()
+            .map(each -> each.get("severity").asText() + " " + each.get("rule").asText())
+            .toList());
+  }
+
+  @Test
+  void shouldWarnOfAMappingThatComputesWithTheOuterValue() throws IOException {
+    writeOutputs("", "discounted", "order.net * 1.19");
+    assertStrict(1, List.of("warning outer-value"));
+    assertTrue(check().out().contains("'order.other' reads 'order.net'"));
+
+    writeOutputs("0.4", "discounted", "order.net * 1.19");
+    assertStrict(0, List.of());
+  }
+
+  @Test
+  void shouldOnlyNoteAMappingThatSavesTheFormerValue() throws IOException {
+    writeOutputs("", "discounted", "order.net");
+
+    assertStrict(0, List.of("note outer-value"));
+    assertStrict(0, List.of(), "--ignore", "outer-value");
+    assertTrue(check().out().contains(": note: t: The output mapping"));
+  }
+
+  @Test
+  void shouldWarnOfAWrongValueOnlyIfTheFileSelectsEarlierRules() throws IOException {
+    writeOutputs("", "duration(\"P1D\") * 0.5", "1");
+    assertStrict(0, List.of());
+
+    writeOutputs("0.5", "duration(\"P1D\") * 0.5", "1");
+    assertStrict(1, List.of("warning earlier-rules"));
+  }
+
+  @Test
+  void shouldCompareWithTheRulesOfARelease() throws IOException {
+    writeOutputs("", "duration(\"P1D\") * 0.5", "order.net");
+
+    assertStrict(0, List.of("note outer-value"), "--compare-rules", "0.6");
+    assertStrict(
+        1, List.of("note outer-value", "warning changed-result"), "--compare-rules", "0.5");
+    assertStrict(
+        1,
+        List.of("warning changed-result", "warning changed-result", "note changed-result"),
+        "--compare-rules",
+        "0.4");
+    assertEquals(2, check("--compare-rules", "0.3").code());
+  }
+
   @Test
   void shouldPrintWarningsWithFileAndLine() throws IOException {
     // given

@@ -31,7 +31,7 @@ public record CheckReport(List<String> files, List<Finding> findings, List<Explo
   }
 
   public int warnings() {
-    return findings.size() - errors();
+    return (int) findings.stream().filter(each -> !each.isNote()).count() - errors();
   }
 
   /// The same report without the findings of some rules.

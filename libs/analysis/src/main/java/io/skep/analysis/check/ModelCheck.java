@@ -2,6 +2,7 @@ package io.skep.analysis.check;
 
 import io.skep.analysis.sandbox.ParsedModels;
 import io.skep.analysis.sandbox.Sandbox;
+import io.skep.domain.engine.ModelRules;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.process.deployment.Resource;
 import io.skep.domain.engine.process.deployment.ResourceKind;
@@ -36,10 +37,20 @@ public final class ModelCheck {
   ///   incomplete. Once it has thrown, it must throw on every call
   /// @param deployed what exists besides the files; `null` for nothing
   /// @param fileName the only file to report warnings for; `null` for all
+  /// @param compared the rules whose results to compare with those of the files; `null` for none
   public record Setting(
       Sandbox.@Nullable Room room,
       ModelLint.@Nullable Catalog deployed,
-      @Nullable String fileName) {
+      @Nullable String fileName,
+      @Nullable ModelRules compared) {
+    /// A setting that compares no rules.
+    public Setting(
+        Sandbox.@Nullable Room room,
+        ModelLint.@Nullable Catalog deployed,
+        @Nullable String fileName) {
+      this(room, deployed, fileName, null);
+    }
+
     private boolean reports(String file) {
       return fileName == null || fileName.equals(file);
     }
@@ -58,6 +69,14 @@ public final class ModelCheck {
   /// @param files their names may be paths, with `/` or `\`
   /// @param maxSteps how many commands the search of one process may run, 1 or more
   public static CheckReport run(List<Resource> files, ProcessReader reader, int maxSteps) {
+    return runAndCompare(files, reader, maxSteps, null);
+  }
+
+  /// As [#run(List, ProcessReader, int)], and finds the results that differ under other rules.
+  ///
+  /// @param compared `null` for no comparison
+  public static CheckReport runAndCompare(
+      List<Resource> files, ProcessReader reader, int maxSteps, @Nullable ModelRules compared) {
     try {
       DeploymentLimits.check(files, BROKER_HEAP_BYTES);
     } catch (LimitExceededException e) {
@@ -65,7 +84,7 @@ public final class ModelCheck {
       List<String> names = files.stream().map(Resource::name).toList();
       return new CheckReport(names, List.of(tooLarge), List.of());
     }
-    return run(files, reader, maxSteps, new Setting(null, null, null));
+    return run(files, reader, maxSteps, new Setting(null, null, null, compared));
   }
 
   /// As [#run(List, ProcessReader, int)], for files that are within the limits of a deployment.
@@ -95,6 +114,8 @@ public final class ModelCheck {
       Resource file = files.get(i);
       Reading reading = byFileName.read(file.name(), file.content());
       catalog.add(reading, file, reader);
+      if (setting.reports(file.name()))
+        findings.addAll(RuleFindings.of(file, reading, reader, setting.compared()));
       if (!(reading instanceof ProcessReader.Readable readable) || !readable.objections().isEmpty())
         continue;
       if (setting.reports(file.name())) deployable.add(file);

@@ -20,7 +20,10 @@ public enum Rule {
   UNCAUGHT_ESCALATION("An escalation skips the event that is meant to catch it."),
   IGNORED_SETTING("A setting of an element has no effect."),
   LOST_VALUE("A value is overwritten, hidden or discarded without an incident."),
-  UNCONVERTED_DATE("An expression uses a variable as a date, but variables hold dates as strings.");
+  UNCONVERTED_DATE("An expression uses a variable as a date, but variables hold dates as strings."),
+  OUTER_VALUE("A mapping reads the outer value of something that a mapping above it sets."),
+  EARLIER_RULES("The file selects earlier model rules, which can give a wrong value."),
+  CHANGED_RESULT("A result can differ under the rules of --compare-rules.");
 
   private final String description;
 

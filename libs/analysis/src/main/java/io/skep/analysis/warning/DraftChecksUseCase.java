@@ -68,7 +68,10 @@ final class DraftChecksUseCase implements DraftChecks {
   private static Report reportOf(CheckReport report) {
     return new Report(
         report.files(),
-        report.findings().stream().map(DraftChecksUseCase::findingOf).toList(),
+        report.findings().stream()
+            .filter(each -> !each.isNote())
+            .map(DraftChecksUseCase::findingOf)
+            .toList(),
         report.searches().stream()
             .map(
                 each ->
