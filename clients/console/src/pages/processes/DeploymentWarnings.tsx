@@ -28,7 +28,7 @@ function ProcessWarnings({ processId, definitionKey, warnings }: Props) {
           role="status"
           aria-current={elementId === selected}
         >
-          Element {elementId} of {processId} was deployed but might not run. {message}
+          Element {elementId} of {processId} was deployed but might not run as intended. {message}
         </p>
       ))}
       {Drawn && definitionKey && (
@@ -49,16 +49,27 @@ function ProcessWarnings({ processId, definitionKey, warnings }: Props) {
 
 export function DeploymentWarnings({ deployment: { deployments, warnings = [] } }: { deployment: Deployment }) {
   const definitions = deployments.map((one) => one.processDefinition);
+  const ofProcesses = warnings.filter((one) => !one.decisionDefinitionId);
+  const ofDecisions = warnings.filter((one) => one.decisionDefinitionId);
   return (
     <>
-      {[...new Set(warnings.map((one) => one.processDefinitionId))].map((id) => (
+      {[...new Set(ofProcesses.map((one) => one.processDefinitionId))].map((id) => (
         <ProcessWarnings
           key={id}
           processId={id}
           definitionKey={definitions.find((one) => one?.processDefinitionId === id)?.processDefinitionKey}
-          warnings={warnings.filter((one) => one.processDefinitionId === id)}
+          warnings={ofProcesses.filter((one) => one.processDefinitionId === id)}
         />
       ))}
+      {ofDecisions.length > 0 && (
+        <section class="deployment-warnings" aria-label="Warnings for decisions">
+          {ofDecisions.map(({ decisionDefinitionId, message }) => (
+            <p key={`${decisionDefinitionId} ${message}`} class="problem user-text" role="status">
+              Decision {decisionDefinitionId} was deployed but might not give the intended result. {message}
+            </p>
+          ))}
+        </section>
+      )}
     </>
   );
 }

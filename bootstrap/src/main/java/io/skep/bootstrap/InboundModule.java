@@ -6,7 +6,9 @@ import dagger.Provides;
 import dagger.multibindings.IntoSet;
 import io.skep.http.Mount;
 import io.skep.port.in.DeploymentWarnings;
+import io.skep.port.in.RuleWarnings;
 import io.skep.port.in.query.Webhooks;
+import jakarta.inject.Provider;
 
 /// Binds what the APIs know of connectors.
 @Module
@@ -14,8 +16,11 @@ interface InboundModule {
   @Binds
   Webhooks webhooks(InboundConnectors connectors);
 
-  @Binds
-  DeploymentWarnings warnings(InboundConnectors connectors);
+  /// The warnings that are also logged, for all APIs.
+  @Provides
+  static DeploymentWarnings warnings(InboundConnectors connectors, Provider<RuleWarnings> rules) {
+    return connectors.and(new LoggedRuleWarnings(rules));
+  }
 
   @Provides
   @IntoSet

@@ -44,6 +44,10 @@ public final class CommandNames {
                   "Lists deployed files with their deployment time and author")
               .taking("[ID] [--kind] [--limit]")
               .formerly("resources"),
+          command(
+              "process list-affected",
+              "io.skep.devtools.rules.ListAffected",
+              "Lists processes and decisions whose earlier model rules affect a result"),
           command("process download", "definition.Resources", "Downloads a deployed file")
               .taking("--download=KEY [--to]")
               .formerly("resources --download KEY"),

@@ -17,10 +17,21 @@ import java.util.stream.Stream;
 public interface DeploymentWarnings {
   DeploymentWarnings NONE = (_, _) -> CompletableFuture.completedFuture(List.of());
 
-  /// A warning about one element.
+  /// A warning about one element of a process, or about a decision.
   ///
+  /// @param bpmnProcessId empty for a decision
   /// @param message what is wrong, and what to do
-  record Warning(String bpmnProcessId, String elementId, String message) {}
+  /// @param decisionId empty for an element of a process
+  record Warning(String bpmnProcessId, String elementId, String message, String decisionId) {
+    /// A warning about an element of a process.
+    public Warning(String bpmnProcessId, String elementId, String message) {
+      this(bpmnProcessId, elementId, message, "");
+    }
+
+    public static Warning ofDecision(String decisionId, String message) {
+      return new Warning("", decisionId, message, decisionId);
+    }
+  }
 
   /// Finds the warnings of a deployment. Does not block.
   ///

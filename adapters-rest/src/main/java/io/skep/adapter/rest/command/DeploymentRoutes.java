@@ -147,12 +147,14 @@ public final class DeploymentRoutes implements RouteTable.Source {
 
   private static void write(List<Warning> warnings, JsonWriter body) {
     body.openArray("warnings");
-    for (Warning warning : warnings)
+    for (Warning warning : warnings) {
       body.open()
           .text("processDefinitionId", warning.bpmnProcessId())
           .text("elementId", warning.elementId())
-          .text("message", warning.message())
-          .close();
+          .text("message", warning.message());
+      if (!warning.decisionId().isEmpty()) body.text("decisionDefinitionId", warning.decisionId());
+      body.close();
+    }
     body.closeArray();
   }
 

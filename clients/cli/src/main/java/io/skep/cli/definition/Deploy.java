@@ -82,8 +82,12 @@ public final class Deploy implements Runnable {
     output.table(table);
     for (var warning : answer.warnings())
       output.warn(
-          "Warning: element %s of %s: %s"
-              .formatted(warning.elementId(), warning.processDefinitionId(), warning.message()));
+          warning.hasDecisionDefinitionId()
+              ? "Warning: decision %s: %s"
+                  .formatted(warning.decisionDefinitionId(), warning.message())
+              : "Warning: element %s of %s: %s"
+                  .formatted(
+                      warning.elementId(), warning.processDefinitionId(), warning.message()));
   }
 
   /// The server knows only the names of the files, so its errors get their paths added.
