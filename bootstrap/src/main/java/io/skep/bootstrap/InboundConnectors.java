@@ -35,7 +35,8 @@ final class InboundConnectors implements Service, Webhooks, DeploymentWarnings {
   private volatile @Nullable WebhookConnector webhooks;
 
   @Inject
-  InboundConnectors(Provider<ProcessReader> reader, Provider<Workers> workers, Provider<ClusterOrigin> origin) {
+  InboundConnectors(
+      Provider<ProcessReader> reader, Provider<Workers> workers, Provider<ClusterOrigin> origin) {
     this.reader = reader;
     this.workers = workers;
     this.origin = origin;
@@ -67,7 +68,8 @@ final class InboundConnectors implements Service, Webhooks, DeploymentWarnings {
 
   @Override
   public CompletionStage<List<Warning>> of(List<Resource> files, ResourcesDeployed deployed) {
-    return new ConnectorWarnings(settings, reader.get(), workers.get(), origin.get(), this::webhooksOf)
+    return new ConnectorWarnings(
+            settings, reader.get(), workers.get(), origin.get(), this::webhooksOf)
         .of(files, deployed);
   }
 

@@ -75,7 +75,8 @@ class ExpressionRulesTest {
   }
 
   private void deployWith(String rules, String element) {
-    String start = "<startEvent id='start'/><sequenceFlow id='f' sourceRef='start' targetRef='next'/>";
+    String start =
+        "<startEvent id='start'/><sequenceFlow id='f' sourceRef='start' targetRef='next'/>";
     assertDeployed(deploy(rules, "paid", start + element));
   }
 
@@ -146,7 +147,9 @@ class ExpressionRulesTest {
   void shouldCorrelateByALongInteger(String rules, String correlationKey) {
     // given
     deployWith(rules, "<receiveTask id='next' messageRef='message'/>");
-    long key = assertInstanceOf(Answer.InstanceCreated.class, run(createCommand("order", ID))).processInstanceKey();
+    long key =
+        assertInstanceOf(Answer.InstanceCreated.class, run(createCommand("order", ID)))
+            .processInstanceKey();
 
     // when
     run(new PublishMessage("paid", correlationKey, 0, "", json("{}"), TENANT));
@@ -181,7 +184,8 @@ class ExpressionRulesTest {
     run(createCommand("order", ID));
 
     // then
-    assertTrue(incidents().getFirst().contains("135802467913580246791, which a variable cannot hold"));
+    assertTrue(
+        incidents().getFirst().contains("135802467913580246791, which a variable cannot hold"));
   }
 
   @Test

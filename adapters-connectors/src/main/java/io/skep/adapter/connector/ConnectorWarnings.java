@@ -122,7 +122,10 @@ public final class ConnectorWarnings implements DeploymentWarnings {
   }
 
   private boolean isServed(ConnectorElement element) {
-    return settings != null && isBuiltIn(element) && settings.serves(element.type()) && !AddedAgentTypes.isLeftOut(element.type(), settings, origin);
+    return settings != null
+        && isBuiltIn(element)
+        && settings.serves(element.type())
+        && !AddedAgentTypes.isLeftOut(element.type(), settings, origin);
   }
 
   private String unserved(ConnectorElement element) {

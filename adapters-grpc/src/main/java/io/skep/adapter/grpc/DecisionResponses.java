@@ -102,8 +102,7 @@ final class DecisionResponses {
     var keys = result.instanceKeys().iterator();
     for (EvaluatedDecision decision : result.evaluated()) {
       response.addEvaluatedDecisions(
-          evaluated(decision, requirements)
-              .setDecisionEvaluationInstanceKey(keys.next()));
+          evaluated(decision, requirements).setDecisionEvaluationInstanceKey(keys.next()));
     }
     return response.build();
   }

@@ -59,7 +59,8 @@ public final class RestartJob {
     try {
       return Files.readString(file).strip();
     } catch (IOException e) {
-      throw new ClientException("Cannot read '%s': %s".formatted(file, ClientException.reason(e)), e);
+      throw new ClientException(
+          "Cannot read '%s': %s".formatted(file, ClientException.reason(e)), e);
     }
   }
 }

@@ -96,6 +96,7 @@ record StatefulSets(Connection api, String namespace, List<String> names, int mo
 
   /// @param host a name, or an IPv4 or IPv6 address
   static URI address(String scheme, String host, int port) {
-    return URI.create("%s://%s:%d".formatted(scheme, host.contains(":") ? "[" + host + "]" : host, port));
+    return URI.create(
+        "%s://%s:%d".formatted(scheme, host.contains(":") ? "[" + host + "]" : host, port));
   }
 }

@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.skep.domain.engine.ModelRules;
-import io.skep.domain.engine.Feature;
 import io.skep.adapter.bpmn.feel.Feel;
+import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.ModelRules;
 import io.skep.domain.expression.Evaluation;
 import io.skep.domain.expression.EvaluationContext;
 import io.skep.domain.json.JsonObject;
@@ -58,7 +58,8 @@ class ExpressionsTest {
     String page = Files.readString(PAGE);
     var json = VARIABLES.matcher(page);
     assertTrue(json.find(), "Expected variables in " + PAGE);
-    var variables = new Variables(JsonObject.parse(json.group(1).getBytes(UTF_8)), ModelRules.CURRENT);
+    var variables =
+        new Variables(JsonObject.parse(json.group(1).getBytes(UTF_8)), ModelRules.CURRENT);
     var rows = ROW.matcher(page).results().toList();
     assertTrue(rows.size() > 5, "Expected expressions in " + PAGE);
 
@@ -83,7 +84,10 @@ class ExpressionsTest {
                     () -> {
                       for (ModelRules rules : ModelRules.values()) {
                         int column = rules.has(Feature.STANDARD_EXPRESSIONS) ? 3 : 2;
-                        check(row.group(1), row.group(column), new Variables(JsonObject.empty(), rules));
+                        check(
+                            row.group(1),
+                            row.group(column),
+                            new Variables(JsonObject.empty(), rules));
                       }
                     }));
   }
@@ -95,6 +99,7 @@ class ExpressionsTest {
 
     // then
     assertEquals(
-        result, evaluation instanceof Evaluation.Value value ? new String(value.json(), UTF_8) : "fails");
+        result,
+        evaluation instanceof Evaluation.Value value ? new String(value.json(), UTF_8) : "fails");
   }
 }

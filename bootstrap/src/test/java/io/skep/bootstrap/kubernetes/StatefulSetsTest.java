@@ -28,7 +28,8 @@ class StatefulSetsTest {
   private final Connection api =
       new Connection(address, Credentials.NONE, null, StatefulSets.TIMEOUT, StatefulSets.TIMEOUT);
 
-  private final StatefulSets sets = new StatefulSets(api, "shop", List.of("skep"), address.getPort());
+  private final StatefulSets sets =
+      new StatefulSets(api, "shop", List.of("skep"), address.getPort());
 
   private void respond(String route, String json) {
     server.on(route, _ -> Response.json(200, json.replace('\'', '"')));

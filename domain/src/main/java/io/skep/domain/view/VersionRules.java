@@ -9,8 +9,8 @@ import io.skep.domain.view.field.TypedField;
 import io.skep.domain.view.value.DeployedFileKind;
 import org.jspecify.annotations.Nullable;
 
-/// The field `rules` of process definitions, decision definitions, decision requirements and
-/// their deployed files: the name of their [ModelRules], such as `0.5`.
+/// The field `rules` of process definitions, decision definitions, decision requirements and their
+/// deployed files: the name of their [ModelRules], such as `0.5`.
 ///
 /// The history has no value for a version that has stored none. The gateway's searches replace that
 /// with the rules of the cluster's [io.skep.domain.engine.process.deployment.UpgradeOrigin].

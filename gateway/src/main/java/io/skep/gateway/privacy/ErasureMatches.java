@@ -111,7 +111,8 @@ final class ErasureMatches {
                   for (Hit hit : hits)
                     explained.forEach(
                         (field, keys) -> {
-                          if (explain(entity, field, hit, values) && keys.size() < MAX_LISTED_REASONS)
+                          if (explain(entity, field, hit, values)
+                              && keys.size() < MAX_LISTED_REASONS)
                             keys.add((Long) requireNonNull(hit.value(subject)));
                         });
                   return completedFuture(null);

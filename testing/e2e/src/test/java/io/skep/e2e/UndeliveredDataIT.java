@@ -106,7 +106,8 @@ class UndeliveredDataIT {
               if (response.status() == 200) partitions.add(response.json().get(key).asLong() >> 51);
               return response.status() == 200 && partitions.size() == 2;
             },
-            last -> "Expected both partitions, but only %s answered: %s".formatted(partitions, last))
+            last ->
+                "Expected both partitions, but only %s answered: %s".formatted(partitions, last))
         .json();
   }
 }

@@ -174,13 +174,15 @@ class UpgradeResultsIT {
       for (String call : List.of("GET 200", "GET 404", "POST 502")) {
         String variables =
             "{'shop':'%s','method':'%s','firstStatus':%s}"
-                .formatted(shop, call.substring(0, call.length() - 4), call.substring(call.length() - 3));
+                .formatted(
+                    shop, call.substring(0, call.length() - 4), call.substring(call.length() - 3));
         instances.put(kind + " " + call, start("quote", variables));
       }
     }
 
     private String start(String processId, String variables) {
-      String request = "{'processDefinitionId':'%s','variables':%s}".formatted(processId, variables);
+      String request =
+          "{'processDefinitionId':'%s','variables':%s}".formatted(processId, variables);
       return post("/v2/process-instances", request).get("processInstanceKey").asText();
     }
 

@@ -129,7 +129,8 @@ class NumberSearchTest {
   }
 
   private void create(String total) {
-    String body = "{'processDefinitionId':'bill','variables':{'total':%1$s,'bill':{'total':%1$s},'id':%2$d}}";
+    String body =
+        "{'processDefinitionId':'bill','variables':{'total':%1$s,'bill':{'total':%1$s},'id':%2$d}}";
     JsonNode created = api.post("process-instances", body.formatted(total, totals.size())).json();
     totals.put(created.path("processInstanceKey").asText(), total);
   }

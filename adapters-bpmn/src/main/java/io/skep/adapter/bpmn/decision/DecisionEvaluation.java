@@ -75,9 +75,14 @@ final class DecisionEvaluation {
 
   /// @param parameters names of the parameters of all knowledge models
   static DecisionOutcome evaluate(
-      ParsedDmn model, Tables tables, String decisionId, Set<String> parameters, EvaluationContext context) {
+      ParsedDmn model,
+      Tables tables,
+      String decisionId,
+      Set<String> parameters,
+      EvaluationContext context) {
     var feel = new EmbeddedFeel(context);
-    var evaluation = new DecisionEvaluation(feel, context.has(Feature.STANDARD_DECISIONS) ? tables : null);
+    var evaluation =
+        new DecisionEvaluation(feel, context.has(Feature.STANDARD_DECISIONS) ? tables : null);
     ParsedDecision decision = model.decisionsById().apply(decisionId);
     try {
       return feel.run(() -> evaluation.run(model, decision, parameters));

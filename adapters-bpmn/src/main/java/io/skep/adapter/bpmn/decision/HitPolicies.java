@@ -46,7 +46,8 @@ record HitPolicies(List<Table.Output> outputs, Cells cells) {
       case UNIQUE ->
           rows.size() == 1
               ? new Right<>(valueOf(rows.getFirst()))
-              : violation("multiple values aren't allowed for UNIQUE", rows.stream().map(this::describe));
+              : violation(
+                  "multiple values aren't allowed for UNIQUE", rows.stream().map(this::describe));
       case ANY -> any(rows);
       case PRIORITY -> new Right<>(valueOf(byPriority(rows).getFirst()));
       case OUTPUT_ORDER -> new Right<>(listOf(byPriority(rows)));
@@ -76,7 +77,8 @@ record HitPolicies(List<Table.Output> outputs, Cells cells) {
       for (int i = 0; i < row.size(); i++) {
         if (!areEqual(rows.getFirst().get(i), row.get(i)))
           return violation(
-              "different values aren't allowed for ANY", rows.stream().map(this::describe).distinct());
+              "different values aren't allowed for ANY",
+              rows.stream().map(this::describe).distinct());
       }
     }
     return new Right<>(valueOf(rows.getFirst()));

@@ -106,7 +106,8 @@ final class InputEntry {
       Val value = column.evaluate(((UnaryTestExpression) tests.get(i)).exp(), syntax.text());
       var known = new Known(value);
       tests.set(
-          i, value instanceof ValBoolean ? new InputEqualTo(known) : new UnaryTestExpression(known));
+          i,
+          value instanceof ValBoolean ? new InputEqualTo(known) : new UnaryTestExpression(known));
     }
     return withTests(syntax, tests);
   }

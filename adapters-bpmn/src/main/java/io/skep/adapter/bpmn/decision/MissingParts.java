@@ -42,7 +42,8 @@ final class MissingParts {
     DomElement root = model.getDocument().getRootElement();
     if (!root.getLocalName().equals("definitions"))
       parts.add(root, "Expected 'definitions' as the root element");
-    for (DomElement each : children(root)) parts.kinds.put(attribute(each, "id"), each.getLocalName());
+    for (DomElement each : children(root))
+      parts.kinds.put(attribute(each, "id"), each.getLocalName());
     parts.kinds.remove("");
     parts.visit(root);
     return parts.isFound;
@@ -54,7 +55,8 @@ final class MissingParts {
   static UnreadableModelException explain(RuntimeException failure, byte[] content)
       throws UnreadableModelException {
     // The library resolves references with casts.
-    boolean isReference = failure instanceof ClassCastException || failure instanceof ModelException;
+    boolean isReference =
+        failure instanceof ClassCastException || failure instanceof ModelException;
     var problems = new Problems();
     if (check(DmnXml.parse(content), problems))
       return new UnreadableModelException(

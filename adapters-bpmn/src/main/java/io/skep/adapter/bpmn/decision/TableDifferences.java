@@ -43,8 +43,8 @@ import scala.collection.mutable.ListBuffer;
 import scala.util.Either;
 import scala.util.Right;
 
-/// Finds the reasons why [TableEvaluation] can give another result for a table than the library.
-/// To compare hit policies, it runs both on the outputs of the rules, with all variables null.
+/// Finds the reasons why [TableEvaluation] can give another result for a table than the library. To
+/// compare hit policies, it runs both on the outputs of the rules, with all variables null.
 final class TableDifferences {
   /// Beyond so many pairs of rules in a table, it assumes that the rules overlap.
   private static final int MAX_PAIRS = 5_000;

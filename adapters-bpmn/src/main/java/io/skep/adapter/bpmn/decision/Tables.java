@@ -41,7 +41,8 @@ final class Tables {
     for (DrgElement owner : definitions.getDrgElements()) {
       String id = requireNonNullElse(owner.getId(), "");
       ParsedDecisionLogic logic = logics.get(id);
-      List<ParsedDecisionTable> sources = logic == null ? List.of() : TableSearch.in(logic).toList();
+      List<ParsedDecisionTable> sources =
+          logic == null ? List.of() : TableSearch.in(logic).toList();
       List<DecisionTable> found = TableSearch.in(owner).toList();
       for (int i = 0; i < found.size(); i++) {
         var reader = new TableReader(id, found.get(i), names, problems);

@@ -1,11 +1,10 @@
 package io.skep.adapter.bpmn.feel;
 
-import org.camunda.feel.syntaxtree.ArithmeticNegation;
-import io.skep.adapter.bpmn.feel.syntax.EscapedSyntax;
-import io.skep.adapter.bpmn.feel.function.StandardFunctions;
 import io.skep.adapter.bpmn.feel.function.CodePoints;
+import io.skep.adapter.bpmn.feel.function.StandardFunctions;
 import io.skep.adapter.bpmn.feel.function.TurnFunctions;
 import io.skep.adapter.bpmn.feel.juel.JuelRules;
+import io.skep.adapter.bpmn.feel.syntax.EscapedSyntax;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.process.job.secret.SecretSight;
 import io.skep.domain.expression.EvaluationContext;
@@ -13,6 +12,7 @@ import org.camunda.feel.FeelEngine;
 import org.camunda.feel.impl.interpreter.EvalContext;
 import org.camunda.feel.impl.interpreter.FeelInterpreter;
 import org.camunda.feel.syntaxtree.Addition;
+import org.camunda.feel.syntaxtree.ArithmeticNegation;
 import org.camunda.feel.syntaxtree.ClosedConstRangeBoundary;
 import org.camunda.feel.syntaxtree.Comparison;
 import org.camunda.feel.syntaxtree.ConstContext;
@@ -158,7 +158,9 @@ public final class CountedInterpreter extends FeelInterpreter {
         if (x instanceof ValNumber a && y instanceof ValNumber b)
           yield number(new ValNumber(a.value().$minus(b.value())));
         Val temporal = isStandard ? TemporalArithmetic.difference(x, y) : null;
-        yield temporal != null ? temporal : super.eval(new Subtraction(known(x), known(y)), context);
+        yield temporal != null
+            ? temporal
+            : super.eval(new Subtraction(known(x), known(y)), context);
       }
       case Multiplication product -> {
         Val x = eval(product.x(), context);
@@ -166,13 +168,16 @@ public final class CountedInterpreter extends FeelInterpreter {
         if (x instanceof ValNumber a && y instanceof ValNumber b)
           yield number(new ValNumber(a.value().$times(b.value())));
         Val temporal = isStandard ? TemporalArithmetic.product(x, y) : null;
-        yield temporal != null ? temporal : super.eval(new Multiplication(known(x), known(y)), context);
+        yield temporal != null
+            ? temporal
+            : super.eval(new Multiplication(known(x), known(y)), context);
       }
       case Division quotient -> {
         Val x = eval(quotient.x(), context);
         Val y = eval(quotient.y(), context);
         Val temporal = isStandard ? TemporalArithmetic.quotient(x, y) : null;
-        yield number(temporal != null ? temporal : super.eval(new Division(known(x), known(y)), context));
+        yield number(
+            temporal != null ? temporal : super.eval(new Division(known(x), known(y)), context));
       }
       case ArithmeticNegation negation when isStandard -> {
         Val x = eval(negation.x(), context);

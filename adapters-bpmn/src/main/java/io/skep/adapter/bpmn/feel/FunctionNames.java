@@ -1,7 +1,7 @@
 package io.skep.adapter.bpmn.feel;
 
-import io.skep.adapter.bpmn.feel.function.StandardFunctions;
 import io.skep.adapter.bpmn.feel.function.BuiltIns;
+import io.skep.adapter.bpmn.feel.function.StandardFunctions;
 import io.skep.adapter.bpmn.feel.function.TurnFunctions;
 import io.skep.adapter.bpmn.feel.juel.JuelMethods;
 import io.skep.adapter.bpmn.feel.juel.JuelRules;

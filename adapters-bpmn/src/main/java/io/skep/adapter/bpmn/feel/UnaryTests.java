@@ -1,8 +1,8 @@
 package io.skep.adapter.bpmn.feel;
 
-import io.skep.adapter.bpmn.feel.syntax.EscapedSyntax;
 import io.skep.adapter.bpmn.feel.CountedInterpreter.Known;
 import io.skep.adapter.bpmn.feel.function.ListFunctions;
+import io.skep.adapter.bpmn.feel.syntax.EscapedSyntax;
 import org.camunda.feel.impl.interpreter.EvalContext;
 import org.camunda.feel.syntaxtree.ConstBool;
 import org.camunda.feel.syntaxtree.ConstInputValue$;

@@ -2,14 +2,14 @@ package io.skep.adapter.bpmn.feel;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.math.MathContext;
-import java.math.BigDecimal;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.expression.EvaluationContext;
 import io.skep.domain.expression.ValueType;
 import io.skep.domain.json.Json;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.json.TextBuilder;
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.ZoneOffset;

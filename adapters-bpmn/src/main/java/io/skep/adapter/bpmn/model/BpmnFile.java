@@ -104,7 +104,10 @@ public final class BpmnFile {
 
   /// The first logic version that takes the file.
   private static int firstLogic(
-      List<ProcessOutline> outlines, boolean limitsTimeouts, boolean wereFlowsUnlisted, int parsedSince) {
+      List<ProcessOutline> outlines,
+      boolean limitsTimeouts,
+      boolean wereFlowsUnlisted,
+      int parsedSince) {
     if (outlines.stream().anyMatch(ProcessOutline::hasFlowsOutsideTheirScope))
       return Feature.FLOWS_OUTSIDE_THEIR_SCOPE.sinceLogic();
     if (outlines.stream().anyMatch(ProcessOutline::hasBoundaryEventsWithoutFlows))

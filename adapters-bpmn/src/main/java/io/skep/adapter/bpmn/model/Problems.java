@@ -1,12 +1,12 @@
 package io.skep.adapter.bpmn.model;
 
 import io.skep.adapter.bpmn.model.xml.LongTexts;
+import io.skep.adapter.bpmn.model.xml.SourceLines;
 import io.skep.domain.expression.ProcessReader.RulesObjection;
 import java.util.ArrayList;
-import java.util.List;
-import io.skep.adapter.bpmn.model.xml.SourceLines;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.camunda.bpm.model.xml.impl.instance.DomElementImpl;

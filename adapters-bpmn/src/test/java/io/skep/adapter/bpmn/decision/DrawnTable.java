@@ -16,8 +16,17 @@ import java.util.SplittableRandom;
 record DrawnTable(String policy, List<Input> inputs, List<Output> outputs, List<Rule> rules) {
   static final List<String> POLICIES =
       List.of(
-          "UNIQUE", "FIRST", "ANY", "PRIORITY", "OUTPUT ORDER", "RULE ORDER", "COLLECT", "COUNT",
-          "SUM", "MIN", "MAX");
+          "UNIQUE",
+          "FIRST",
+          "ANY",
+          "PRIORITY",
+          "OUTPUT ORDER",
+          "RULE ORDER",
+          "COLLECT",
+          "COUNT",
+          "SUM",
+          "MIN",
+          "MAX");
   static final List<String> VARIABLES = List.of("n", "m", "s", "t", "b", "f", "d", "ns");
 
   private static final List<String> WORDS =
@@ -69,7 +78,8 @@ record DrawnTable(String policy, List<Input> inputs, List<Output> outputs, List<
     var pools = new ArrayList<List<String>>();
     for (int i = isAggregated ? 1 : one(random, 1, 1, 2, 3, 5); i > 0; i--) {
       // KIE rejects priorities unless some column has a list.
-      boolean needsList = policy.equals("PRIORITY") && outputs.stream().allMatch(o -> o.values.isEmpty()) && i == 1;
+      boolean needsList =
+          policy.equals("PRIORITY") && outputs.stream().allMatch(o -> o.values.isEmpty()) && i == 1;
       Kind kind = kindFor(policy, random);
       while (needsList && kind == Kind.LIST) kind = kindFor(policy, random);
       var pool = new ArrayList<String>();
@@ -149,7 +159,13 @@ record DrawnTable(String policy, List<Input> inputs, List<Output> outputs, List<
               "m",
               "ns");
       case STRING ->
-          one(random, word(random), word(random), operator + word(random), "t", "contains(?, \"a\")");
+          one(
+              random,
+              word(random),
+              word(random),
+              operator + word(random),
+              "t",
+              "contains(?, \"a\")");
       case BOOLEAN, COMPARISON -> one(random, "true", "false", "f", "f", "n > 2", "? = f");
       case DATE ->
           one(

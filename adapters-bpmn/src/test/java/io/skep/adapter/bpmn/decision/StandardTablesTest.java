@@ -239,7 +239,8 @@ class StandardTablesTest {
       String type, String entry, String x, String now, String earlier) {
     // given
     String table = table("FIRST", entry + " | true", "- | false");
-    if (type != null) table = table.replace("<inputExpression", "<inputExpression typeRef='boolean'");
+    if (type != null)
+      table = table.replace("<inputExpression", "<inputExpression typeRef='boolean'");
     String variables = "{\"x\":%s,\"yes\":true,\"no\":false,\"both\":[true,false],\"n\":2}";
 
     // when / then

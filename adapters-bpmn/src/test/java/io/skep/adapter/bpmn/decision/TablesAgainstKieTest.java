@@ -70,7 +70,9 @@ class TablesAgainstKieTest {
           "<inputData id='%s' name='%1$s'><variable name='%1$s'/></inputData>".formatted(name));
     String requirements =
         DrawnTable.VARIABLES.stream()
-            .map("<informationRequirement><requiredInput href='#%s'/></informationRequirement>"::formatted)
+            .map(
+                "<informationRequirement><requiredInput href='#%s'/></informationRequirement>"
+                    ::formatted)
             .collect(joining());
     for (int i = 0; i < tables.size(); i++)
       elements.add(

@@ -83,6 +83,7 @@ final class BpmnFuzzTest extends FuzzTarget {
   protected void check(byte[] input) throws Exception {
     boolean isFile = input.length == 0 || input[0] == '<';
     byte[] file = isFile ? input : edits.apply(ByteBuffer.wrap(input));
-    if (BpmnFile.read(file) instanceof Unreadable(String problems, _)) assertFalse(problems.isBlank());
+    if (BpmnFile.read(file) instanceof Unreadable(String problems, _))
+      assertFalse(problems.isBlank());
   }
 }

@@ -61,7 +61,8 @@ final class OptionalConnectorKeys {
 
   static final List<Key<?>> ALL =
       Lists.concat(
-          List.copyOf(SWITCHES), List.of(ALL_AGENT_TYPES, SENDGRID, SLACK, OPENAI, ANTHROPIC, GITHUB, GATEWAY));
+          List.copyOf(SWITCHES),
+          List.of(ALL_AGENT_TYPES, SENDGRID, SLACK, OPENAI, ANTHROPIC, GITHUB, GATEWAY));
 
   private OptionalConnectorKeys() {}
 

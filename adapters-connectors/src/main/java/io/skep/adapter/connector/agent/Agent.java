@@ -155,7 +155,10 @@ final class Agent {
         continue;
       }
       // After tools or an event, a model may rightly have nothing to add.
-      if (work.isStrict() && isPrompted && response.toolCalls().isEmpty() && response.text().isBlank()) {
+      if (work.isStrict()
+          && isPrompted
+          && response.toolCalls().isEmpty()
+          && response.text().isBlank()) {
         throw new ConnectorException(
             StopReasons.UNFINISHED,
             "Expected a text or a tool call from the model, but its response to the prompt is empty");

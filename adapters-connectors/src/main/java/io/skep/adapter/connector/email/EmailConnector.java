@@ -43,7 +43,8 @@ public final class EmailConnector implements Outbound {
     Input action = action(work.input());
     SmtpServer server = SmtpServer.of(work.input(), work.redaction());
     Session session = SmtpDelivery.sessionFor(server);
-    MimeMessage message = MailComposer.compose(session, action, new InputDocuments(core, work), work.isStrict());
+    MimeMessage message =
+        MailComposer.compose(session, action, new InputDocuments(core, work), work.isStrict());
     JsonNode result =
         Trees.object()
             .put("subject", MailComposer.oneLine(action.text("subject")))

@@ -84,7 +84,8 @@ final class JobRun {
     earlier = shared.undelivered().of(job.key(), job.retries());
     progress = earlier == null ? new CallProgress() : earlier.progress();
     rules = cluster.rulesOf(job.rules());
-    rule = new FailureRule(job, rules, progress, shared.refusals(), shared.ticker(), shared.metrics());
+    rule =
+        new FailureRule(job, rules, progress, shared.refusals(), shared.ticker(), shared.metrics());
   }
 
   /// Waits until it is done. An interrupt gives the job back, unless its call may have had its

@@ -34,7 +34,8 @@ public record Work(
 
   /// The same job with another input.
   public Work with(Input other) {
-    return new Work(jobKey, tenantId, other, redaction, room, headers, progress, rule, job, rules, step);
+    return new Work(
+        jobKey, tenantId, other, redaction, room, headers, progress, rule, job, rules, step);
   }
 
   /// Whether null texts, errors within a response and incomplete responses fail the job. Under the

@@ -91,7 +91,10 @@ final class RestCall {
         !(headers.value("Idempotency-Key") + headers.value("X-Idempotency-Key")).isEmpty();
     request =
         new FailureRule.Request(
-            credentialFor(uri), isQuery || hasKey || !NOT_IDEMPOTENT.contains(method), false, FormerWait.ONCE);
+            credentialFor(uri),
+            isQuery || hasKey || !NOT_IDEMPOTENT.contains(method),
+            false,
+            FormerWait.ONCE);
   }
 
   /// Without a credential, only requests to one path share a pause: the path of a webhook is its
@@ -191,7 +194,11 @@ final class RestCall {
           if (response.getCode() >= 400) work.progress().retryAfter(retryAfter(response));
         };
     var ofClient =
-        new FailureRule.Request(endpoint + authentication.fields().text("clientId"), true, false, FormerWait.SHARED_PAUSE);
+        new FailureRule.Request(
+            endpoint + authentication.fields().text("clientId"),
+            true,
+            false,
+            FormerWait.SHARED_PAUSE);
     Supplier<JsonNode> once =
         () -> http.send(post, observer, response -> responses.token(endpoint, response));
     return TokenRequests.send(() -> work.rule().call(ofClient, once));

@@ -66,7 +66,8 @@ record Triggers(ConnectorCore core, Formulas formulas) {
     var functions = new ConnectorFunctions(core.documents(), formulas.tenantId());
     JsonObject variables;
     try {
-      ObjectNode mapped = webhook.mapping().variables(scope, core.feel().by(webhook.rules()), functions);
+      ObjectNode mapped =
+          webhook.mapping().variables(scope, core.feel().by(webhook.rules()), functions);
       variables = Trees.variables(withoutAllValues(mapped, webhook.mapping().resultVariable()));
     } catch (ConnectorException e) {
       throw Problem.of(422, "Expected to make variables of the request, but: " + e.getMessage());

@@ -133,7 +133,8 @@ class FormerRulesTest {
   void shouldNotRepeatASlackMessageAfterStatus200WithoutARefusal() {
     server.answer(response(200, "<html>"));
     ObjectNode input =
-        json("{'token': 'hush', 'method': 'chat.postMessage', 'data': {'channel': 'C1', 'text': 'Hi'}}");
+        json(
+            "{'token': 'hush', 'method': 'chat.postMessage', 'data': {'channel': 'C1', 'text': 'Hi'}}");
 
     assertFails(0, 0, rig.run(rig.job(SLACK, input, json("{}"))));
   }

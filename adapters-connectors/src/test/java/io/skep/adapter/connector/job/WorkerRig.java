@@ -199,13 +199,19 @@ public final class WorkerRig implements AutoCloseable {
             null,
             List.of());
     var webhooks = new WebhookSettings(1, 1, Duration.ZERO);
-    var cluster =
-        new Cluster(new Brokers(), access(isMultiTenant));
+    var cluster = new Cluster(new Brokers(), access(isMultiTenant));
     InstantSource time = () -> Instant.ofEpochMilli(nowMs.get());
     core =
         new ConnectorCore(
             new ConnectorSettings(
-                disabledTypes, MAX_CALLS, MAX_MESSAGE_BYTES, http, webhooks, enabled, urls, takesAllAgentTypes),
+                disabledTypes,
+                MAX_CALLS,
+                MAX_MESSAGE_BYTES,
+                http,
+                webhooks,
+                enabled,
+                urls,
+                takesAllAgentTypes),
             cluster,
             new JsonFeel(probe, time),
             new GuardedHttp(http, new MemberPorts(Set::of, 0, List::of), Resolver.SYSTEM),

@@ -72,8 +72,10 @@ final class ArchiveWriter {
         connection -> {
           PostgresWriter.TimeCheck times = partitions.begin(connection, leaving);
           // Delete first: archived rows may have ended just after a purge, with the same time.
-          new PostgresDeletions(connection, connections.tables(), partitionId).delete(removals, clock.nowMs());
-          new PostgresWriter(connection, connections.tables(), partitionId, local, times).add(leaving);
+          new PostgresDeletions(connection, connections.tables(), partitionId)
+              .delete(removals, clock.nowMs());
+          new PostgresWriter(connection, connections.tables(), partitionId, local, times)
+              .add(leaving);
         });
   }
 

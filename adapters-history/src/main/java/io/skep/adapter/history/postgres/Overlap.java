@@ -314,7 +314,8 @@ final class Overlap {
       throws SQLException {
     if (ids.isEmpty()) return List.of();
     String id = PostgresTable.id(entity);
-    Sql sql = new Sql().add("SELECT " + id + " FROM " + PostgresTable.usualName(entity) + " WHERE ");
+    Sql sql =
+        new Sql().add("SELECT " + id + " FROM " + PostgresTable.usualName(entity) + " WHERE ");
     postgres.dialect().in(sql, id, List.copyOf(ids));
     return postgres.numbers(sql);
   }

@@ -117,7 +117,9 @@ record PartitionCatalog(Connection connection, TableNames tables) {
   /// Returns the first column of a query, in which `t` contains the tables' rows in `pg_class`.
   List<String> texts(String query) throws SQLException {
     var texts = new ArrayList<String>();
-    String prefix = "WITH t AS (SELECT * FROM pg_class WHERE oid = ANY('{%s}'::regclass[])) ".formatted(String.join(",", tables.all()));
+    String prefix =
+        "WITH t AS (SELECT * FROM pg_class WHERE oid = ANY('{%s}'::regclass[])) "
+            .formatted(String.join(",", tables.all()));
     Statements.query(connection, prefix + query, row -> texts.add(row.getString(1)));
     return texts;
   }

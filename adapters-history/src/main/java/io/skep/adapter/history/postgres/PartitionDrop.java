@@ -31,8 +31,7 @@ record PartitionDrop(Connection connection, TableNames names, TimeRange range) {
     if (kept.size() > MOST_COPIED) return false;
     // The deletion may take long, so it comes before the lock that blocks searches.
     Savepoint beforeDeletion = connection.setSavepoint();
-    for (String table : names.all())
-      if (!tables.contains(table)) deleteRows(table, kept);
+    for (String table : names.all()) if (!tables.contains(table)) deleteRows(table, kept);
     var changes = new TableChanges(connection);
     var partitions = new ArrayList<>(tables.stream().map(range::partitionOf).toList());
     tables.forEach(table -> partitions.add(PartitionCatalog.otherOf(table)));

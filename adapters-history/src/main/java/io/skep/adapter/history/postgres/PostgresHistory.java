@@ -197,7 +197,9 @@ public final class PostgresHistory implements AutoCloseable {
       return connections.read(
           cancellation,
           connection ->
-              transaction.read(new ResultReader(connection, new PostgresDialect(connections.tables()), cancellation)));
+              transaction.read(
+                  new ResultReader(
+                      connection, new PostgresDialect(connections.tables()), cancellation)));
     } catch (SQLiteException e) {
       throw e;
     } catch (SQLException e) {

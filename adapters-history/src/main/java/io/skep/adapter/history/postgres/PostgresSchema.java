@@ -79,8 +79,8 @@ final class PostgresSchema {
   }
 
   /// The ranges for a new table, copied from an existing table; `null` for a plain table.
-  private static @Nullable List<TimeRange> ranges(Connection connection, TableNames tables, boolean mayPartition)
-      throws SQLException {
+  private static @Nullable List<TimeRange> ranges(
+      Connection connection, TableNames tables, boolean mayPartition) throws SQLException {
     var catalog = new PartitionCatalog(connection, tables);
     for (String table : tables.all())
       if (!names(connection, COLUMNS, table).isEmpty()) return catalog.ranges(table);

@@ -15,9 +15,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// Describes the archive table of an [Entity] in PostgreSQL. Unlike the local table,
-/// it has a column for every field: archived items never change, so reading them needs no
-/// lookups in other tables.
+/// Describes the archive table of an [Entity] in PostgreSQL. Unlike the local table, it has a
+/// column for every field: archived items never change, so reading them needs no lookups in other
+/// tables.
 final class PostgresTable {
   /// The column with the end time of the row's process instance, in epoch milliseconds. For a
   /// standalone decision it is the evaluation time, and for an audit entry its timestamp.

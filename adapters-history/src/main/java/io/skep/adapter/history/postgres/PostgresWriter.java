@@ -34,7 +34,8 @@ import org.slf4j.LoggerFactory;
 ///
 /// @param local reads the files
 /// @param times is called before a row without an instance is written
-record PostgresWriter(Connection connection, TableNames tables, int partitionId, LocalRows local, TimeCheck times) {
+record PostgresWriter(
+    Connection connection, TableNames tables, int partitionId, LocalRows local, TimeCheck times) {
   private static final Logger LOG = LoggerFactory.getLogger(PostgresWriter.class);
   private static final int BUFFER_CHARS = 1 << 16;
 

@@ -167,8 +167,7 @@ final class TableConversion {
   }
 
   /// Whether the index exists and is valid. Drops an index whose build has failed.
-  private boolean isBuilt(Connection connection, String table, String index)
-      throws SQLException {
+  private boolean isBuilt(Connection connection, String table, String index) throws SQLException {
     if (!exists(connection, index)) return false;
     // The server may still build it for a broker that was killed.
     Statements.execute(
@@ -234,8 +233,7 @@ final class TableConversion {
   }
 
   /// The new table also takes the index names, or earlier releases would build the indexes again.
-  private void replace(Connection connection, Entity entity, TimeRange range)
-      throws SQLException {
+  private void replace(Connection connection, Entity entity, TimeRange range) throws SQLException {
     var changes = new TableChanges(connection);
     String table = connections.tables().of(entity);
     String oldest = range.partitionOf(table);

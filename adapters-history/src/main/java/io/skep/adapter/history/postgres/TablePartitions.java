@@ -81,8 +81,7 @@ final class TablePartitions {
   /// @return a check for the times of rows that move without an instance
   /// @throws MissingRange if a row's range must be added first; the returned check also throws it
   PostgresWriter.TimeCheck begin(Connection connection, ArchiveBatch leaving) throws SQLException {
-    List<TimeRange> ranges =
-        leaving.isEmpty() ? null : catalog(connection).ranges(INSTANCES);
+    List<TimeRange> ranges = leaving.isEmpty() ? null : catalog(connection).ranges(INSTANCES);
     if (ranges == null) return _ -> {};
     PostgresWriter.TimeCheck check =
         timeMs -> {
@@ -199,7 +198,8 @@ final class TablePartitions {
     return settings.isPartitioned()
         && range.isWithin(periodMs)
         && endMs - periodMs < range.toMs()
-        && catalog.bytes(catalog.tables().all().stream().map(range::partitionOf).toList()) >= settings.largeBytes()
+        && catalog.bytes(catalog.tables().all().stream().map(range::partitionOf).toList())
+            >= settings.largeBytes()
         && catalog.mayChangeTables()
         && !catalog.areDeletionsWatched();
   }
@@ -222,10 +222,10 @@ final class TablePartitions {
     if (failure != null) throw failure;
   }
 
-  private boolean drop(Connection connection, TimeRange range, long endMs)
-      throws SQLException {
+  private boolean drop(Connection connection, TimeRange range, long endMs) throws SQLException {
     var catalog = catalog(connection);
     return catalog.mayChangeTables()
-        && new PartitionDrop(connection, catalog.tables(), range).run(endMs, catalog.areDeletionsWatched());
+        && new PartitionDrop(connection, catalog.tables(), range)
+            .run(endMs, catalog.areDeletionsWatched());
   }
 }

@@ -39,7 +39,11 @@ record Tombstones(Connection connection, int partitionId) {
     if (keys.length == 0) return;
     Sql sql = insert(kind).add("k, greatest(").add(nowMs);
     sql.add(", max(t.instanceEnd)) FROM unnest(").bind(keys).add(") k LEFT JOIN ");
-    sql.add(PostgresTable.usualName(entity) + " t ON t." + PostgresTable.id(entity) + " = k GROUP BY k");
+    sql.add(
+        PostgresTable.usualName(entity)
+            + " t ON t."
+            + PostgresTable.id(entity)
+            + " = k GROUP BY k");
     upsert(sql);
   }
 

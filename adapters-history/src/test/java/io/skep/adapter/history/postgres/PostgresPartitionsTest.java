@@ -181,7 +181,8 @@ class PostgresPartitionsTest {
   }
 
   private boolean dropAndCommit(Connection connection) throws SQLException {
-    boolean isDropped = new PartitionDrop(connection, TableNames.read(connection), today).run(today.toMs(), true);
+    boolean isDropped =
+        new PartitionDrop(connection, TableNames.read(connection), today).run(today.toMs(), true);
     connection.commit();
     return isDropped;
   }

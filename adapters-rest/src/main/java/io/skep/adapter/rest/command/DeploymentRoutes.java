@@ -59,7 +59,9 @@ public final class DeploymentRoutes implements RouteTable.Source {
         .requiring(Operation.DEPLOY)
         .post("/v2/deployments", (OneCommandHandler) this::handleDeployment)
         .requiring(Operation.DELETE_RESOURCE)
-        .post("/v2/resources/{resourceKey}/deletion", new ResourceDeletion(commands, history, deletions));
+        .post(
+            "/v2/resources/{resourceKey}/deletion",
+            new ResourceDeletion(commands, history, deletions));
   }
 
   private void handleDeployment(Request request, Client client) {

@@ -16,7 +16,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /// Deletes a resource, and then its history if the client asks for that.
-record ResourceDeletion(CommandGateway commands, ResourceHistory history, ResourceDeletions deletions)
+record ResourceDeletion(
+    CommandGateway commands, ResourceHistory history, ResourceDeletions deletions)
     implements Handler {
   @Override
   public void handle(Request request, Client client) {
@@ -25,7 +26,9 @@ record ResourceDeletion(CommandGateway commands, ResourceHistory history, Resour
     CommandGateway deleting =
         request.body().bool("deleteHistory", false) ? withHistory(key, request, begun) : commands;
     Boolean rejects =
-        request.body().has("rejectIfRunning") ? request.body().bool("rejectIfRunning", false) : null;
+        request.body().has("rejectIfRunning")
+            ? request.body().bool("rejectIfRunning", false)
+            : null;
     ResourceDeletions.Plan plan = deletions.plan(key, rejects, request.tenants());
     CommandCall.of(
             plan.guard().apply(deleting),

@@ -39,7 +39,14 @@ class EmptyFilterPropertyTest {
   private static final List<String> EMPTY = List.of("null", "[]", "{}", "\"\"");
   private static final List<String> UNSET =
       List.of(
-          "state", "startDate", "endDate", "tenantId", "hasIncident", "duration", "traceId", "importId");
+          "state",
+          "startDate",
+          "endDate",
+          "tenantId",
+          "hasIncident",
+          "duration",
+          "traceId",
+          "importId");
   private static final int INSTANCES = 16;
   private static final int FILTERS = 12;
 

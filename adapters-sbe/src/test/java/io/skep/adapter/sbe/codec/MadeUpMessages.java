@@ -59,7 +59,12 @@ public final class MadeUpMessages {
 
   /// Records without a shorter constructor. Their omitted components are 0, `false` or `null`.
   private static final List<Class<?>> PADDED =
-      List.of(DeployedResource.class, BatchWork.class, ActivatedJob.class, StreamJobs.class, EvaluateExpression.class);
+      List.of(
+          DeployedResource.class,
+          BatchWork.class,
+          ActivatedJob.class,
+          StreamJobs.class,
+          EvaluateExpression.class);
 
   private final MadeUpValues values;
 

@@ -14,18 +14,17 @@ import io.skep.domain.encoding.PinnedLines;
 import io.skep.domain.engine.Answer.JobsActivated;
 import io.skep.domain.engine.Answer.ResourcesDeployed;
 import io.skep.domain.engine.Command;
+import io.skep.domain.engine.ModelRules;
 import io.skep.domain.engine.operation.batch.BatchCommand.CreateBatch;
-import io.skep.domain.engine.process.deployment.DeploymentCommand.DeleteResource;
-import io.skep.domain.engine.process.deployment.DeploymentCommand.DeployResources;
 import io.skep.domain.engine.process.deployment.DeployedProcess;
 import io.skep.domain.engine.process.deployment.DeployedResource;
+import io.skep.domain.engine.process.deployment.DeploymentCommand.DeleteResource;
+import io.skep.domain.engine.process.deployment.DeploymentCommand.DeployResources;
 import io.skep.domain.engine.process.deployment.DeploymentCommand.DistributeDeployment;
 import io.skep.domain.engine.process.deployment.DeploymentCommand.DistributeResources;
 import io.skep.domain.engine.process.deployment.DeploymentCommand.FileRules;
-import io.skep.domain.engine.process.deployment.ResourceKind;
-import io.skep.domain.engine.ModelRules;
-import java.util.stream.Stream;
 import io.skep.domain.engine.process.deployment.Resource;
+import io.skep.domain.engine.process.deployment.ResourceKind;
 import io.skep.domain.engine.process.instance.InstanceCommand.CancelProcessInstance;
 import io.skep.domain.engine.process.instance.InstanceCommand.CreateProcessInstance;
 import io.skep.domain.engine.process.job.JobCommand.Activation;
@@ -40,6 +39,7 @@ import io.skep.port.out.LogCodec.MalformedCommandException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -395,7 +395,19 @@ class PinnedMessagesTest {
     var process = new DeployedProcess("p", 1, 2, file, "t", false, false, rules);
     var decisions =
         new DeployedResource(
-            ResourceKind.DECISION_REQUIREMENTS, "d", 1, 2, "n", "s", "", file, "t", 3, List.of(), false, rules);
+            ResourceKind.DECISION_REQUIREMENTS,
+            "d",
+            1,
+            2,
+            "n",
+            "s",
+            "",
+            file,
+            "t",
+            3,
+            List.of(),
+            false,
+            rules);
 
     assertAll(
         Stream.of(

@@ -24,9 +24,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Deploys the files of a source in their order, as far as the cluster does not have them.
 ///
-/// A file is here if a version has its bytes and rules, and is not older than the version that the file
-/// before it has become. So a run that is repeated finds all of them, and the source's order holds
-/// whatever was here before.
+/// A file is here if a version has its bytes and rules, and is not older than the version that the
+/// file before it has become. So a run that is repeated finds all of them, and the source's order
+/// holds whatever was here before.
 public final class Deployer {
   /// In the journal: the key of a version that has to be made the newest again.
   private static final String NEWEST = "newest";
@@ -125,8 +125,7 @@ public final class Deployer {
     for (int i = 0; i < files.size(); i++) {
       int before = candidates.size();
       for (Name name : contents.get(i).defined())
-        if (name.kind() != Kind.DECISION)
-          candidates.put(name, sameAs(name, files.get(i)));
+        if (name.kind() != Kind.DECISION) candidates.put(name, sameAs(name, files.get(i)));
       if (candidates.size() == before) return null;
     }
     if (contents.stream().anyMatch(Contents::isBound)) keepTogether(candidates);
@@ -195,7 +194,9 @@ public final class Deployer {
     Entry entry = catalog.find(key);
     if (entry != null) {
       String tenant = entry.name().tenantId();
-      var file = new Resource(entry.fileName(), catalog.content(entry)).withRules(catalog.rulesOfFile(entry));
+      var file =
+          new Resource(entry.fileName(), catalog.content(entry))
+              .withRules(catalog.rulesOfFile(entry));
       Contents contents = Contents.of(tenant, file);
       List<Resource> files = contents.isBound() ? catalog.around(entry).resources() : List.of(file);
       try {

@@ -92,7 +92,8 @@ public final class ModelLint {
           "An undefined or manual task creates no job, so its task definition is ignored. Use a service task.";
       case HEADER -> "A task header without a key is dropped.";
       case SECRET -> "A reference to a secret is null outside input mappings.";
-      case LONG_INTEGER -> "A variable cannot hold an integer beyond 64 bits. Write it as a string.";
+      case LONG_INTEGER ->
+          "A variable cannot hold an integer beyond 64 bits. Write it as a string.";
       case CAMUNDA_VARIABLE ->
           "A variable named 'camunda' hides secrets, cluster variables and camunda.processInstance. Use another name.";
       case DATE_VARIABLE ->

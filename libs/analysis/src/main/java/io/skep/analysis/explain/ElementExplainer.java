@@ -233,7 +233,9 @@ final class ElementExplainer {
           return phase == Phase.OUTPUT && value.scopeKey() == run.key();
         };
     long timeMs = at == null ? view.timeline().lastMs() : at.timeMs();
-    var scope = new PastScope(values, view.timeline().visible(run, counts), timeMs, view.features().of(run, at));
+    var scope =
+        new PastScope(
+            values, view.timeline().visible(run, counts), timeMs, view.features().of(run, at));
     MultiInstance loop = view.models().loopOf(run);
     if (phase == Phase.END
         && loop != null

@@ -107,7 +107,8 @@ final class MappedInputs {
   List<Input> compare() {
     if (targets.isEmpty()) return List.of();
     Map<String, VariableVersion> visible = view.timeline().visible(run, this::isSource);
-    var scope = new PastScope(values, visible, view.timeline().lastMs(), view.features().of(run, null));
+    var scope =
+        new PastScope(values, visible, view.timeline().lastMs(), view.features().of(run, null));
     boolean isBlocked = !areRepeatable();
     boolean hasMask = false;
     for (Slot slot : slots) {

@@ -378,7 +378,10 @@ public final class ModelLibrary {
           String id = ProcessDefinitionFields.PROCESS_DEFINITION_ID.of(hit);
           return parse("model.bpmn", text(ProcessDefinitionFields.XML, hit))
                   instanceof ProcessReader.Readable file
-              ? file.processes().stream().filter(p -> p.bpmnProcessId().equals(id)).findFirst().map(p -> withRules(p, hit))
+              ? file.processes().stream()
+                  .filter(p -> p.bpmnProcessId().equals(id))
+                  .findFirst()
+                  .map(p -> withRules(p, hit))
               : Optional.empty();
         });
   }

@@ -106,7 +106,8 @@ final class RulesForecast {
     }
     contents.forEach(
         (id, content) -> {
-          List<Hit> own = found.hits().stream().filter(hit -> text(kind.id, hit).equals(id)).toList();
+          List<Hit> own =
+              found.hits().stream().filter(hit -> text(kind.id, hit).equals(id)).toList();
           ModelRules rules = rulesOf(kind, searched(kind, own), content);
           if (rules != ModelRules.CURRENT) inherited.add(InheritedRules.of(id, content, rules));
         });

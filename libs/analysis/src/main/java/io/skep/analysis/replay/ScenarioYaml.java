@@ -49,7 +49,8 @@ public final class ScenarioYaml {
     for (String note : notes) writer.yaml.append("# ").append(printable(note)).append('\n');
     writer.write(scenario);
     if (!inherited.isEmpty())
-      writer.yaml.append("# Unchanged files keep these rules, as in the cluster\ninheritedRules:\n");
+      writer.yaml.append(
+          "# Unchanged files keep these rules, as in the cluster\ninheritedRules:\n");
     inherited.forEach(writer::write);
     return writer.yaml.toString();
   }

@@ -114,7 +114,8 @@ class ImportedRulesTest {
   }
 
   private void deleteAll() {
-    for (String key : deployed("resourceKey")) skep.post("/v2/resources/" + key + "/deletion", "{}");
+    for (String key : deployed("resourceKey"))
+      skep.post("/v2/resources/" + key + "/deletion", "{}");
   }
 
   private List<String> deployedRules() {

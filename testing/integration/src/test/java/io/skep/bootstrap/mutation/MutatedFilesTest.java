@@ -111,7 +111,8 @@ class MutatedFilesTest {
   }
 
   private void deploy(Mutant mutant) throws IOException {
-    if (partitions == null) partitions = new TwoPartitions(Files.createTempDirectory(directory, ""));
+    if (partitions == null)
+      partitions = new TwoPartitions(Files.createTempDirectory(directory, ""));
     var trial = new Trial(mutant.file(), partitions);
     try {
       if (trial.deploy()) unverified.put(mutant, trial);

@@ -51,7 +51,8 @@ final class XmlMutations {
     }
     NamedNodeMap attributes = element.getAttributes();
     for (int i = 0; i < attributes.getLength(); i++) {
-      if (XMLConstants.XMLNS_ATTRIBUTE_NS_URI.equals(attributes.item(i).getNamespaceURI())) continue;
+      if (XMLConstants.XMLNS_ATTRIBUTE_NS_URI.equals(attributes.item(i).getNamespaceURI()))
+        continue;
       String name = attributes.item(i).getNodeName();
       add(
           change + " " + path + "@" + name,

@@ -48,21 +48,23 @@ final class LibraryFunctions {
   /// The bodies of the functions that take regular expressions, by name.
   static Map<String, Function<List<Val>, Val>> patterns(PatternFunctions rules) {
     return Map.of(
-          "matches",
-          texts(2, 3, a -> rules.matches(a[0], a[1], a.length > 2 ? a[2] : "")),
-          "replace",
-          texts(3, 4, a -> rules.replace(a[0], a[1], a[2], a.length > 3 ? a[3] : "")),
-          "split",
-          texts(2, 2, a -> rules.split(a[0], a[1])),
-          "extract",
-          texts(2, 2, a -> rules.extract(a[0], a[1])));
+        "matches",
+        texts(2, 3, a -> rules.matches(a[0], a[1], a.length > 2 ? a[2] : "")),
+        "replace",
+        texts(3, 4, a -> rules.replace(a[0], a[1], a[2], a.length > 3 ? a[3] : "")),
+        "split",
+        texts(2, 2, a -> rules.split(a[0], a[1])),
+        "extract",
+        texts(2, 2, a -> rules.extract(a[0], a[1])));
   }
 
   /// Finds the replacement for a function of the library.
   ///
   /// @return what gives the result, or `null` to leave it to the library; `null` if all is
   static Function<List<Val>, Val> named(String name) {
-    return ROUNDING.contains(name) ? LibraryFunctions::round : BODIES.getOrDefault(name, PATTERNS.get(name));
+    return ROUNDING.contains(name)
+        ? LibraryFunctions::round
+        : BODIES.getOrDefault(name, PATTERNS.get(name));
   }
 
   private static Function<List<Val>, Val> texts(

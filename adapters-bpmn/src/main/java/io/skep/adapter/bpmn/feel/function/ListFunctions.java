@@ -1,9 +1,8 @@
 package io.skep.adapter.bpmn.feel.function;
 
-import org.camunda.feel.syntaxtree.ValContext;
-import io.skep.adapter.bpmn.feel.Instants;
 import io.skep.adapter.bpmn.feel.Budget;
 import io.skep.adapter.bpmn.feel.Evaluator;
+import io.skep.adapter.bpmn.feel.Instants;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -11,6 +10,7 @@ import java.util.function.UnaryOperator;
 import org.camunda.feel.impl.interpreter.ValComparator;
 import org.camunda.feel.syntaxtree.Val;
 import org.camunda.feel.syntaxtree.ValBoolean;
+import org.camunda.feel.syntaxtree.ValContext;
 import org.camunda.feel.syntaxtree.ValError;
 import org.camunda.feel.syntaxtree.ValFunction;
 import org.camunda.feel.syntaxtree.ValList;

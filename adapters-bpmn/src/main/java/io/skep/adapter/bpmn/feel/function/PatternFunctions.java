@@ -1,8 +1,8 @@
 package io.skep.adapter.bpmn.feel.function;
 
-import java.util.regex.Matcher;
 import io.skep.adapter.bpmn.feel.Budget;
 import java.util.function.BiFunction;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import org.camunda.feel.syntaxtree.Val;
@@ -16,12 +16,15 @@ enum PatternFunctions {
   /// With the library's results.
   EARLIER,
 
-  /// Ignores case in all alphabets, never cuts a code point in two, and honors or refuses each flag.
+  /// Ignores case in all alphabets, never cuts a code point in two, and honors or refuses each
+  /// flag.
   STANDARD;
 
   Val matches(String input, String pattern, String flags) {
     return search(
-        pattern, flags, (search, _) -> new ValBoolean(search.in(input, matches -> find(matches, input))));
+        pattern,
+        flags,
+        (search, _) -> new ValBoolean(search.in(input, matches -> find(matches, input))));
   }
 
   Val extract(String input, String pattern) {
@@ -61,7 +64,8 @@ enum PatternFunctions {
   }
 
   Val replace(String input, String pattern, String replacement, String flags) {
-    var by = new Replacement(isLiteral(flags) ? Matcher.quoteReplacement(replacement) : replacement);
+    var by =
+        new Replacement(isLiteral(flags) ? Matcher.quoteReplacement(replacement) : replacement);
     return search(
         pattern,
         flags,
@@ -95,8 +99,7 @@ enum PatternFunctions {
     to.addOne(new ValString(text));
   }
 
-  private Val search(
-      String pattern, String flags, BiFunction<TextSearch, Budget, Val> action) {
+  private Val search(String pattern, String flags, BiFunction<TextSearch, Budget, Val> action) {
     if (this == STANDARD && !flags.chars().allMatch(flag -> "smixq".indexOf(flag) >= 0))
       return new ValError("Expected the flags s, m, i, x or q, but got '%s'".formatted(flags));
     var budget = Budget.current();

@@ -1,6 +1,5 @@
 package io.skep.adapter.bpmn.feel.function;
 
-import java.util.ArrayList;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import io.skep.adapter.bpmn.feel.Budget;
@@ -9,6 +8,7 @@ import io.skep.adapter.bpmn.feel.Evaluator;
 import io.skep.domain.engine.Feature;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Function;
@@ -140,7 +140,8 @@ public final class StandardFunctions {
   }
 
   private static List<Val> withPositionToInsertAt(List<Val> arguments) {
-    var changed = java.util.List.of(arguments.head(), position(arguments.apply(1)), arguments.last());
+    var changed =
+        java.util.List.of(arguments.head(), position(arguments.apply(1)), arguments.last());
     return CollectionConverters.asScala(changed).toList();
   }
 

@@ -57,7 +57,9 @@ final class ValueText {
       case ValRange range when !isJson -> appendRange(range);
       default ->
           text.append(
-              isJson && LIBRARY_JSON.invoke().apply(EngineFunctions.only(value)) instanceof ValString json
+              isJson
+                      && LIBRARY_JSON.invoke().apply(EngineFunctions.only(value))
+                          instanceof ValString json
                   ? json.value()
                   : value.toString());
     }

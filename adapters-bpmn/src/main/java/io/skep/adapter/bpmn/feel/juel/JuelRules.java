@@ -2,13 +2,13 @@ package io.skep.adapter.bpmn.feel.juel;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.skep.adapter.bpmn.feel.TemporalArithmetic;
-import io.skep.domain.engine.Feature;
 import io.skep.adapter.bpmn.feel.Budget;
 import io.skep.adapter.bpmn.feel.CountedInterpreter;
 import io.skep.adapter.bpmn.feel.CountedInterpreter.Known;
 import io.skep.adapter.bpmn.feel.SecretTrail;
+import io.skep.adapter.bpmn.feel.TemporalArithmetic;
 import io.skep.adapter.bpmn.feel.ValueWriter;
+import io.skep.domain.engine.Feature;
 import io.skep.domain.expression.EvaluationContext;
 import io.skep.domain.json.Json;
 import java.util.ArrayList;
@@ -245,7 +245,9 @@ public final class JuelRules {
       case "toString/1" -> new ValString(toText(JuelMethods.target(function, first)));
       // Java's length() counts UTF-16 units, as its substring() does.
       case "string length/1" ->
-          isStandard() && first instanceof ValString text ? JuelNumbers.of(text.value().length()) : null;
+          isStandard() && first instanceof ValString text
+              ? JuelNumbers.of(text.value().length())
+              : null;
       case "modulo/2" -> JuelNumbers.calculate('%', first, last);
       case "date and time/1" -> new ValDateTime(JuelDates.toZoned(first));
       case "S/1" ->

@@ -1,17 +1,18 @@
 package io.skep.adapter.bpmn.feel.syntax;
 
-import org.camunda.feel.syntaxtree.AtLeastOne;
-import org.camunda.feel.syntaxtree.UnaryTestExpression;
-import org.camunda.feel.syntaxtree.Not;
 import io.skep.domain.engine.Feature;
 import java.util.HexFormat;
 import java.util.Objects;
+import org.camunda.feel.syntaxtree.AtLeastOne;
 import org.camunda.feel.syntaxtree.Exp;
+import org.camunda.feel.syntaxtree.Not;
+import org.camunda.feel.syntaxtree.UnaryTestExpression;
 import org.jspecify.annotations.NullMarked;
 import scala.Product;
 
 /// The two syntax trees of an expression whose string literals have Unicode escapes. The library's
-/// parser keeps such an escape as text, and its tree no longer shows which backslashes were escaped.
+/// parser keeps such an escape as text, and its tree no longer shows which backslashes were
+/// escaped.
 ///
 /// The trees differ only in literals, so code that walks over this node sees the earlier one.
 ///
@@ -84,7 +85,8 @@ public record EscapedSyntax(Exp earlier, Exp standard) implements Exp, Product {
 
   /// -1 unless the range has only hexadecimal digits.
   private static int hex(String text, int from, int to) {
-    boolean isHex = to <= text.length() && text.substring(from, to).chars().allMatch(HexFormat::isHexDigit);
+    boolean isHex =
+        to <= text.length() && text.substring(from, to).chars().allMatch(HexFormat::isHexDigit);
     return isHex ? HexFormat.fromHexDigits(text, from, to) : -1;
   }
 

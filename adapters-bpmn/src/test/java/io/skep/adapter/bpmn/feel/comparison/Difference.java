@@ -52,6 +52,9 @@ record Difference(Term term, List<Object> operands, Object skep, Object kie) {
 
   @Override
   public String toString() {
-    return "%s with the operands %s: Skep %s, KIE %s".formatted(term.text(), operands, skep, kie).replace("\n", "\\n").replaceAll("\\p{Cs}", "?");
+    return "%s with the operands %s: Skep %s, KIE %s"
+        .formatted(term.text(), operands, skep, kie)
+        .replace("\n", "\\n")
+        .replaceAll("\\p{Cs}", "?");
   }
 }

@@ -1,6 +1,5 @@
 package io.skep.adapter.bpmn.feel.comparison;
 
-import scala.collection.immutable.Map$;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -31,6 +30,7 @@ import org.kie.dmn.feel.FEEL;
 import org.kie.dmn.feel.lang.impl.FEELBuilder;
 import org.kie.dmn.feel.lang.impl.FEELImpl;
 import scala.Product;
+import scala.collection.immutable.Map$;
 import scala.jdk.javaapi.CollectionConverters;
 
 /// Evaluates a [Term] with Skep and with Apache KIE. The results are Java values that are equal if
@@ -51,14 +51,16 @@ final class Evaluators {
     var feel = new EmbeddedFeel(Scope.of(Terms.VARIABLES));
     try {
       ParsedExpression expression = EmbeddedFeel.parse(parts[0], parts[0]);
-      ParsedExpression tests = parts.length == 1 ? null : EmbeddedFeel.parseUnaryTests(parts[1], parts[1]);
+      ParsedExpression tests =
+          parts.length == 1 ? null : EmbeddedFeel.parseUnaryTests(parts[1], parts[1]);
       return feel.run(() -> evaluate(feel, expression, tests));
     } catch (FeelSyntaxException e) {
       return e.getMessage();
     }
   }
 
-  private static Object evaluate(EmbeddedFeel feel, ParsedExpression expression, ParsedExpression tests) {
+  private static Object evaluate(
+      EmbeddedFeel feel, ParsedExpression expression, ParsedExpression tests) {
     try {
       Val value = feel.evaluate(expression, Map$.MODULE$.empty());
       if (tests == null) return normal(value);
@@ -112,7 +114,8 @@ final class Evaluators {
       case Number number -> new BigDecimal(number.toString()).stripTrailingZeros();
       case OffsetDateTime dateTime -> dateTime.toZonedDateTime();
       case ChronoPeriod period ->
-          Period.of((int) period.get(ChronoUnit.YEARS), (int) period.get(ChronoUnit.MONTHS), 0).normalized();
+          Period.of((int) period.get(ChronoUnit.YEARS), (int) period.get(ChronoUnit.MONTHS), 0)
+              .normalized();
       case List<?> list -> new ArrayList<>(list.stream().map(Evaluators::normal).toList());
       case Map<?, ?> map -> {
         var entries = new TreeMap<String, Object>();

@@ -28,7 +28,10 @@ enum KnownDifference {
 
   /// A position outside the list or just behind the string is accepted, and so is a length of 0.
   OUTSIDE(
-      d -> d.is("sublist", "remove", "insert before", "substring(") && d.kie() == null && isOutside(d)),
+      d ->
+          d.is("sublist", "remove", "insert before", "substring(")
+              && d.kie() == null
+              && isOutside(d)),
 
   /// A range whose start is behind its end includes nothing.
   REVERSED_RANGE(
@@ -48,7 +51,10 @@ enum KnownDifference {
               && number.scale() > 0),
 
   /// `\w` is Java's: ASCII letters, digits and `_`, without other letters and symbols.
-  WORD_CHARACTERS(d -> "\\w".equals(d.operand(1)) && !String.valueOf(d.operand(0)).matches("(?s)[\\p{ASCII}&&[^_<>+]]*")),
+  WORD_CHARACTERS(
+      d ->
+          "\\w".equals(d.operand(1))
+              && !String.valueOf(d.operand(0)).matches("(?s)[\\p{ASCII}&&[^_<>+]]*")),
 
   /// The grammar reads `x between (1)` as the call of a function.
   BETWEEN_AS_CALL(d -> d.term().text().matches("(?s)[a-z]+ between \\(.*") && d.skep() == null),
@@ -86,7 +92,9 @@ enum KnownDifference {
   KIE_DURATION_PARTS(
       d ->
           (d.operand(0) instanceof Period
-                  || (d.operand(0) instanceof Duration span && span.isNegative() && span.getNano() > 0))
+                  || (d.operand(0) instanceof Duration span
+                      && span.isNegative()
+                      && span.getNano() > 0))
               && d.has(Reference.ofDuration(d))),
 
   /// KIE gives null if the second list of a loop is empty.

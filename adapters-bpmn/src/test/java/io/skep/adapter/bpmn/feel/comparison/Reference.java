@@ -1,6 +1,5 @@
 package io.skep.adapter.bpmn.feel.comparison;
 
-import java.util.Objects;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.OffsetTime;
@@ -10,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.IntStream;
 
 /// Computes in plain Java what the standard defines for the operations in which KIE differs from
@@ -53,7 +53,8 @@ final class Reference {
 
   static Object byOrder(Difference d) {
     if (d.operand(0) instanceof List<?> list) {
-      if (!d.is("min(#strings", "max(#strings", "sort(#strings") || list.contains(null)) return null;
+      if (!d.is("min(#strings", "max(#strings", "sort(#strings") || list.contains(null))
+        return null;
       List<?> sorted = list.stream().sorted(Reference::order).toList();
       return d.is("sort") ? sorted : d.is("min") ? sorted.getFirst() : sorted.getLast();
     }
@@ -66,9 +67,12 @@ final class Reference {
   @SuppressWarnings("unchecked")
   static int order(Object x, Object y) {
     return switch (x) {
-      case String text -> Arrays.compare(text.codePoints().toArray(), ((String) y).codePoints().toArray());
-      case OffsetTime time -> time.isBefore((OffsetTime) y) ? -1 : time.isAfter((OffsetTime) y) ? 1 : 0;
-      case ZonedDateTime dateTime -> dateTime.toInstant().compareTo(((ZonedDateTime) y).toInstant());
+      case String text ->
+          Arrays.compare(text.codePoints().toArray(), ((String) y).codePoints().toArray());
+      case OffsetTime time ->
+          time.isBefore((OffsetTime) y) ? -1 : time.isAfter((OffsetTime) y) ? 1 : 0;
+      case ZonedDateTime dateTime ->
+          dateTime.toInstant().compareTo(((ZonedDateTime) y).toInstant());
       default -> ((Comparable<Object>) x).compareTo(y);
     };
   }

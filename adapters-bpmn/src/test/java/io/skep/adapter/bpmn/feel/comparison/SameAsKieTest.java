@@ -12,8 +12,8 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Compares generated expressions and unary tests with Apache KIE, an independent implementation
-/// of FEEL. `-Dseeds=` sets their number, and `-Dseed=` repeats one.
+/// Compares generated expressions and unary tests with Apache KIE, an independent implementation of
+/// FEEL. `-Dseeds=` sets their number, and `-Dseed=` repeats one.
 @Tag("slow")
 class SameAsKieTest {
   private static final int EXAMPLES = 5;
@@ -47,7 +47,8 @@ class SameAsKieTest {
 
     // then
     System.out.printf(
-        "%d expressions: %d equal, of which %d null. Known differences: %s%n", count, equal, nulls, known);
+        "%d expressions: %d equal, of which %d null. Known differences: %s%n",
+        count, equal, nulls, known);
     assertTrue(unknown.isEmpty(), () -> report(unknown));
     assertTrue(count < 1_000 || equal - nulls > count * 0.7, "Too few results were compared");
   }

@@ -147,7 +147,9 @@ final class Terms {
     var byType = new LinkedHashMap<String, List<String>>();
     for (String line : lines.lines().toList()) {
       String[] parts = line.split(": ", 2);
-      byType.computeIfAbsent(parts[0], _ -> new ArrayList<>()).addAll(List.of(parts[1].split("; ")));
+      byType
+          .computeIfAbsent(parts[0], _ -> new ArrayList<>())
+          .addAll(List.of(parts[1].split("; ")));
     }
     return byType;
   }
@@ -163,13 +165,15 @@ final class Terms {
                   Term operand = term(placeholder.group(1), depth - 1);
                   operands.add(operand);
                   boolean isAtom = operand.operands().isEmpty();
-                  return Matcher.quoteReplacement(isAtom ? operand.text() : "(" + operand.text() + ")");
+                  return Matcher.quoteReplacement(
+                      isAtom ? operand.text() : "(" + operand.text() + ")");
                 });
     return new Term(form, text, operands);
   }
 
   private Term term(String type, int depth) {
-    if (type.equals("list") || type.equals("any")) return term(pick(FORMS.get(type)).substring(1), depth);
+    if (type.equals("list") || type.equals("any"))
+      return term(pick(FORMS.get(type)).substring(1), depth);
     if (depth > 0 && FORMS.containsKey(type) && random.nextInt(3) > 0) return compound(type, depth);
     return new Term(type, literal(type), List.of());
   }
@@ -180,11 +184,13 @@ final class Terms {
       case "string" -> random.nextInt(8) == 0 ? "name" : string();
       case "date" -> "date(\"%s\")".formatted(day());
       case "time" -> "time(\"%s\")".formatted(leaf("clock"));
-      case "offset" -> "time(\"%s%s\")".formatted(leaf("clock"), pick(LEAVES.get("zone").subList(0, 5)));
+      case "offset" ->
+          "time(\"%s%s\")".formatted(leaf("clock"), pick(LEAVES.get("zone").subList(0, 5)));
       case "local" -> "date and time(\"%sT%s\")".formatted(day(), leaf("clock"));
       case "zoned" -> "date and time(\"%sT%s%s\")".formatted(day(), leaf("clock"), leaf("zone"));
       case "days" -> "duration(\"%sP%s\")".formatted(sign(), days());
-      case "months" -> "duration(\"%sP%dY%dM\")".formatted(sign(), random.nextInt(3), random.nextInt(15));
+      case "months" ->
+          "duration(\"%sP%dY%dM\")".formatted(sign(), random.nextInt(3), random.nextInt(15));
       default -> leaf(type);
     };
   }
@@ -197,12 +203,15 @@ final class Terms {
 
   private String string() {
     var text = new StringBuilder("\"");
-    for (int i = random.nextInt(6); i > 0; i--) text.append(random.nextInt(9) == 0 ? " " : leaf("piece"));
+    for (int i = random.nextInt(6); i > 0; i--)
+      text.append(random.nextInt(9) == 0 ? " " : leaf("piece"));
     return text.append('"').toString();
   }
 
   private String day() {
-    return random.nextBoolean() ? leaf("day") : LocalDate.ofEpochDay(random.nextInt(30_000)).toString();
+    return random.nextBoolean()
+        ? leaf("day")
+        : LocalDate.ofEpochDay(random.nextInt(30_000)).toString();
   }
 
   private String days() {

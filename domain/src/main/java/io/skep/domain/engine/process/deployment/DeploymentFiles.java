@@ -1,6 +1,5 @@
 package io.skep.domain.engine.process.deployment;
 
-import io.skep.domain.expression.ProcessReader.RulesObjection;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.element.model.ProcessModel;
@@ -11,6 +10,7 @@ import io.skep.domain.expression.ProcessReader.Decisions;
 import io.skep.domain.expression.ProcessReader.Document;
 import io.skep.domain.expression.ProcessReader.Objection;
 import io.skep.domain.expression.ProcessReader.Readable;
+import io.skep.domain.expression.ProcessReader.RulesObjection;
 import io.skep.domain.expression.ProcessReader.Unreadable;
 import io.skep.domain.expression.StaticText;
 import java.util.ArrayList;

@@ -114,7 +114,12 @@ public final class InboundTable implements Journal.Undoable {
     int fileHash = Arrays.hashCode(process.resource().content());
     byKey.put(
         process.key(),
-        new Entry(process.withoutContent(), process.rules(), definition.deploymentKey(), fileHash, inbound));
+        new Entry(
+            process.withoutContent(),
+            process.rules(),
+            definition.deploymentKey(),
+            fileHash,
+            inbound));
     return true;
   }
 
@@ -123,7 +128,12 @@ public final class InboundTable implements Journal.Undoable {
     if (inbound.isEmpty()) return;
     byKey.put(
         version.process().key(),
-        new Entry(version.process(), version.process().rules(), version.deploymentKey(), version.fileHash(), inbound));
+        new Entry(
+            version.process(),
+            version.process().rules(),
+            version.deploymentKey(),
+            version.fileHash(),
+            inbound));
   }
 
   private void passOn(Entry removed, String context) {

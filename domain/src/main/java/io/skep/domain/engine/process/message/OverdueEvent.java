@@ -97,7 +97,8 @@ record OverdueEvent(
       HeldMessage held = turn.state().processSubscriptions().get(key).held();
       return held == null
           ? null
-          : new OverdueEvent(held.publishedAtMs(), Kind.MESSAGE, held.messageKey(), key, holder.key(), false);
+          : new OverdueEvent(
+              held.publishedAtMs(), Kind.MESSAGE, held.messageKey(), key, holder.key(), false);
     }
     if (part != PartKind.TIMER) return null;
     Timer timer = turn.state().timers().get(key);

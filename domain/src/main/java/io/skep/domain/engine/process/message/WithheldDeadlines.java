@@ -14,8 +14,8 @@ import io.skep.domain.engine.process.timer.Timers;
 import org.jspecify.annotations.NullMarked;
 
 /// Keeps a [catch-up][CatchUps] from using up the time that a model allows for work. A duration
-/// that started together with withheld work counts from when that work is released. For
-/// other timers, see [WithheldDates].
+/// that started together with withheld work counts from when that work is released. For other
+/// timers, see [WithheldDates].
 @NullMarked
 final class WithheldDeadlines {
   /// A shorter wait is an ordinary round trip. It is not worth the records of a new timer.

@@ -119,7 +119,8 @@ class WithheldDeadlinesTest {
       String shape, String kind, int dueSeconds, int outageSeconds, int leftSeconds) {
     // given
     partitions.deploy(ModelBuilder.process("child").start("begin").task("ship"));
-    create(model(shape, kind.equals("date") ? date(dueSeconds) : every("R1/PT" + dueSeconds + "S")));
+    create(
+        model(shape, kind.equals("date") ? date(dueSeconds) : every("R1/PT" + dueSeconds + "S")));
     pass(outageSeconds);
 
     // when
@@ -176,7 +177,11 @@ class WithheldDeadlinesTest {
 
   @Test
   void shouldKeepTheTimesOfACycle() {
-    create(model("task", date(86_400)).at("ship").accompaniedBy("nag", every("R/PT1M")).task("remind"));
+    create(
+        model("task", date(86_400))
+            .at("ship")
+            .accompaniedBy("nag", every("R/PT1M"))
+            .task("remind"));
     pass(610);
     partitions.settle();
     assertEquals(0, here.elements("remind").size());

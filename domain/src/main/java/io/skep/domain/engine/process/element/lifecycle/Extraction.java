@@ -1,8 +1,8 @@
 package io.skep.domain.engine.process.element.lifecycle;
 
-import io.skep.domain.engine.process.deployment.ProcessDefinition;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.process.deployment.ProcessDefinition;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.incident.IncidentType;
 import io.skep.domain.engine.process.incident.Incidents;

@@ -1,6 +1,5 @@
 package io.skep.domain.engine.process.element.task;
 
-import io.skep.domain.engine.process.element.lifecycle.Extraction;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.deployment.DeployedResource;
@@ -8,6 +7,7 @@ import io.skep.domain.engine.process.deployment.ProcessDefinition;
 import io.skep.domain.engine.process.deployment.ResourceKind;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.PartKind;
+import io.skep.domain.engine.process.element.lifecycle.Extraction;
 import io.skep.domain.engine.process.incident.Incidents;
 import io.skep.domain.engine.process.job.Job;
 import io.skep.domain.engine.process.usertask.UserTaskDetails;
@@ -101,7 +101,8 @@ public final class ConvertedUserTask {
     int priority = number == null ? UserTaskDetails.USUAL_PRIORITY : Json.intValue(number);
     if (number != null && Extraction.overflows(number, target, turn))
       refuse("its priority would not be from 0 to 100.");
-    else if (priority < UserTaskDetails.LOWEST_PRIORITY || priority > UserTaskDetails.HIGHEST_PRIORITY)
+    else if (priority < UserTaskDetails.LOWEST_PRIORITY
+        || priority > UserTaskDetails.HIGHEST_PRIORITY)
       refuse("its priority would be %d, which is not from 0 to 100.".formatted(priority));
     return priority;
   }
