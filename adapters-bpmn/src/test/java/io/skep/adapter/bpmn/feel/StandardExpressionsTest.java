@@ -56,6 +56,7 @@ class StandardExpressionsTest {
           @"2027-01-01" - @"2027-01-02T06:00:00+02:00" | null | "PT-28H"
           [duration("-PT59.5S")].seconds | [0] | [-59]
           2 ** 4294967297 | 2 | failure
+          modulo(0.123456789, 10 ** 30) | 0.123 | 0.123456789
 
           [1, 2, 3] in (sum(?) < 10) | false | true
           [true, true] in (all(?)) | false | true

@@ -53,6 +53,7 @@ public final class StandardFunctions {
     replace("list contains", StandardFunctions::listContains);
     replace("min", arguments -> extremeString(arguments.head(), -1));
     replace("max", arguments -> extremeString(arguments.head(), 1));
+    replace("modulo", StandardFunctions::modulo);
     replace("get entries", StandardFunctions::entries);
     replace("time", StandardFunctions::time);
     LibraryFunctions.patterns(PatternFunctions.STANDARD).forEach(StandardFunctions::replace);
@@ -155,6 +156,15 @@ public final class StandardFunctions {
   private static int toInt(ValNumber number) {
     Budget.current().check(number);
     return ((ValNumber) bounded(number)).value().intValue();
+  }
+
+  /// The library always adds the divisor, which rounds away the digits of a small remainder.
+  private static @Nullable Val modulo(List<Val> arguments) {
+    if (!(arguments.head() instanceof ValNumber x && arguments.last() instanceof ValNumber y))
+      return null;
+    if (y.value().signum() == 0) return null;
+    BigDecimal rest = x.value().remainder(y.value());
+    return new ValNumber(rest.signum() == -y.value().signum() ? rest.$plus(y.value()) : rest);
   }
 
   private static @Nullable Val stringLength(List<Val> arguments) {

@@ -23,8 +23,17 @@ enum KnownDifference {
           (d.skep() == null || (d.isCell() && Boolean.FALSE.equals(d.skep())))
               && (d.operands().contains(null) || (d.is("#numbers :: not(min") && d.size(0) == 0))),
 
+  /// A null item makes the result null.
+  NULL_ITEM(d -> d.is("some", "every", "sort") && d.skep() == null && d.operand(0) instanceof List<?> list && list.contains(null)),
+
+  /// `between` is false if one bound is null and the other is not met.
+  NULL_BOUND(d -> d.is("#number between") && d.operands().contains(null) && d.has(false)),
+
+  /// A year above 9999 is written with a sign.
+  SIGNED_YEAR(d -> d.is("string(#date", "string(#local", "string(#zoned") && d.has("+" + d.kie())),
+
   /// An argument that is not a list is added as an item.
-  NULL_AS_ITEM(d -> d.is("concatenate", "union") && d.operands().contains(null) && d.kie() == null),
+  NULL_AS_ITEM(d -> d.term().form().matches(".*(concatenate|union)\\(.*") && d.operands().contains(null)),
 
   /// A position outside the list or just behind the string is accepted, and so is a length of 0.
   OUTSIDE(
@@ -77,7 +86,16 @@ enum KnownDifference {
   // KIE differs from the standard. Skep's result must then be that of the Reference.
 
   /// KIE compares items with Java's `equals`, for which 1.0 is not 1.
-  KIE_ITEM_EQUALITY(d -> d.has(Reference.byEquality(d))),
+  KIE_ITEM_EQUALITY(d -> !d.is("#string in") && d.has(Reference.byEquality(d))),
+
+  /// KIE does not find a string in the result of this function.
+  KIE_IN_DISTINCT_VALUES(d -> d.term().text().contains(" in (distinct values(") && d.has(Reference.byEquality(d))),
+
+  /// KIE rounds the product of the divisor and the quotient.
+  KIE_MODULO(d -> d.is("modulo") && d.has(Reference.modulo(d))),
+
+  /// KIE loses the variables after an empty loop, and lets an inner loop overwrite an outer one's.
+  KIE_LOOP_VARIABLES(KnownDifference::followsLoop),
 
   /// KIE orders strings by UTF-16 units.
   KIE_STRING_ORDER(d -> d.operands().toString().contains("～") && d.has(Reference.byOrder(d))),
@@ -114,9 +132,24 @@ enum KnownDifference {
   }
 
   private static boolean isUndefined(Difference d) {
+    if (d.term().form().matches("#[a-z]+ [+-] #[a-z]+"))
+      return d.operands().stream().anyMatch(KnownDifference::isBeyondAllDates);
     if (d.is("stddev")) return d.size(0) == 1;
     if (d.is("modulo")) return BigDecimal.ZERO.equals(d.operand(1));
     return d.is("log", "#number **") && d.operand(0) instanceof BigDecimal x && x.signum() <= 0;
+  }
+
+  private static boolean isBeyondAllDates(Object value) {
+    return (value instanceof Duration span && span.abs().toDays() > 100_000_000L * 365)
+        || (value instanceof Period period && Math.abs(period.getYears()) > 100_000_000);
+  }
+
+  private static boolean followsLoop(Difference d) {
+    for (int i = 0; i < d.operands().size(); i++) {
+      boolean hasLoop = d.term().operands().get(i).text().contains("for x in");
+      if (hasLoop && (d.size(i) == 0 || d.is("for x in #numbers, y"))) return true;
+    }
+    return false;
   }
 
   private static boolean areClose(Object skep, Object kie) {

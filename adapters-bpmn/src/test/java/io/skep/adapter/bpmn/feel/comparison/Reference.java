@@ -1,5 +1,7 @@
 package io.skep.adapter.bpmn.feel.comparison;
 
+import java.math.MathContext;
+import java.math.RoundingMode;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.OffsetTime;
@@ -20,7 +22,7 @@ final class Reference {
   static Object byEquality(Difference d) {
     Object first = d.operand(0);
     Object second = d.operand(1);
-    if (d.is("#number in #", "#context in", "#context ::"))
+    if (d.is("#number in #", "#string in", "#context in", "#context ::"))
       return second instanceof List<?> items ? items.contains(first) : null;
     if (!(first instanceof List<?> list)) return null;
     if (d.is("list contains(#")) return list.contains(second);
@@ -108,7 +110,15 @@ final class Reference {
     double exact = form.contains("*") ? x * y : x / y;
     if (d.hasFailed()) return Math.abs(exact) >= (form.contains("days") ? 1e18 : 1e10);
     double lost = d.skep() instanceof Period ? 1 : d.skep() instanceof Duration ? 1e-9 : 0;
-    return Math.abs(length(d.skep()) - exact) < lost + 1e-14 * Math.abs(exact);
+    return Math.abs(length(d.skep()) - exact) <= lost + 1e-14 * Math.abs(exact);
+  }
+
+  static Object modulo(Difference d) {
+    if (!(d.operand(0) instanceof BigDecimal x && d.operand(1) instanceof BigDecimal y)) return null;
+    if (y.signum() == 0) return null;
+    BigDecimal whole = x.divide(y, 0, RoundingMode.FLOOR).multiply(y);
+    BigDecimal rest = x.subtract(whole);
+    return (x.signum() == y.signum() ? rest : rest.round(MathContext.DECIMAL128)).stripTrailingZeros();
   }
 
   private static double length(Object value) {
