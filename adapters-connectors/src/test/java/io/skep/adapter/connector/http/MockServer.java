@@ -30,6 +30,7 @@ public final class MockServer implements AutoCloseable {
   public static final Response SILENCE = _ -> {};
 
   private final ServerSocket listener;
+  private final Thread acceptor;
   private final List<Socket> connections = new CopyOnWriteArrayList<>();
   private final Queue<Response> responses = new ConcurrentLinkedQueue<>();
   private final List<Request> requests = new CopyOnWriteArrayList<>();
@@ -68,7 +69,7 @@ public final class MockServer implements AutoCloseable {
       throw new UncheckedIOException(e);
     }
     if (listener instanceof SSLServerSocket secure) secure.setNeedClientAuth(true);
-    Thread.startVirtualThread(this::accept);
+    acceptor = Thread.startVirtualThread(this::accept);
   }
 
   public static Response response(int status, String body, String... headers) {
@@ -164,9 +165,13 @@ public final class MockServer implements AutoCloseable {
   public void close() {
     try {
       listener.close();
+      // The port takes connections until the thread that waits for one has returned.
+      acceptor.join();
       for (Socket connection : connections) connection.close();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
+    } catch (InterruptedException e) {
+      throw new IllegalStateException(e);
     }
   }
 }
