@@ -46,9 +46,9 @@ class ReplayAcrossPartitionsTest {
       throws IOException {
     // given
     skep.deploy(MODEL);
-    boolean isRemote = false;
-    for (int i = 0; i < 20 && !isRemote; i++) isRemote = runOrder("a" + i);
-    assertTrue(isRemote);
+    // With two or three partitions, both IDs belong to the same one, while the instances take
+    // turns.
+    assertTrue(runOrder("a0") || runOrder("a6"));
     Path file = Files.writeString(folder.resolve("order.bpmn"), MODEL);
 
     // when
