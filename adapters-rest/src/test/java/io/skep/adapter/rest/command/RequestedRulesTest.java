@@ -57,7 +57,7 @@ class RequestedRulesTest {
   }
 
   @Test
-  void shouldTellARequestWithAFileNameFromAFileInAPartOfThatName() {
+  void shouldDistinguishARequestWithAFileNameFromAFileInAPartOfThatName() {
     assertTrue(RequestedRules.isRequest(new Part("rules", "blob", "0.5".getBytes(UTF_8))));
     assertFalse(
         RequestedRules.isRequest(new Part("rules", "a.dmn", "<definitions/>".getBytes(UTF_8))));

@@ -127,8 +127,8 @@ public final class FileSource implements Source {
     return deployments.stream().map(each -> withRules(each, rules)).toList();
   }
 
-  /// Sets the rules of the models in an export of release 0.5 or earlier, which does not tell which
-  /// release has written it.
+  /// Sets the rules of the models in an export of release 0.5 or earlier, which does not name the
+  /// release that has written it.
   ///
   /// @param release such as `0.4`
   /// @throws ClientException.Misuse if the file names its rules, or has no models

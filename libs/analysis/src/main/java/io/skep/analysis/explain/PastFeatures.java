@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Tells with which [Feature]s the engine evaluated the expressions of a step: by the logic version
+/// Knows with which [Feature]s the engine evaluated the expressions of a step: by the logic version
 /// of its log entry, and from release 0.6 on also by the rules of its process version.
 final class PastFeatures {
   private final HistoryReader reader;

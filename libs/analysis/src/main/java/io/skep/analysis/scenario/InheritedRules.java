@@ -47,7 +47,8 @@ public record InheritedRules(String modelId, String checksum, ModelRules rules) 
       return new Readable(
           processes.stream().map(each -> apply(all, content, each)).toList(),
           objections,
-          sinceLogic, underRules);
+          sinceLogic,
+          underRules);
     if (reading instanceof Decisions(DecisionModel model) && model.rules() == null) {
       ModelRules rules = find(all, model.id(), content);
       if (rules != null) return new Decisions(new DecisionsWithRules(model, rules));

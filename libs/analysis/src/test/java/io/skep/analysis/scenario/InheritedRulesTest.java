@@ -23,7 +23,7 @@ class InheritedRulesTest {
   private static final byte[] DEPLOYED = {1};
   private static final byte[] EDITED = {2};
 
-  /// Its decision tells whether it runs by the standard.
+  /// Its decision shows whether it runs by the standard.
   private record Probe(String id, String name, String namespace, ModelRules rules)
       implements DecisionModel {
     @Override

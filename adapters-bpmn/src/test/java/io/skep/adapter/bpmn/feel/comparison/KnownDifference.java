@@ -24,7 +24,12 @@ enum KnownDifference {
               && (d.operands().contains(null) || (d.is("#numbers :: not(min") && d.size(0) == 0))),
 
   /// A null item makes the result null.
-  NULL_ITEM(d -> d.is("some", "every", "sort") && d.skep() == null && d.operand(0) instanceof List<?> list && list.contains(null)),
+  NULL_ITEM(
+      d ->
+          d.is("some", "every", "sort")
+              && d.skep() == null
+              && d.operand(0) instanceof List<?> list
+              && list.contains(null)),
 
   /// `between` is false if one bound is null and the other is not met.
   NULL_BOUND(d -> d.is("#number between") && d.operands().contains(null) && d.has(false)),
@@ -33,7 +38,8 @@ enum KnownDifference {
   SIGNED_YEAR(d -> d.is("string(#date", "string(#local", "string(#zoned") && d.has("+" + d.kie())),
 
   /// An argument that is not a list is added as an item.
-  NULL_AS_ITEM(d -> d.term().form().matches(".*(concatenate|union)\\(.*") && d.operands().contains(null)),
+  NULL_AS_ITEM(
+      d -> d.term().form().matches(".*(concatenate|union)\\(.*") && d.operands().contains(null)),
 
   /// A position outside the list or just behind the string is accepted, and so is a length of 0.
   OUTSIDE(
@@ -89,7 +95,8 @@ enum KnownDifference {
   KIE_ITEM_EQUALITY(d -> !d.is("#string in") && d.has(Reference.byEquality(d))),
 
   /// KIE does not find a string in the result of this function.
-  KIE_IN_DISTINCT_VALUES(d -> d.term().text().contains(" in (distinct values(") && d.has(Reference.byEquality(d))),
+  KIE_IN_DISTINCT_VALUES(
+      d -> d.term().text().contains(" in (distinct values(") && d.has(Reference.byEquality(d))),
 
   /// KIE rounds the product of the divisor and the quotient.
   KIE_MODULO(d -> d.is("modulo") && d.has(Reference.modulo(d))),

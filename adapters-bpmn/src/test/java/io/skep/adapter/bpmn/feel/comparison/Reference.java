@@ -1,8 +1,8 @@
 package io.skep.adapter.bpmn.feel.comparison;
 
+import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
-import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.OffsetTime;
 import java.time.Period;
@@ -114,11 +114,13 @@ final class Reference {
   }
 
   static Object modulo(Difference d) {
-    if (!(d.operand(0) instanceof BigDecimal x && d.operand(1) instanceof BigDecimal y)) return null;
+    if (!(d.operand(0) instanceof BigDecimal x && d.operand(1) instanceof BigDecimal y))
+      return null;
     if (y.signum() == 0) return null;
     BigDecimal whole = x.divide(y, 0, RoundingMode.FLOOR).multiply(y);
     BigDecimal rest = x.subtract(whole);
-    return (x.signum() == y.signum() ? rest : rest.round(MathContext.DECIMAL128)).stripTrailingZeros();
+    return (x.signum() == y.signum() ? rest : rest.round(MathContext.DECIMAL128))
+        .stripTrailingZeros();
   }
 
   private static double length(Object value) {
