@@ -120,12 +120,16 @@ class DecisionRulesTest {
 
   @Test
   void shouldRefuseAMalformedTableInAContextOrAnUnusedKnowledgeModel() {
-    String knowledge =
-        "<businessKnowledgeModel id='rate' name='rate'><encapsulatedLogic>%s</encapsulatedLogic></businessKnowledgeModel>";
-    String context = "<context><contextEntry>%s</contextEntry></context>";
 
-    assertRefused(file(knowledge.formatted(RAGGED), NOT_TRUE), "Rule 1 of 'rate'");
-    assertRefused(file("", context.formatted(RAGGED)), "Rule 1 of 'pick'");
+    assertRefused(
+        file(
+            "<businessKnowledgeModel id='rate' name='rate'><encapsulatedLogic>%s</encapsulatedLogic></businessKnowledgeModel>"
+                .formatted(RAGGED),
+            NOT_TRUE),
+        "Rule 1 of 'rate'");
+    assertRefused(
+        file("", "<context><contextEntry>%s</contextEntry></context>".formatted(RAGGED)),
+        "Rule 1 of 'pick'");
   }
 
   @Test

@@ -50,8 +50,6 @@ class ExpressionRulesTest {
 
   /// @param rules `null` to select none
   private Answer deploy(String rules, String messageName, String elements) {
-    String property =
-        "<extensionElements><z:properties><z:property name='skep.rules' value='%s'/></z:properties></extensionElements>";
     return deployFile(
         "order.bpmn",
         """
@@ -63,7 +61,13 @@ class ExpressionRulesTest {
           <process id="order" isExecutable="true">%s%s</process>
         </definitions>
         """
-            .formatted(messageName, rules == null ? "" : property.formatted(rules), elements));
+            .formatted(
+                messageName,
+                rules == null
+                    ? ""
+                    : "<extensionElements><z:properties><z:property name='skep.rules' value='%s'/></z:properties></extensionElements>"
+                        .formatted(rules),
+                elements));
   }
 
   private Answer deployCycle(String rules, String cycle) {

@@ -16,6 +16,8 @@ interface BrokerPods {
     HEALTHY
   }
 
+  /// The pod of one broker.
+  ///
   /// @param uid distinguishes it from its replacement; empty if it is gone
   /// @param isOutdated whether it has an earlier template than its StatefulSet; false if it is gone
   record Pod(String name, String uid, State state, boolean isOutdated) {}

@@ -130,8 +130,9 @@ class NumberSearchTest {
 
   private void create(String total) {
     String body =
-        "{'processDefinitionId':'bill','variables':{'total':%1$s,'bill':{'total':%1$s},'id':%2$d}}";
-    JsonNode created = api.post("process-instances", body.formatted(total, totals.size())).json();
+        "{'processDefinitionId':'bill','variables':{'total':%1$s,'bill':{'total':%1$s},'id':%2$d}}"
+            .formatted(total, totals.size());
+    JsonNode created = api.post("process-instances", body).json();
     totals.put(created.path("processInstanceKey").asText(), total);
   }
 
@@ -139,8 +140,10 @@ class NumberSearchTest {
     if (postgres == null) {
       // Further instances fill a segment.
       var noise = new BigInteger(20_000, new Random(++fillers));
-      String filler = "{'processDefinitionId':'filler','variables':{'text':'%s'}}";
-      api.post("process-instances", filler.formatted(noise)).json();
+      api.post(
+              "process-instances",
+              "{'processDefinitionId':'filler','variables':{'text':'%s'}}".formatted(noise))
+          .json();
       try (Stream<Path> files = Files.walk(directory)) {
         return files.anyMatch(file -> file.getFileName().toString().contains(".crc-"));
       }
@@ -170,6 +173,7 @@ class NumberSearchTest {
     return keys;
   }
 
+  @SuppressWarnings("AnnotateFormatMethod") // the annotation is not on the class path
   private Set<String> found(String entity, String filter, Object... arguments) {
     return keys(api.search(entity, filter.formatted(arguments)).items(), "processInstanceKey");
   }

@@ -83,8 +83,8 @@ public final class TemporalArithmetic {
       return Instants.map(list, TemporalArithmetic::withWholeSeconds);
     return value instanceof ValDayTimeDuration duration
             && duration.value().isNegative()
-            && duration.value().getNano() != 0
-        ? new ValDayTimeDuration(duration.value().withNanos(0).plusSeconds(1))
+            && duration.value().toNanosPart() != 0
+        ? new ValDayTimeDuration(Duration.ofSeconds(duration.value().toSeconds() + 1))
         : value;
   }
 
@@ -101,8 +101,8 @@ public final class TemporalArithmetic {
   private static @Nullable BigDecimal length(Val value) {
     return switch (value) {
       case ValDayTimeDuration duration ->
-          BigDecimal.valueOf(duration.value().getSeconds())
-              .add(BigDecimal.valueOf(duration.value().getNano(), NANO_DIGITS));
+          BigDecimal.valueOf(duration.value().toSeconds())
+              .add(BigDecimal.valueOf(duration.value().toNanosPart(), NANO_DIGITS));
       case ValYearMonthDuration period -> BigDecimal.valueOf(period.value().toTotalMonths());
       default -> null;
     };

@@ -32,7 +32,7 @@ record DrawnTable(String policy, List<Input> inputs, List<Output> outputs, List<
   private static final List<String> WORDS =
       List.of("a", "b", "B", "it's", "a, b", "ä", "", " a", "10", "2", "true", "high", "low");
 
-  /// @param variable the only one that the expression reads
+  /// Each names the only variable that its expression reads.
   enum Input {
     NUMBER("n", "n", "number"),
     STRING("s", "s", "string"),

@@ -241,10 +241,11 @@ class StandardTablesTest {
     String table = table("FIRST", entry + " | true", "- | false");
     if (type != null)
       table = table.replace("<inputExpression", "<inputExpression typeRef='boolean'");
-    String variables = "{\"x\":%s,\"yes\":true,\"no\":false,\"both\":[true,false],\"n\":2}";
+    String variables =
+        "{\"x\":%s,\"yes\":true,\"no\":false,\"both\":[true,false],\"n\":2}".formatted(x);
 
     // when / then
-    assertResults(table, variables.formatted(x), now, earlier);
+    assertResults(table, variables, now, earlier);
   }
 
   @ParameterizedTest

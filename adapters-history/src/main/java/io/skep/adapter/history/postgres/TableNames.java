@@ -25,8 +25,8 @@ record TableNames(Map<Entity, String> byEntity) {
 
   /// Finds Skep's table, whatever the user's privileges are. A user's copy of a table may have any
   /// prefix, but lacks the index of that name.
-  private static final String OWN =
-      """
+  private static String ownTableQuery(String usual, String idColumn) {
+    return """
       SELECT relname FROM pg_class t
       WHERE relnamespace = quote_ident(current_schema())::regnamespace AND relkind IN ('r', 'p')
         AND 3 = (SELECT count(*) FROM pg_attribute WHERE attrelid = t.oid
@@ -34,7 +34,9 @@ record TableNames(Map<Entity, String> byEntity) {
         AND (relname = '%1$s' OR relname ~ '^skep[0-9]*_%1$s$' AND EXISTS(SELECT 1 FROM pg_index
           JOIN pg_class i ON i.oid = indexrelid WHERE indrelid = t.oid AND i.relname = t.relname || '_by_id'))
       ORDER BY length(relname) DESC, relname
-      """;
+      """
+        .formatted(usual, idColumn);
+  }
 
   /// Reads the names of the existing tables, and chooses those of the missing ones. Call it within
   /// the transaction that creates them.
@@ -48,7 +50,7 @@ record TableNames(Map<Entity, String> byEntity) {
     String usual = PostgresTable.usualName(entity);
     if (entity.compareTo(LAST_OF_RELEASE_0_4) <= 0) return usual;
     var own = new ArrayList<String>();
-    String query = OWN.formatted(usual, PostgresTable.id(entity));
+    String query = ownTableQuery(usual, PostgresTable.id(entity));
     Statements.query(connection, query, row -> own.add(row.getString(1)));
     return own.isEmpty() ? free(connection, usual) : own.getFirst();
   }

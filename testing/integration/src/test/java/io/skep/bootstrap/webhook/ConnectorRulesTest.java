@@ -100,8 +100,10 @@ class ConnectorRulesTest {
   }
 
   private static void assertCompletes(WebhookBroker broker, String id) {
-    String body = "{'processDefinitionId': '%s', 'awaitCompletion': true, 'requestTimeout': 60000}";
-    assertEquals(200, broker.send("POST /v2/process-instances", body.formatted(id)).statusCode());
+    String body =
+        "{'processDefinitionId': '%s', 'awaitCompletion': true, 'requestTimeout': 60000}"
+            .formatted(id);
+    assertEquals(200, broker.send("POST /v2/process-instances", body).statusCode());
   }
 
   private static String rules(String release) {

@@ -87,7 +87,8 @@ enum KnownDifference {
               || (d.is("string(#number")
                   && d.skep() instanceof String digits
                   && digits.matches("[-0-9.]+")
-                  && new BigDecimal(digits).stripTrailingZeros().equals(d.operand(0)))),
+                  && d.operand(0) instanceof BigDecimal number
+                  && new BigDecimal(digits).compareTo(number) == 0)),
 
   // KIE differs from the standard. Skep's result must then be that of the Reference.
 
@@ -119,7 +120,7 @@ enum KnownDifference {
           (d.operand(0) instanceof Period
                   || (d.operand(0) instanceof Duration span
                       && span.isNegative()
-                      && span.getNano() > 0))
+                      && span.toNanosPart() > 0))
               && d.has(Reference.ofDuration(d))),
 
   /// KIE gives null if the second list of a loop is empty.
@@ -142,7 +143,7 @@ enum KnownDifference {
     if (d.term().form().matches("#[a-z]+ [+-] #[a-z]+"))
       return d.operands().stream().anyMatch(KnownDifference::isBeyondAllDates);
     if (d.is("stddev")) return d.size(0) == 1;
-    if (d.is("modulo")) return BigDecimal.ZERO.equals(d.operand(1));
+    if (d.is("modulo")) return d.operand(1) instanceof BigDecimal divisor && divisor.signum() == 0;
     return d.is("log", "#number **") && d.operand(0) instanceof BigDecimal x && x.signum() <= 0;
   }
 

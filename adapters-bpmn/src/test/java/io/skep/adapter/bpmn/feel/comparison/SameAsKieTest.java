@@ -60,7 +60,7 @@ class SameAsKieTest {
         (form, examples) -> {
           text.append("\n%s (%d times)".formatted(form, examples.size()));
           examples.stream()
-              .sorted(Comparator.comparing(String::length))
+              .sorted(Comparator.comparingInt(String::length))
               .limit(EXAMPLES)
               .forEach(example -> text.append("\n    ").append(example));
         });
