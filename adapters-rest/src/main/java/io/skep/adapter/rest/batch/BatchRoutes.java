@@ -9,6 +9,7 @@ import io.skep.adapter.rest.command.TimerRoutes;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
 import io.skep.adapter.rest.search.ChangeFilter;
+import io.skep.adapter.rest.search.ChangeFilterReader;
 import io.skep.adapter.rest.search.ReadCall;
 import io.skep.adapter.rest.search.SearchProblems;
 import io.skep.adapter.rest.search.SearchReader;
@@ -43,32 +44,30 @@ public final class BatchRoutes implements RouteTable.Source {
   private final Batches batches;
   private final BatchStart start;
   private final BatchDryRunCall dryRun;
+  private final ChangeFilterReader filters;
 
   @Inject
   public BatchRoutes(
-      BatchSelection selection, Batches batches, BatchStart start, BatchDryRunCall dryRun) {
+      BatchSelection selection,
+      Batches batches,
+      BatchStart start,
+      BatchDryRunCall dryRun,
+      ChangeFilterReader filters) {
     this.selection = selection;
     this.batches = batches;
     this.start = start;
     this.dryRun = dryRun;
+    this.filters = filters;
   }
 
   @Override
   public void addTo(RouteTable table) {
     String many = "/v2/process-instances/";
     String one = "/v2/batch-operations/{key}/";
-    add(table, Operation.BATCH_CANCEL_INSTANCES, many + "cancellation", BatchRoutes::cancel);
-    add(
-        table,
-        Operation.BATCH_RESOLVE_INCIDENTS,
-        many + "incident-resolution",
-        BatchRoutes::resolve);
-    add(
-        table,
-        Operation.BATCH_MODIFY_INSTANCES,
-        "/v2/timers/rescheduling",
-        BatchRoutes::rescheduleTimers);
-    add(table, Operation.BATCH_MODIFY_INSTANCES, "/v2/timers/trigger", BatchRoutes::triggerTimers);
+    add(table, Operation.BATCH_CANCEL_INSTANCES, many + "cancellation", this::cancel);
+    add(table, Operation.BATCH_RESOLVE_INCIDENTS, many + "incident-resolution", this::resolve);
+    add(table, Operation.BATCH_MODIFY_INSTANCES, "/v2/timers/rescheduling", this::rescheduleTimers);
+    add(table, Operation.BATCH_MODIFY_INSTANCES, "/v2/timers/trigger", this::triggerTimers);
     add(
         table,
         Operation.BATCH_SUSPEND_INSTANCES,
@@ -84,7 +83,7 @@ public final class BatchRoutes implements RouteTable.Source {
         Operation.BATCH_DELETE_INSTANCES,
         many + "deletion",
         many(BatchType.DELETE_PROCESS_INSTANCE));
-    add(table, Operation.BATCH_UPDATE_JOBS, "/v2/jobs/batch-update", BatchRoutes::updateJobs);
+    add(table, Operation.BATCH_UPDATE_JOBS, "/v2/jobs/batch-update", this::updateJobs);
     table
         .requiring(Operation.REPAIR_INSTANCE)
         .post(many + "{key}/incident-resolution", ReadCall.of(this::resolveOfOne))
@@ -121,7 +120,7 @@ public final class BatchRoutes implements RouteTable.Source {
   // ---- what is done
 
   /// For work that needs no more than its type.
-  private static Call many(BatchType type) {
+  private Call many(BatchType type) {
     return (request, run) -> run.of(request, BatchWork.of(type), filter(request));
   }
 
@@ -135,7 +134,7 @@ public final class BatchRoutes implements RouteTable.Source {
     CompletionStage<Response> of(Request request, BatchWork work, ChangeFilter filter);
   }
 
-  private static CompletionStage<Response> migrate(Request request, Run run, String... options) {
+  private CompletionStage<Response> migrate(Request request, Run run, String... options) {
     ChangeFilter filter = filter(request, with("migrationPlan", options));
     JsonNode plan = needed(ReadCall.body(request), "migrationPlan");
     String target = needed(plan, "targetProcessDefinitionKey").asText();
@@ -155,7 +154,7 @@ public final class BatchRoutes implements RouteTable.Source {
         filter);
   }
 
-  private static CompletionStage<Response> modify(Request request, Run run, String... options) {
+  private CompletionStage<Response> modify(Request request, Run run, String... options) {
     ChangeFilter filter = filter(request, with("moveInstructions", options));
     var moves = new ArrayList<Move>();
     for (JsonNode each : needed(ReadCall.body(request), "moveInstructions")) {
@@ -167,8 +166,8 @@ public final class BatchRoutes implements RouteTable.Source {
         request, new BatchWork(BatchType.MODIFY_PROCESS_INSTANCE, 0, List.of(), moves), filter);
   }
 
-  private static CompletionStage<Response> updateJobs(Request request, Run run) {
-    ChangeFilter filter = ChangeFilter.of(Entity.JOB, ReadCall.body(request), "changeset");
+  private CompletionStage<Response> updateJobs(Request request, Run run) {
+    ChangeFilter filter = filters.read(Entity.JOB, request, "changeset");
     SearchReader.checkNames(
         needed(ReadCall.body(request), "changeset"),
         Set.of("retries", "timeout", "priority"),
@@ -181,23 +180,22 @@ public final class BatchRoutes implements RouteTable.Source {
     return run.of(request, BatchWork.updating(changes), filter);
   }
 
-  private static CompletionStage<Response> rescheduleTimers(Request request, Run run) {
-    ChangeFilter filter =
-        ChangeFilter.of(Entity.TIMER, ReadCall.body(request), "dueDate", "shiftBy");
+  private CompletionStage<Response> rescheduleTimers(Request request, Run run) {
+    ChangeFilter filter = filters.read(Entity.TIMER, request, "dueDate", "shiftBy");
     return run.of(request, BatchWork.rescheduling(TimerRoutes.change(request.body())), filter);
   }
 
-  private static CompletionStage<Response> triggerTimers(Request request, Run run) {
-    ChangeFilter filter = ChangeFilter.of(Entity.TIMER, ReadCall.body(request));
+  private CompletionStage<Response> triggerTimers(Request request, Run run) {
+    ChangeFilter filter = filters.read(Entity.TIMER, request);
     return run.of(request, BatchWork.of(BatchType.TRIGGER_TIMER), filter);
   }
 
-  private static CompletionStage<Response> cancel(Request request, Run run) {
+  private CompletionStage<Response> cancel(Request request, Run run) {
     ChangeFilter filter = filter(request, NoteRoutes.REASON);
     return run.of(request, BatchWork.canceling(NoteRoutes.reason(request.body())), filter);
   }
 
-  private static CompletionStage<Response> resolve(Request request, Run run) {
+  private CompletionStage<Response> resolve(Request request, Run run) {
     ChangeFilter filter = filter(request, CURRENT_INPUTS);
     return run.of(request, resolving(request), filter);
   }
@@ -216,8 +214,8 @@ public final class BatchRoutes implements RouteTable.Source {
 
   // ---- the request
 
-  private static ChangeFilter filter(Request request, String... others) {
-    return ChangeFilter.of(Entity.PROCESS_INSTANCE, ReadCall.body(request), others);
+  private ChangeFilter filter(Request request, String... others) {
+    return filters.read(Entity.PROCESS_INSTANCE, request, others);
   }
 
   private static String[] with(String name, String[] others) {

@@ -3,6 +3,7 @@ package io.skep.adapter.rest.batch;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
 import io.skep.adapter.rest.search.ChangeFilter;
+import io.skep.adapter.rest.search.ChangeFilterReader;
 import io.skep.adapter.rest.search.ReadCall;
 import io.skep.domain.engine.operation.batch.BatchType;
 import io.skep.domain.engine.operation.batch.BatchWork;
@@ -20,11 +21,13 @@ public final class DeletionRoutes implements RouteTable.Source {
 
   private final BatchSelection selection;
   private final BatchStart start;
+  private final ChangeFilterReader filters;
 
   @Inject
-  public DeletionRoutes(BatchSelection selection, BatchStart start) {
+  public DeletionRoutes(BatchSelection selection, BatchStart start, ChangeFilterReader filters) {
     this.selection = selection;
     this.start = start;
+    this.filters = filters;
   }
 
   @Override
@@ -59,7 +62,7 @@ public final class DeletionRoutes implements RouteTable.Source {
         .thenApply(_ -> Response.done());
   }
 
-  private static ChangeFilter decisions(Request request) {
-    return ChangeFilter.of(Entity.DECISION_INSTANCE, ReadCall.body(request));
+  private ChangeFilter decisions(Request request) {
+    return filters.read(Entity.DECISION_INSTANCE, request);
   }
 }

@@ -6,6 +6,7 @@ import io.skep.adapter.rest.http.JsonBody;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
 import io.skep.adapter.rest.search.ChangeFilter;
+import io.skep.adapter.rest.search.ChangeFilterReader;
 import io.skep.adapter.rest.search.ReadCall;
 import io.skep.domain.engine.operation.batch.BatchItem;
 import io.skep.domain.engine.operation.batch.BatchType;
@@ -38,13 +39,18 @@ public final class IncidentBatchRoutes implements RouteTable.Source {
   private final BatchSelection selection;
   private final BatchStart start;
   private final IncidentVariables variables;
+  private final ChangeFilterReader filters;
 
   @Inject
   public IncidentBatchRoutes(
-      BatchSelection selection, BatchStart start, IncidentVariables variables) {
+      BatchSelection selection,
+      BatchStart start,
+      IncidentVariables variables,
+      ChangeFilterReader filters) {
     this.selection = selection;
     this.start = start;
     this.variables = variables;
+    this.filters = filters;
   }
 
   @Override
@@ -96,11 +102,11 @@ public final class IncidentBatchRoutes implements RouteTable.Source {
     return selection.select(request.tenants(), SELECTED_AS, filter.condition(), filter.expected());
   }
 
-  private static ChangeFilter filter(Request request, String... others) {
-    return ChangeFilter.of(Entity.INCIDENT, ReadCall.body(request), others);
+  private ChangeFilter filter(Request request, String... others) {
+    return filters.read(Entity.INCIDENT, request, others);
   }
 
-  private static ChangeFilter filterOfUpdate(Request request) {
+  private ChangeFilter filterOfUpdate(Request request) {
     return filter(request, "name", "value", "expression", "retry");
   }
 

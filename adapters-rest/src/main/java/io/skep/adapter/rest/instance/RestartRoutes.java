@@ -5,6 +5,7 @@ import io.skep.adapter.rest.http.JsonBody;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
 import io.skep.adapter.rest.search.ChangeFilter;
+import io.skep.adapter.rest.search.ChangeFilterReader;
 import io.skep.adapter.rest.search.ReadCall;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.view.Entity;
@@ -27,10 +28,12 @@ public final class RestartRoutes implements RouteTable.Source {
   };
 
   private final Restarts restarts;
+  private final ChangeFilterReader filters;
 
   @Inject
-  RestartRoutes(Restarts restarts) {
+  RestartRoutes(Restarts restarts, ChangeFilterReader filters) {
     this.restarts = restarts;
+    this.filters = filters;
   }
 
   @Override
@@ -54,8 +57,8 @@ public final class RestartRoutes implements RouteTable.Source {
             });
   }
 
-  private static ChangeFilter filter(Request request) {
-    return ChangeFilter.of(Entity.PROCESS_INSTANCE, ReadCall.body(request), OF_PLAN);
+  private ChangeFilter filter(Request request) {
+    return filters.read(Entity.PROCESS_INSTANCE, request, OF_PLAN);
   }
 
   private CompletionStage<Response> preview(Request request) {

@@ -18,24 +18,21 @@ public record ChangeFilter(Condition condition, ExpectedCount expected) {
   /// The property of a body that has the [ExpectedCount].
   public static final String EXPECTED_COUNT = "expectedCount";
 
-  /// Reads the body of a batch operation or a restart.
-  ///
-  /// @param body `null` if there is none
-  /// @param others its properties beside `filter`, `all`, `expectedCount` and `operationReference`
-  /// @throws Problem if it has neither a valid filter nor `all`, or has an unknown property
-  public static ChangeFilter of(Entity entity, @Nullable JsonNode body, String... others) {
+  /// See [ChangeFilterReader].
+  static ChangeFilter of(
+      Entity entity, @Nullable JsonNode body, boolean ignoresNulls, String... others) {
     if (body == null) throw noFilter();
-    return read(entity, body, false, others);
+    return read(entity, body, false, ignoresNulls, others);
   }
 
-  /// The same for an erasure, which accepts no empty part at all.
+  /// Reads the body of an erasure, which accepts no empty part at all.
   public static ChangeFilter ofErasure(@Nullable JsonNode body) {
     if (body == null) throw noFilter();
-    return read(Entity.PROCESS_INSTANCE, body, true);
+    return read(Entity.PROCESS_INSTANCE, body, true, false);
   }
 
   private static ChangeFilter read(
-      Entity entity, JsonNode body, boolean isErasure, String... others) {
+      Entity entity, JsonNode body, boolean isErasure, boolean ignoresNulls, String... others) {
     JsonNode filter = body.path("filter");
     boolean isAll = body.has("all") && ValueReader.flag(body.get("all"), "all");
     if (!filter.isObject() && !(isAll && filter.isMissingNode())) throw noFilter();
@@ -45,7 +42,7 @@ public record ChangeFilter(Condition condition, ExpectedCount expected) {
     Condition condition = new FilterReader(entity).read(filter, "filter");
     long most = Long.MAX_VALUE;
     if (isErasure) EmptyParts.OF_ERASURE.check(filter);
-    else most = EmptyParts.checkChange(entity, filter, isAll);
+    else most = EmptyParts.checkChange(entity, filter, isAll, ignoresNulls);
     if (body.has("all") && isAll != filter.valueStream().allMatch(ComparisonReader::isNothing))
       throw Problem.invalid(
           "Expected either a filter with conditions or 'all': true, but got "

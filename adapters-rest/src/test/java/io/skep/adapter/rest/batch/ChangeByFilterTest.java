@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.adapter.rest.http.TestClient;
+import io.skep.adapter.rest.search.ChangeFilterReader;
 import io.skep.adapter.rest.search.SearchFixture;
 import io.skep.domain.view.Entity;
 import java.util.List;
@@ -21,9 +22,9 @@ class ChangeByFilterTest {
       "'tags':[],'variables':null,'state':null,'startDate':null,'endDate':null,'tenantId':null,"
           + "'hasIncident':null,'elementId':null,'processDefinitionKey':null";
 
-  private final SearchFixture api = new SearchFixture();
+  private SearchFixture api = withTwoInstances(new SearchFixture());
 
-  ChangeByFilterTest() {
+  private static SearchFixture withTwoInstances(SearchFixture api) {
     for (long key : List.of(K + 10, K + 20)) {
       String id = key == K + 10 ? "order" : "ship";
       String owner = "processInstanceKey";
@@ -45,6 +46,7 @@ class ChangeByFilterTest {
           .with(Entity.TIMER, key + 5, owner, key, "processDefinitionId", id)
           .with(Entity.DECISION_INSTANCE, key + 6, "decisionEvaluationInstanceKey", key + "-1");
     }
+    return api;
   }
 
   private String post(String path, String body) {
@@ -196,6 +198,20 @@ class ChangeByFilterTest {
     assertRefused(400, "but it selects 2", post(CANCEL + "/dry-run", body.formatted("null")));
 
     assertTrue(post(CANCEL, body.formatted("'order'")).startsWith("200 "));
+    assertEquals(1, api.batches.getLast().items().size());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"'businessId':null", "'tags':[]", "'businessId':null,'$or':null," + UNSET})
+  void shouldIgnoreUnsetPropertiesBesideAnyConditionIfThatIsConfigured(String unset) {
+    String body = "{'filter':{'processDefinitionId':{'$eq':'ship','$like':null}," + unset + "}}";
+    assertRefused(400, "to have a value", post(CANCEL, body));
+
+    api = withTwoInstances(new SearchFixture(new ChangeFilterReader(true)));
+
+    assertRefused(400, "to have a value", post(CANCEL, "{'filter':{'businessId':null}}"));
+    assertTrue(post(CANCEL, body).startsWith("200 "));
     assertEquals(1, api.batches.getLast().items().size());
   }
 

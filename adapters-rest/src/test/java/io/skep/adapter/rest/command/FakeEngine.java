@@ -53,6 +53,7 @@ final class FakeEngine implements CommandGateway, JobActivation {
             List.of(),
             false,
             false,
+            false,
             "");
     new DeploymentRoutes(
             this,
