@@ -1,5 +1,6 @@
 package io.skep.devtools.scenario;
 
+import io.skep.analysis.scenario.InheritedRules;
 import io.skep.api.ClientException;
 import io.skep.cli.argument.ModelFolder;
 import io.skep.domain.engine.process.deployment.Resource;
@@ -46,7 +47,7 @@ final class TestModels {
           require(scenarioFile, folderOf(scenarioFile, content.processIds(), searched), 1));
     for (YamlValue entry : content.models())
       files.addAll(require(scenarioFile, entry.id(), entry.line()));
-    return files.stream().filter(this::isValid).toList();
+    return files.stream().filter(file -> isValid(file, content.inheritedRules())).toList();
   }
 
   /// Camunda's test cases do not list their models, which are often in another part of the project.
@@ -139,8 +140,9 @@ final class TestModels {
     return ModelFolder.isModel(path) ? path.toString() : String.valueOf(path.getFileName());
   }
 
-  private boolean isValid(Resource file) {
-    String problem = problemOf(reader.read(file.name(), file.content()));
+  private boolean isValid(Resource file, List<InheritedRules> inherited) {
+    ProcessReader.Reading reading = reader.read(file.name(), file.content());
+    String problem = problemOf(InheritedRules.apply(inherited, file.content(), reading));
     if (problem != null && reader.isSketch(file))
       warnings.add("%s is left out, because no process in it is executable".formatted(file.name()));
     else if (problem != null)

@@ -3,6 +3,7 @@ package io.skep.analysis.replay;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.skep.analysis.memory.AnalysisMemory.Share;
+import io.skep.analysis.past.HistoryReader;
 import io.skep.analysis.past.NotReplayable;
 import io.skep.analysis.sandbox.ParsedModels;
 import io.skep.analysis.sandbox.Sandbox;
@@ -29,18 +30,22 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// The parsed files of a replay request.
 record ChangedFiles(List<Resource> files, List<Reading> readings, boolean namesClusterVariables) {
   static final ChangedFiles NONE = new ChangedFiles(List.of(), List.of(), false);
 
+  /// @param tenantId as in [#parse]
   /// @throws QueryRejectedException if a deployment would refuse the files, one is no model, or
   ///   they do not fit into the memory
-  static ChangedFiles read(List<Resource> files, ProcessReader reader, Share memory) {
+  static ChangedFiles read(
+      List<Resource> files, ProcessReader reader, HistoryReader history, String tenantId) {
+    Share memory = history.memory();
     reserve(files, memory);
     ChangedFiles parsed;
     try (var allowance = Allowance.fromNow(MaskedVariables.NONE, memory)) {
-      parsed = parse(files, reader.limitedBy(allowance::limits), allowance);
+      parsed = parse(files, reader.limitedBy(allowance::limits), allowance, history, tenantId);
     } catch (NotReplayable e) {
       throw invalid(
           "Expected files whose deployment stays within the limits of a replay, but it does not (%s)"
@@ -73,12 +78,16 @@ record ChangedFiles(List<Resource> files, List<Reading> readings, boolean namesC
   }
 
   /// @param room for the expressions that a deployment evaluates
+  /// @param tenantId whose versions an unchanged file inherits its rules from
   /// @throws QueryRejectedException if a deployment would refuse the files
-  static ChangedFiles parse(List<Resource> files, ProcessReader reader, Sandbox.Room room) {
+  static ChangedFiles parse(
+      List<Resource> files,
+      ProcessReader reader,
+      Sandbox.Room room,
+      HistoryReader history,
+      String tenantId) {
     var parsed = new ParsedModels(reader);
-    var sandbox = new Sandbox(parsed, 0, 0);
-    sandbox.limitMemory(room);
-    if (sandbox.deploy(files) instanceof Rejection rejection) throw invalid(rejection.message());
+    Rejection rejection = rejectionOf(files, parsed, room);
     var readings = new ArrayList<Reading>();
     boolean namesClusterVariables = false;
     for (Resource file : files) {
@@ -86,7 +95,21 @@ record ChangedFiles(List<Resource> files, List<Reading> readings, boolean namesC
       namesClusterVariables |=
           ModelLibrary.namesClusterVariables(new String(file.content(), ISO_8859_1));
     }
-    return new ChangedFiles(files, readings, namesClusterVariables);
+    var changes = new ChangedFiles(files, readings, namesClusterVariables);
+    if (rejection == null) return changes;
+    // Earlier rules accept more, such as a table with missing cells.
+    List<InheritedRules> inherited = RulesForecast.of(changes, tenantId, history);
+    if (!inherited.isEmpty())
+      rejection = rejectionOf(files, InheritedRules.applying(inherited, parsed), room);
+    if (rejection != null) throw invalid(rejection.message());
+    return changes;
+  }
+
+  private static @Nullable Rejection rejectionOf(
+      List<Resource> files, ProcessReader reader, Sandbox.Room room) {
+    var sandbox = new Sandbox(reader, 0, 0);
+    sandbox.limitMemory(room);
+    return sandbox.deploy(files) instanceof Rejection rejection ? rejection : null;
   }
 
   /// The same files, whose models select the rules that they inherit.

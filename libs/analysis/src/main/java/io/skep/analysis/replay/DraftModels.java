@@ -55,9 +55,9 @@ public final class DraftModels implements ProcessReader {
     this.draft = draft;
     parsed = new ParsedModels(draft.reader());
     draft.files().forEach(this::addGiven);
-    var library =
-        new ModelLibrary(
-            draft.history(), draft.reader(), ChangedFiles.parse(List.copyOf(files), parsed, draft));
+    ChangedFiles changes =
+        ChangedFiles.parse(List.copyOf(files), parsed, draft, draft.history(), draft.tenantId());
+    var library = new ModelLibrary(draft.history(), draft.reader(), changes);
     ModelSet latest = library.latestIn(draft.tenantId());
     inherited.addAll(library.forecastIn(draft.tenantId()));
     inherited.addAll(library.inheritedIn(latest));
@@ -78,7 +78,9 @@ public final class DraftModels implements ProcessReader {
     boolean isInvalid =
         reading instanceof Unreadable
             || (reading instanceof Readable model && !model.objections().isEmpty())
-            || (reading instanceof Decisions(var decisions) && !decisions.objections().isEmpty());
+            || (reading instanceof Decisions(var decisions)
+                && !decisions.objections().isEmpty()
+                && !inheritsRules(file, reading));
     if (isInvalid && !isDraft)
       warnings.add("%s is left out, because it cannot be deployed".formatted(file.name()));
     else if (repeated != null)
@@ -89,6 +91,11 @@ public final class DraftModels implements ProcessReader {
       files.add(file);
       given.addAll(definitions);
     }
+  }
+
+  private boolean inheritsRules(Resource file, Reading reading) {
+    var alone = new ChangedFiles(List.of(file), List.of(reading), false);
+    return !RulesForecast.of(alone, draft.tenantId(), draft.history()).isEmpty();
   }
 
   private void addDeployed(Resource placeholder, Reading reading) {

@@ -1,6 +1,7 @@
 package io.skep.analysis.replay;
 
 import static io.skep.analysis.past.HistoryReader.number;
+import static java.util.Objects.requireNonNullElse;
 
 import io.skep.analysis.memory.AnalysisMemory.Share;
 import io.skep.analysis.past.HistoryReader;
@@ -8,6 +9,7 @@ import io.skep.analysis.past.NotReplayable;
 import io.skep.analysis.past.Past;
 import io.skep.analysis.past.PastReader;
 import io.skep.analysis.scenario.StepFailure;
+import io.skep.domain.engine.Tenants;
 import io.skep.domain.expression.ProcessReader;
 import io.skep.domain.search.Cursor;
 import io.skep.domain.search.Hits;
@@ -70,7 +72,8 @@ final class PageReplay {
     this.history = history;
     stubs = new GivenStubs(request.workers(), request.mocks());
     this.request = request;
-    files = ChangedFiles.read(request.files(), reader, memory);
+    String tenantId = requireNonNullElse(request.tenantId(), Tenants.DEFAULT);
+    files = ChangedFiles.read(request.files(), reader, history, tenantId);
     processId = request.processId() != null ? request.processId() : files.onlyProcessId();
     library = new ModelLibrary(history, reader, files);
     requireReplacement();

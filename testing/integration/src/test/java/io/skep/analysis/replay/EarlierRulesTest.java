@@ -9,6 +9,7 @@ import static io.skep.domain.engine.ModelRules.RELEASE_0_6;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.engine.Answer;
@@ -53,6 +54,15 @@ class EarlierRulesTest extends DraftSessions {
               "decide",
               "<zeebe:calledDecision decisionId='rate' resultVariable='rate'/>"));
   private static final Resource RATE = OrderModels.decision("2");
+
+  /// Its rule lacks the input entry, which only earlier rules accept.
+  private static final Resource MALFORMED_RATE =
+      changed(
+          RATE,
+          "<literalExpression><text>2</text></literalExpression>",
+          """
+          <decisionTable><input><inputExpression><text>1</text></inputExpression></input><output name='rate'/>
+            <rule><outputEntry><text>2</text></outputEntry></rule></decisionTable>""");
 
   private static String pricing(String direction) {
     return element(
@@ -198,6 +208,18 @@ class EarlierRulesTest extends DraftSessions {
     assertTrue(ofOrder.contains("59.5") && !ofOrder.contains("model: rates"), ofOrder);
     assertTrue(ofCaller.contains("model: rates") && !ofCaller.contains("model: caller"), ofCaller);
     assertFalse(savedRun("order", EDITED).contains("inheritedRules"));
+  }
+
+  @Test
+  void shouldAcceptAnUnchangedTableThatOnlyItsEarlierRulesAllow() throws IOException {
+    deploy(RELEASE_0_5, CALLER, ORDER, MALFORMED_RATE);
+    long key = finish(start("caller"));
+    Resource edited = changed(MALFORMED_RATE, "<rule>", " <rule>");
+
+    assertEquals(Outcome.SAME, replay("caller", key, MALFORMED_RATE));
+    assertTrue(savedRun("caller", CALLER, ORDER, MALFORMED_RATE).contains("model: rates"));
+    var refusal = assertThrows(RuntimeException.class, () -> replay("caller", key, edited));
+    assertTrue(refusal.getMessage().contains("one input entry"), refusal::getMessage);
   }
 
   private String savedRun(String processId, Resource... files) throws IOException {
