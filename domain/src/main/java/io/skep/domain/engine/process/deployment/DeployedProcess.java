@@ -53,8 +53,7 @@ public record DeployedProcess(
 
   /// Without the file's content, for those who only want to know of it.
   DeployedProcess withoutContent() {
-    return new DeployedProcess(
-        bpmnProcessId, version, key, new Resource(resource.name(), NOTHING), tenantId, duplicate);
+    return with(new Resource(resource.name(), NOTHING));
   }
 
   public void write(StateWriter out) {

@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
-import org.jspecify.annotations.Nullable;
 
 /// The process versions that have inbound connectors, and since when each process has claimed a
 /// webhook context. Only [io.skep.domain.engine.State#apply] calls apply.
@@ -39,14 +38,8 @@ public final class InboundTable implements Journal.Undoable {
   private long changes;
 
   /// Has no reference to the model, which may be evicted.
-  ///
-  /// @param rules those that the version has stored
   private record Entry(
-      DeployedProcess process,
-      @Nullable ModelRules rules,
-      long deploymentKey,
-      int fileHash,
-      List<ConnectorElement> elements) {
+      DeployedProcess process, long deploymentKey, int fileHash, List<ConnectorElement> elements) {
     String name() {
       return Tenants.qualify(process.bpmnProcessId(), process.tenantId());
     }
@@ -114,12 +107,7 @@ public final class InboundTable implements Journal.Undoable {
     int fileHash = Arrays.hashCode(process.resource().content());
     byKey.put(
         process.key(),
-        new Entry(
-            process.withoutContent(),
-            process.rules(),
-            definition.deploymentKey(),
-            fileHash,
-            inbound));
+        new Entry(process.withoutContent(), definition.deploymentKey(), fileHash, inbound));
     return true;
   }
 
@@ -128,12 +116,7 @@ public final class InboundTable implements Journal.Undoable {
     if (inbound.isEmpty()) return;
     byKey.put(
         version.process().key(),
-        new Entry(
-            version.process(),
-            version.process().rules(),
-            version.deploymentKey(),
-            version.fileHash(),
-            inbound));
+        new Entry(version.process(), version.deploymentKey(), version.fileHash(), inbound));
   }
 
   private void passOn(Entry removed, String context) {
@@ -165,7 +148,7 @@ public final class InboundTable implements Journal.Undoable {
       fingerprint =
           mix(mix(fingerprint, process.key()), 2L * entry.fileHash() + (isLatest ? 1 : 0));
       fingerprint = mix(fingerprint, entry.name().hashCode());
-      ModelRules rules = entry.rules() == null ? ofOrigin : entry.rules();
+      ModelRules rules = process.rules() == null ? ofOrigin : process.rules();
       fingerprint = mix(fingerprint, rules.number());
       var claims = new ArrayList<Claim>();
       for (String context : entry.contexts()) {

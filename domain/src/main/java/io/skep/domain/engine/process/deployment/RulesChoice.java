@@ -9,6 +9,8 @@ import io.skep.domain.engine.process.deployment.DeploymentFiles.NewResource;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -26,14 +28,13 @@ record RulesChoice(List<FileRules> requested, String tenantId, Turn turn) {
     ProcessTable processes = turn.state().processes();
     String id = process.model().bpmnProcessId();
     ProcessDefinition latest = processes.latest(id, tenantId);
-    if (latest != null && isSame(latest.deployed().resource(), process.file()))
-      return latest.deployed().rules();
-    int next = processes.nextVersion(id, tenantId);
-    for (int version = next - 1; version >= oldestSearched(next); version--) {
-      DeployedProcess earlier = processes.deployed(id, version, tenantId);
-      if (earlier != null && isSame(earlier.resource(), process.file())) return earlier.rules();
-    }
-    return ModelRules.CURRENT;
+    DeployedProcess same =
+        find(
+            latest == null ? null : latest.deployed(),
+            processes.nextVersion(id, tenantId),
+            version -> processes.deployed(id, version, tenantId),
+            each -> isSame(each.resource(), process.file()));
+    return same == null ? ModelRules.CURRENT : same.rules();
   }
 
   /// Also `null` for a file without decisions.
@@ -42,15 +43,13 @@ record RulesChoice(List<FileRules> requested, String tenantId, Turn turn) {
     ModelRules selected = selected(resource.decisions().rules(), resource.file());
     if (selected != null) return selected;
     ResourceTable resources = turn.state().resources();
-    DeployedResource latest = resources.latest(resource.kind(), resource.id(), tenantId);
-    if (latest != null && isSame(latest.resource(), resource.file())) return latest.rules();
-    int next = resources.nextVersion(resource.kind(), resource.id(), tenantId);
-    for (int version = next - 1; version >= oldestSearched(next); version--) {
-      DeployedResource earlier =
-          resources.version(resource.kind(), resource.id(), version, tenantId);
-      if (earlier != null && isSame(earlier.resource(), resource.file())) return earlier.rules();
-    }
-    return ModelRules.CURRENT;
+    DeployedResource same =
+        find(
+            resources.latest(resource.kind(), resource.id(), tenantId),
+            resources.nextVersion(resource.kind(), resource.id(), tenantId),
+            version -> resources.version(resource.kind(), resource.id(), version, tenantId),
+            each -> isSame(each.resource(), resource.file()));
+    return same == null ? ModelRules.CURRENT : same.rules();
   }
 
   /// Whether the file or the request selects other rules than a version with the same bytes has.
@@ -86,8 +85,16 @@ record RulesChoice(List<FileRules> requested, String tenantId, Turn turn) {
     return null;
   }
 
-  private static int oldestSearched(int nextVersion) {
-    return Math.max(1, nextVersion - ModelRules.SEARCHED_VERSIONS);
+  /// Searches the default version, and then the newest ones.
+  private static <T> @Nullable T find(
+      @Nullable T latest, int nextVersion, IntFunction<@Nullable T> versions, Predicate<T> test) {
+    if (latest != null && test.test(latest)) return latest;
+    int oldest = Math.max(1, nextVersion - ModelRules.SEARCHED_VERSIONS);
+    for (int version = nextVersion - 1; version >= oldest; version--) {
+      T earlier = versions.apply(version);
+      if (earlier != null && test.test(earlier)) return earlier;
+    }
+    return null;
   }
 
   private static boolean isSame(Resource one, Resource other) {
