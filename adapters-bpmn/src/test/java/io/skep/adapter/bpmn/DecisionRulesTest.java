@@ -118,6 +118,18 @@ class DecisionRulesTest {
     assertEquals(1, deploy(file(selecting("0.5"), table)));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "<context><contextEntry><variable name=''/>%s</contextEntry></context>",
+    "<relation><column name=''/><row>%s</row></relation>"
+  })
+  void shouldRefuseAnEmptyKeyOnlyUnderTheCurrentRules(String form) {
+    String logic = form.formatted("<literalExpression><text>1</text></literalExpression>");
+
+    assertRefused(file("", logic), "Must have a name");
+    assertEquals(1, deploy(file(selecting("0.5"), logic)));
+  }
+
   @Test
   void shouldRefuseAMalformedTableInAContextOrAnUnusedKnowledgeModel() {
 

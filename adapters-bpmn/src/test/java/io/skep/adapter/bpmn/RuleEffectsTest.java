@@ -127,6 +127,10 @@ class RuleEffectsTest {
           duration(x) / duration("PT1H")            | {'x':'PT90M'}      | divides by a duration
           (date(x) - date("2020-01-01")) / 2        | {'x':'2020-03-01'} | overflows
           now() - date(x)                           | {'x':'2020-03-01'} | give null
+          date and time(x) - today()                | {'x':'2020-03-01T10:00:00Z'} | give null
+          (date and time(x) - date and time(y)) / 2 | {'x':'2020-03-01T10:00:00Z','y':'2020-01-01T10:00:00Z'} | overflows
+          -duration(x)                              | {'x':'PT1H'}       | negates a duration
+          substring(x, 0, 2)                        | {'x':'abc'}        | positions start at 1
           list contains(x, {a: 1})                  | {'x':[{'a':1}]}    | looks for an object
           x in [[1..3], [4..6]]                     | {'x':5}            | list of ranges
           matches(x, "ärger", "i")                  | {'x':'ÄRGER'}      | ignores case

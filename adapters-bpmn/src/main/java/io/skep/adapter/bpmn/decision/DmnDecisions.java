@@ -17,6 +17,7 @@ final class DmnDecisions implements DecisionModel {
   private final ParsedDmn parsed;
   private final Set<String> parameters;
   private final Tables tables;
+  private final String emptyNames;
   private final SelectedRules selected;
   private final String id;
   private final String name;
@@ -24,15 +25,18 @@ final class DmnDecisions implements DecisionModel {
   private final List<Decision> decisions;
 
   /// @param parameters names of the parameters of all knowledge models
+  /// @param emptyNames see [MissingParts#emptyNames]
   DmnDecisions(
       ParsedDmn parsed,
       Definitions definitions,
       List<Decision> decisions,
       Set<String> parameters,
       Tables tables,
+      String emptyNames,
       SelectedRules selected) {
     this.parsed = parsed;
     this.tables = tables;
+    this.emptyNames = emptyNames;
     this.selected = selected;
     this.parameters = parameters;
     this.decisions = List.copyOf(decisions);
@@ -67,7 +71,8 @@ final class DmnDecisions implements DecisionModel {
 
   @Override
   public String objections(ModelRules rules) {
-    return selected.problems() + (rules.has(Feature.STANDARD_DECISIONS) ? tables.problems() : "");
+    return selected.problems()
+        + (rules.has(Feature.STANDARD_DECISIONS) ? tables.problems() + emptyNames : "");
   }
 
   @Override

@@ -82,6 +82,7 @@ public final class DmnFile {
         decisions(definitions),
         namesOf(model, FormalParameter.class),
         Tables.read(definitions, parsed, names, content),
+        MissingParts.emptyNames(model, content),
         SelectedRules.read(model, content));
   }
 

@@ -9,11 +9,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.camunda.bpm.model.dmn.DmnModelInstance;
+import org.camunda.bpm.model.dmn.instance.Column;
+import org.camunda.bpm.model.dmn.instance.ContextEntry;
+import org.camunda.bpm.model.dmn.instance.InformationItem;
 import org.camunda.bpm.model.xml.ModelException;
 import org.camunda.bpm.model.xml.instance.DomElement;
 
-/// Names what the schema allows a DMN file to omit, but the library needs. It only explains a
-/// failure of the library: a file may lack such parts where no decision uses them.
+/// Names what the schema allows a DMN file to omit, but the library needs. A file may lack such
+/// parts where no decision uses them, so [#check] only explains a failure of the library.
 final class MissingParts {
   private static final Set<String> EXPRESSIONS =
       Set.of(
@@ -65,6 +68,17 @@ final class MissingParts {
     return new UnreadableModelException(
         "Expected references to lead to decisions and knowledge models of this file: "
             + failure.getMessage());
+  }
+
+  /// Describes the context entries and relation columns with an empty name, whose result the
+  /// library cannot write. Empty if there are none.
+  static String emptyNames(DmnModelInstance model, byte[] content) {
+    var problems = new Problems();
+    for (InformationItem item : model.getModelElementsByType(InformationItem.class)) {
+      boolean isKey = item instanceof Column || item.getParentElement() instanceof ContextEntry;
+      if (isKey && item.getName() == null) problems.add(item, "Must have a name");
+    }
+    return problems.text(content);
   }
 
   private void visit(DomElement element) {

@@ -92,7 +92,8 @@ final class TableDifferences {
   }
 
   private void findInSyntax() {
-    if (table.problem() != null) add("the rules of 0.6 reject a table: " + table.problem());
+    if (table.problem() != null)
+      add("a table needs a repair before the rules of 0.6 accept it: " + table.problem());
     for (int column = 0; column < table.inputs().size(); column++) findBoolean(column);
     long defaults = table.outputs().stream().filter(each -> each.defaultEntry() != null).count();
     boolean alwaysMatches =

@@ -66,6 +66,10 @@ final class CorrectedForms {
       "divides by a duration. The rules of 0.4 and 0.5 cut the quotient to a whole number, and later rules keep its fraction";
   private static final String LONG_SPAN =
       "divides a duration. Under the rules of 0.4 and 0.5, a result above 24 days overflows, and under later rules it is exact";
+  private static final String NEGATION =
+      "negates a duration. The rules of 0.4 and 0.5 give null, and later rules give the negative duration";
+  private static final String START_AT_ZERO =
+      "calls substring() with the position 0, but positions start at 1. The rules of 0.4 and 0.5 give a text, and later rules give null";
   private static final String DATE_AND_INSTANT =
       "subtracts a date and a date with time. The rules of 0.4 and 0.5 give null, and later rules give a duration";
   private static final String INPUT_LIST =
@@ -96,8 +100,9 @@ final class CorrectedForms {
       case Division quotient when isDuration(quotient.y()) ->
           countsDays(quotient) ? null : QUOTIENT;
       case Division quotient -> isLong(quotient.x()) ? LONG_SPAN : null;
+      case ArithmeticNegation negation -> isDuration(negation.x()) ? NEGATION : null;
       case Subtraction span ->
-          (isInstant(span.x()) && isDate(span.y())) || (isDate(span.x()) && isInstant(span.y()))
+          (isDateTime(span.x()) && isDate(span.y())) || (isDate(span.x()) && isDateTime(span.y()))
               ? DATE_AND_INSTANT
               : null;
       case In in when in.test().equals(IS_TRUE) -> LITERAL_TRUE;
@@ -125,6 +130,10 @@ final class CorrectedForms {
       case "list contains/2" ->
           hasObject(arguments.get(0)) || arguments.get(1) instanceof ConstContext
               ? OBJECT_IN_LIST
+              : null;
+      case "substring/2", "substring/3" ->
+          arguments.get(1) instanceof ConstNumber start && start.value().signum() == 0
+              ? START_AT_ZERO
               : null;
       case "matches/3", "replace/4" -> ofPattern(arguments.get(1), arguments.getLast());
       case "matches/2", "replace/3", "split/2", "extract/2" -> ofPattern(arguments.get(1), null);
@@ -183,13 +192,13 @@ final class CorrectedForms {
   }
 
   private static boolean isLong(Exp duration) {
-    return (duration instanceof Subtraction span && isDate(span.y()))
+    return (duration instanceof Subtraction span && (isDate(span.y()) || isDateTime(span.y())))
         || (duration instanceof ConstDayTimeDuration constant && constant.value().toDays() > 24);
   }
 
-  private static boolean isInstant(Exp exp) {
+  private static boolean isDateTime(Exp exp) {
     return exp instanceof ConstDateTime
-        || (exp instanceof FunctionInvocation call && call.function().equals("now"));
+        || (exp instanceof FunctionInvocation call && call.function().matches("now|date and time"));
   }
 
   private static boolean isDuration(Exp exp) {
