@@ -12,6 +12,7 @@ import io.skep.cli.output.Problem;
 import io.skep.cli.output.Table;
 import io.skep.cli.rollout.RunningRollouts;
 import io.skep.cli.rollout.Staging;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,7 +59,7 @@ public final class Deploy implements Runnable {
     var upload = new Multipart();
     upload.text("tenantId", tenant.id());
     if (isStaged) upload.text("staged", "true");
-    for (String each : rules) upload.text("rules", each);
+    for (String each : rules) upload.text("rules", withoutFolder(each));
     List<Path> all = all();
     for (Path file : all) {
       try {
@@ -74,6 +75,12 @@ public final class Deploy implements Runnable {
     if (!output.tookJson(answer)) print(answer);
     if (isStaged) staging.report(answer);
     else rollouts.warnOfEnded(answer, output);
+  }
+
+  /// The server knows a file only by its name.
+  private static String withoutFolder(String choice) {
+    int slash = Math.max(choice.lastIndexOf('/'), choice.lastIndexOf(File.separatorChar));
+    return choice.indexOf('=', slash) < 0 ? choice : choice.substring(slash + 1);
   }
 
   private void print(Deployment answer) {

@@ -40,7 +40,7 @@ class RulesCommandsTest {
     assertContains("unchanged", skep.ok(deploy));
     assertContains("unchanged", skep.ok(deploy + "--rules order.bpmn=0.4"));
 
-    skep.ok(deploy + "--rules order.bpmn=0.6");
+    skep.ok(deploy + "--rules '" + folder.resolve("order.bpmn") + "=0.6'");
 
     assertEquals(List.of("1 0.4", "2 0.6"), versions("process-definitions", "{}"));
     assertEquals(List.of("1 0.5", "2 0.5"), versions("decision-definitions", "{}"));
