@@ -153,3 +153,21 @@ test('should say what is not there, and show values without their model', async 
   await page.getByText('The model is no longer available').waitFor();
   await page.locator('.decision-result', { hasText: '7' }).waitFor();
 });
+
+test('should show earlier rules, and the ID of a decision with a blank name', async () => {
+  await deploy(skep.broker, {
+    'earlier.dmn': `<definitions xmlns="https://www.omg.org/spec/DMN/20191111/MODEL/" id="earlier" name="Earlier" namespace="test">
+      <extensionElements xmlns:zeebe="http://camunda.org/schema/zeebe/1.0">
+        <zeebe:properties><zeebe:property name="skep.rules" value="0.5"/></zeebe:properties>
+      </extensionElements>
+      <decision id="blank" name=" "><literalExpression><text>1</text></literalExpression></decision>
+    </definitions>`,
+  });
+  const page = await skep.open('#/decisions?show=deployed');
+  const marked = page.getByRole('row').filter({ hasText: 'Rules of' });
+
+  await marked.getByRole('link', { name: 'blank' }).click();
+
+  await heading(page, 'blank').waitFor();
+  assert.equal(await page.getByText(/^Rules of/).textContent(), 'Rules of 0.5');
+});

@@ -184,3 +184,23 @@ test('should not count the errors of other drafts', async () => {
 
   await (await showPanel(page, 'Problems')).getByText('No problems found.').waitFor();
 });
+
+test('should warn before a deployment changes the rules of an edited file', async () => {
+  const half = script('half', 'duration(&quot;P1D&quot;) * 0.5');
+  const body = new FormData();
+  body.append('resources', new Blob([half]), 'half.bpmn');
+  body.append('tenantId', TENANT);
+  body.append('rules', '0.5');
+  const { deployments } = await skep.broker.api('POST', 'deployments', body);
+  const page = await skep.open(`#/editor?process=${deployments[0].processDefinition.processDefinitionKey}`, {
+    user: 'admin',
+  });
+  await shape(page, 'sum').click();
+  await page.keyboard.press('ArrowDown');
+  await hasStatus(page, 'Draft based on version 1');
+
+  await (await showPanel(page, 'Problems')).getByText('PT12H').waitFor();
+  await barButton(page, 'Deploy').click();
+
+  assert.match(await page.getByRole('dialog').getByText('The latest version').textContent(), /rules of 0\.5/);
+});

@@ -12,6 +12,7 @@ import { FilterBar, switchesOf } from '../../search/FilterBar';
 import { type DateField, periodFilter } from '../../search/period';
 import { choiceIn, keyIn, understood, valueIn } from '../../search/query';
 import type { Columns } from '../../ui/csv';
+import { EarlierRules } from '../../ui/EarlierRules';
 import { Empty, Loading } from '../../ui/Empty';
 import { OfTenant } from '../../ui/Exact';
 import { count } from '../../ui/format';
@@ -99,7 +100,9 @@ function Evaluations({ address, deployed }: { address: Address; deployed?: Decis
     [String(query), zone.get()],
     { concerns: about('decision-instances'), keep: true },
   );
-  const names = new Map(deployed?.map((one) => [one.decisionDefinitionId, one.name || one.decisionDefinitionId]));
+  const names = new Map(
+    deployed?.map((one) => [one.decisionDefinitionId, one.name?.trim() || one.decisionDefinitionId]),
+  );
   return (
     <>
       <PageHead
@@ -201,14 +204,17 @@ const Deployed = ({ deployed }: { deployed?: DecisionDefinition[] }) => (
             <tr key={one.decisionDefinitionKey}>
               <td class="main">
                 <a href={to(['decision-definition', one.decisionDefinitionKey])}>
-                  {one.name || one.decisionDefinitionId}
+                  {one.name?.trim() || one.decisionDefinitionId}
                 </a>
                 <div class="quiet mono user-text">
                   {one.decisionDefinitionId}
                   {one.tenantId === '<default>' ? '' : ` of ${one.tenantId}`}
                 </div>
               </td>
-              <td>{one.version}</td>
+              <td>
+                {one.version}
+                <EarlierRules rules={one.rules} />
+              </td>
               <td class="quiet">{one.decisionRequirementsName || one.decisionRequirementsId}</td>
             </tr>
           ))}

@@ -13,6 +13,7 @@ import { useTitle } from '../../app/title';
 import { lacks, may } from '../../app/user';
 import { Button } from '../../ui/Button';
 import { download } from '../../ui/csv';
+import { EarlierRules } from '../../ui/EarlierRules';
 import { Empty, Loading } from '../../ui/Empty';
 import { PageHead } from '../../ui/Page';
 import { Evaluate } from './Evaluate';
@@ -63,7 +64,7 @@ export default function DefinitionPage({ id }: PageProps) {
       (one) =>
         one.decisionDefinitionId === element && one.decisionRequirementsKey === data.opened.decisionRequirementsKey,
     ) ?? data?.opened;
-  const name = definition?.name || definition?.decisionDefinitionId || 'Decision';
+  const name = definition?.name?.trim() || definition?.decisionDefinitionId || 'Decision';
   useTitle(name);
   if (data === undefined) return error ? null : <Loading />;
   if (!data || !definition) {
@@ -130,6 +131,7 @@ export default function DefinitionPage({ id }: PageProps) {
           {decisionDefinitionId}
           {tenantId === '<default>' ? '' : ` of ${tenantId}`}
         </p>
+        <EarlierRules rules={definition.rules} />
       </PageHead>
       {isRead ? (
         <div class="split with-now">

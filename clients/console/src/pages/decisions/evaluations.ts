@@ -2,7 +2,7 @@
 import type { DecisionInstance } from '../../api/types';
 import { to } from '../../app/address';
 
-export const nameOf = (one: DecisionInstance) => one.decisionDefinitionName || one.decisionDefinitionId;
+export const nameOf = (one: DecisionInstance) => one.decisionDefinitionName?.trim() || one.decisionDefinitionId;
 export const linkTo = (one: DecisionInstance) => to(['decision', one.decisionEvaluationInstanceKey]);
 
 /** The key of the process instance that has asked, if one has. */

@@ -9,6 +9,7 @@ import { LazyDifference } from '../../difference/LazyDifference';
 import { useDelayed } from '../../editor/useDelayed';
 import { markOf, useRollouts } from '../../rollout/statuses';
 import { Dialog, show } from '../../ui/Dialog';
+import { areEarlier } from '../../ui/EarlierRules';
 import { Loading } from '../../ui/Empty';
 import { Field } from '../../ui/Field';
 import { when } from '../../ui/format';
@@ -39,6 +40,12 @@ function describe(file: ModelFile, { id, state, latest, otherFile }: Succession,
   const start = file.version && !otherFile ? `is based on version ${file.version.number}` : 'was not opened from it';
   return `${fact}${deployed}. Your draft ${start}, and may undo its changes.`;
 }
+
+/** Any edit gives a file the current rules, even a moved shape. */
+const rulesChange = (file: ModelFile, { latest, latestText }: Succession) =>
+  areEarlier(latest?.rules) && latestText !== file.text && !file.text.includes('skep.rules')
+    ? ` It has the rules of ${latest?.rules}. An edited file gets the current rules, which can change its results, unless it sets the property skep.rules.`
+    : '';
 
 const latestKeys = (all: Succession[] = []) => all.map((one) => one.latest?.resourceKey).join();
 
@@ -114,7 +121,7 @@ export function DeployDialog({ files }: { files: ModelFile[] }) {
     <>
       {known?.get(file)?.map((one, at) => (
         <p key={at} class={`user-text ${one.state === 'outdated' ? 'problem' : 'quiet'}`}>
-          {describe(file, one, rollouts)}
+          {describe(file, one, rollouts) + rulesChange(file, one)}
         </p>
       ))}
       {lossOf(file) && <p class="problem user-text">{file.loss}</p>}

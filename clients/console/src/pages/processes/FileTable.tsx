@@ -4,13 +4,14 @@ import type { RolloutStatus } from '../../api/types';
 import { to } from '../../app/address';
 import { markOf, rolloutLink } from '../../rollout/statuses';
 import { Button } from '../../ui/Button';
+import { EarlierRules } from '../../ui/EarlierRules';
 import { counted } from '../../ui/format';
 import { PageLink } from '../../ui/PageLink';
 import { Table } from '../../ui/Table';
 import { DEFAULT_TENANT } from '../../ui/TenantChoice';
 import { Time } from '../../ui/Time';
 import { FileActions } from './FileActions';
-import { hasEarlierRules, isDeleted, type ListedFile, nameOf, type Versions } from './files';
+import { isDeleted, type ListedFile, nameOf, type Versions } from './files';
 import { usePauses } from './Pauses';
 
 /** A row for the current version of each, and on demand for its others. */
@@ -104,17 +105,13 @@ function Row({ file, rollouts, isOther, children }: RowProps) {
         {file.version}
         {file.versionTag && ` (${file.versionTag})`} {mark && <span class={`state ${mark.kind}`}>{mark.label}</span>}
         {file.isWithheld && <span class="state paused">Staged or rolled back</span>}
-        {hasEarlierRules(file) && (
-          <span class="quiet" title="This version keeps the results that it had in that release">
-            {` Rules of ${file.rules} `}
-          </span>
-        )}
         {isDeleted(file) && (
           <span class="state canceled">
             {file.state === 'DRAINING' ? 'Deleted, instances still running' : 'Deleted'}
           </span>
         )}
         {children}
+        <EarlierRules rules={file.rules} />
       </td>
       <td class="quiet wraps wide-only">{file.resourceName}</td>
       <td class="wraps">

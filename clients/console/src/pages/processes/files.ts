@@ -63,12 +63,7 @@ export const fileOf = (one: ProcessDefinition): DeployedFile => ({
   rules: one.rules,
 });
 
-/** The rules that a new file gets. */
-const CURRENT_RULES = '0.6';
-
-export const hasEarlierRules = ({ rules }: DeployedFile) => Boolean(rules) && rules !== CURRENT_RULES;
-
-export const nameOf = (file: DeployedFile) => file.name || file.resourceId;
+export const nameOf = (file: DeployedFile) => file.name?.trim() || file.resourceId;
 export const isDeleted = (file: DeployedFile) => file.state !== 'ACTIVE';
 
 /** By name, those that are deleted last. `files` have the newest first. */

@@ -65,7 +65,7 @@ class RequestedRulesTest {
 
   @Test
   void shouldHaveTheCurrentRulesThatTheConsoleKnows() throws IOException {
-    String source = Files.readString(Path.of("../clients/console/src/pages/processes/files.ts"));
+    String source = Files.readString(Path.of("../clients/console/src/ui/EarlierRules.tsx"));
 
     assertTrue(source.contains("CURRENT_RULES = '%s'".formatted(ModelRules.CURRENT.release())));
   }

@@ -4,6 +4,7 @@ import io.skep.analysis.memory.AnalysisMemory.Share;
 import io.skep.analysis.past.HistoryReader;
 import io.skep.analysis.sandbox.Sandbox;
 import io.skep.domain.engine.HeapLimits;
+import io.skep.domain.engine.ModelRules;
 import io.skep.domain.engine.process.deployment.Resource;
 import io.skep.domain.expression.ProcessReader;
 import io.skep.port.in.draft.DraftFiles;
@@ -46,6 +47,19 @@ public final class Draft implements Sandbox.Room {
 
   String tenantId() {
     return draft.tenantId();
+  }
+
+  /// The earlier rules that deploying a file would replace by the current ones; `null` if there are
+  /// none, or the history cannot be searched.
+  public @Nullable ModelRules rulesReplacedBy(String fileName) {
+    List<Resource> named = files().stream().filter(file -> file.name().equals(fileName)).toList();
+    var readings = named.stream().map(file -> reader.read(file.name(), file.content())).toList();
+    try {
+      return RulesForecast.replacedBy(
+          new ChangedFiles(named, readings, false), tenantId(), history);
+    } catch (ReadingException _) {
+      return null;
+    }
   }
 
   /// A room for one of several sandboxes.

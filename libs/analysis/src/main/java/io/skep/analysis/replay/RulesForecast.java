@@ -24,6 +24,7 @@ import io.skep.domain.view.field.TypedField;
 import io.skep.domain.view.value.ProcessDefinitionState;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,6 +64,7 @@ final class RulesForecast {
   private final HistoryReader history;
   private final String tenantId;
   private final List<InheritedRules> inherited = new ArrayList<>();
+  private final EnumSet<ModelRules> replaced = EnumSet.noneOf(ModelRules.class);
 
   private RulesForecast(HistoryReader history, String tenantId) {
     this.history = history;
@@ -71,6 +73,21 @@ final class RulesForecast {
 
   /// Considers the versions that the reader's scope may read.
   static List<InheritedRules> of(ChangedFiles changes, String tenantId, HistoryReader history) {
+    return search(changes, tenantId, history).inherited;
+  }
+
+  /// The earliest rules of the default versions that the files would replace by versions with the
+  /// current rules; `null` if no rules would change that way.
+  static @Nullable ModelRules replacedBy(
+      ChangedFiles changes, String tenantId, HistoryReader history) {
+    return search(changes, tenantId, history).replaced.stream()
+        .filter(rules -> rules != ModelRules.CURRENT)
+        .findFirst()
+        .orElse(null);
+  }
+
+  private static RulesForecast search(
+      ChangedFiles changes, String tenantId, HistoryReader history) {
     var processes = new LinkedHashMap<String, byte[]>();
     var decisions = new LinkedHashMap<String, byte[]>();
     for (int i = 0; i < changes.files().size(); i++) {
@@ -85,7 +102,7 @@ final class RulesForecast {
     var forecast = new RulesForecast(history, tenantId);
     forecast.add(PROCESS, List.copyOf(processes.keySet()), processes);
     forecast.add(DECISIONS, List.copyOf(decisions.keySet()), decisions);
-    return forecast.inherited;
+    return forecast;
   }
 
   /// One search lists the versions of all models, unless they are too many.
@@ -108,8 +125,11 @@ final class RulesForecast {
         (id, content) -> {
           List<Hit> own =
               found.hits().stream().filter(hit -> text(kind.id, hit).equals(id)).toList();
-          ModelRules rules = rulesOf(kind, searched(kind, own), content);
+          List<Hit> searched = searched(kind, own);
+          ModelRules rules = rulesOf(kind, searched, content);
           if (rules != ModelRules.CURRENT) inherited.add(InheritedRules.of(id, content, rules));
+          else if (!searched.isEmpty())
+            replaced.add(VersionRules.of(kind.entity, searched.getFirst()));
         });
   }
 

@@ -10,6 +10,7 @@ import io.skep.analysis.check.Rule;
 import io.skep.analysis.past.HistoryReader;
 import io.skep.analysis.replay.Draft;
 import io.skep.analysis.replay.Drafts;
+import io.skep.domain.engine.ModelRules;
 import io.skep.domain.engine.process.deployment.Resource;
 import io.skep.domain.expression.ModelReference.Kind;
 import io.skep.domain.search.Tally;
@@ -47,12 +48,14 @@ final class DraftChecksUseCase implements DraftChecks {
         draft -> {
           Deployed deployed =
               includesDeployed ? new Deployed(draft.history(), files.tenantId()) : null;
+          ModelRules replaced =
+              includesDeployed && fileName != null ? draft.rulesReplacedBy(fileName) : null;
           return reportOf(
               ModelCheck.run(
                   models(draft, fileName),
                   draft.reader(),
                   ModelCheck.DEFAULT_MAX_STEPS,
-                  new ModelCheck.Setting(draft, deployed, fileName)));
+                  new ModelCheck.Setting(draft, deployed, fileName, replaced)));
         });
   }
 

@@ -105,6 +105,20 @@ class DraftCheckTest {
   }
 
   @Test
+  void shouldWarnIfAnEditWouldChangeAResultOfEarlierRules() throws IOException {
+    String script = "<zeebe:script expression='=duration(\"P1D\") * 0.5' resultVariable='r'/>";
+    String deployed = process("half", element("scriptTask", "compute", script));
+    skep.deploy(deployed, "--rules 0.5");
+    String options = ",'fileName':'half.bpmn'";
+
+    JsonNode ofEdited = check(options, "half.bpmn", deployed + " ");
+
+    assertEquals(List.of("changed-result"), rules(ofEdited));
+    assertTrue(ofEdited.toString().contains("PT12H"), ofEdited::toString);
+    assertEquals(List.of(), rules(check(options, "half.bpmn", deployed)));
+  }
+
+  @Test
   void shouldFindOnlyDeployedDefinitionsThatTheCallerMayRead() throws IOException {
     assertEquals(ALL_MISSING, rules(check("", "caller.bpmn", CALLER)));
     skep.ok("member tenant:<default> user:bob");
