@@ -7,7 +7,8 @@ import io.skep.port.out.HeapMemory;
 ///
 /// A garbage collection during a large command also counts the command's trees and copies, and an
 /// idle broker may not collect again for a minute. If such a measurement would cause a refusal,
-/// this class requests a full collection once the large commands are done.
+/// this class requests a full collection once the large commands are done, or in a small heap
+/// before the first refusal.
 public final class StateSize {
   private static final long MB = 1 << 20;
 
@@ -46,6 +47,9 @@ public final class StateSize {
 
   private int looksUntilCollection;
 
+  /// The number of checks in a row that found the heap over the limit, without an exact figure.
+  private int unconfirmedLooks;
+
   /// The number of checks since the last full collection at which instances were being refused.
   private int refusingLooks;
 
@@ -61,7 +65,7 @@ public final class StateSize {
   long look(long peakBytes, long mostBytes) {
     boolean collects = wantsCollection(peakBytes, mostBytes);
     if (collects) heap.collect();
-    return measure(collects, peakBytes, mostBytes);
+    return measure(collects && peakBytes == 0, peakBytes, mostBytes);
   }
 
   /// Call this before [#look] while new instances are refused. Freed memory counts as used until a
@@ -72,6 +76,12 @@ public final class StateSize {
 
   private synchronized boolean wantsCollection(long peakBytes, long mostBytes) {
     looksUntilCollection = Math.max(0, looksUntilCollection - 1);
+    // Large commands may never pause, so the check that would start refusals does not wait for
+    // that.
+    if (heap.maxBytes() <= SMALL_HEAP_BYTES
+        && !isKnownFull
+        && unconfirmedLooks == HeapRoom.LOOKS - 1
+        && heap.usedBytes() > mostBytes) return true;
     boolean mayBeGarbage =
         passingBytes > 0 || (heap.maxBytes() <= SMALL_HEAP_BYTES && !isKnownFull);
     boolean isInDoubt =
@@ -94,6 +104,7 @@ public final class StateSize {
     if (isExact || used <= mostBytes / 2) passingBytes = 0;
     passingBytes = Math.max(passingBytes, peakBytes);
     measuredBytes = Math.max(measuredBytes, used - passingBytes);
+    unconfirmedLooks = !isExact && used - passingBytes > mostBytes ? unconfirmedLooks + 1 : 0;
     return used - passingBytes;
   }
 

@@ -63,6 +63,17 @@ class StateSizeTest {
   }
 
   @Test
+  void shouldCollectGarbageBeforeARefusalIfLargeCommandsNeverPause() {
+    // given
+    used = 95 * MB;
+    for (int look = 1; look < HeapRoom.LOOKS; look++)
+      assertEquals(90 * MB, state.look(5 * MB, MOST));
+
+    // then
+    assertEquals(live - 5 * MB, state.look(5 * MB, MOST));
+  }
+
+  @Test
   void shouldNotCountTheGarbageOfAnExpressionAsState() {
     used = 90 * MB;
     assertEquals(live, state.look(0, MOST));
