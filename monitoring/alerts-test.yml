@@ -24,6 +24,55 @@ tests:
             exp_annotations:
               summary: "Partition 1 has no leader: its process instances cannot make progress"
 
+  - name: a crash loop with few scrapes, beside one power cut
+    interval: 30s
+    input_series:
+      - series: 'skep_recent_unclean_exits{instance="a"}'
+        values: "0 0 stale 1 stale _ 2 stale"
+      - series: 'skep_recent_unclean_exits{instance="b"}'
+        values: "0 0 stale 1x30"
+    alert_rule_test:
+      - {eval_time: 2m30s, alertname: SkepCrashLoop, exp_alerts: []}
+      - eval_time: 3m
+        alertname: SkepCrashLoop
+        exp_alerts: &loop
+          - exp_labels: {severity: critical, instance: a}
+            exp_annotations: {summary: a keeps restarting}
+      - {eval_time: 10m, alertname: SkepCrashLoop, exp_alerts: *loop}
+      - {eval_time: 14m, alertname: SkepCrashLoop, exp_alerts: []}
+
+  - name: a gateway that keeps restarting, beside two rolling restarts and another program
+    interval: 1m
+    input_series:
+      - series: 'process_start_time_seconds{instance="a"}'
+        values: "0 60 120 180x5"
+      - series: 'process_start_time_seconds{instance="b"}'
+        values: "0 60 120x6"
+      - series: 'process_start_time_seconds{instance="other"}'
+        values: "0+60x8"
+      - series: 'skep_member{instance="a"}'
+        values: "1x8"
+      - series: 'skep_member{instance="b"}'
+        values: "1x8"
+    alert_rule_test:
+      - {eval_time: 2m, alertname: SkepCrashLoop, exp_alerts: []}
+      - {eval_time: 3m, alertname: SkepCrashLoop, exp_alerts: *loop}
+
+  - name: a closed Raft server that is scraped once before its restart
+    interval: 30s
+    input_series:
+      - series: 'skep_raft_closed{instance="a"}'
+        values: "0 0 1 stale 0x20"
+    alert_rule_test:
+      - {eval_time: 30s, alertname: SkepRaftClosed, exp_alerts: []}
+      - eval_time: 1m
+        alertname: SkepRaftClosed
+        exp_alerts: &closed
+          - exp_labels: {severity: critical, instance: a}
+            exp_annotations: {summary: "Raft has closed on a, which needs a restart"}
+      - {eval_time: 5m, alertname: SkepRaftClosed, exp_alerts: *closed}
+      - {eval_time: 7m, alertname: SkepRaftClosed, exp_alerts: []}
+
   - name: a disk that fills up, beside one with room
     interval: 1m
     input_series:

@@ -22,6 +22,26 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} is unreachable"
 
+      # Meaning: A broker has exited uncleanly twice within 30 minutes, or a broker or gateway has restarted three times within 15 minutes.
+      # Action: Read the end of the previous run's log. See [Crash loops](../docs/operate/crash-loops.md).
+      # The broker keeps the count on disk, so one successful scrape between two exits is enough.
+      - alert: SkepCrashLoop
+        expr: >
+          max_over_time(skep_recent_unclean_exits[10m]) >= 2
+          or (changes(process_start_time_seconds[15m]) >= 3 and on (job, namespace, cluster, instance) last_over_time(skep_member[15m]))
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} keeps restarting"
+
+      # Meaning: A broker's Raft server, or the Raft group of one of its partitions, has closed within the last five minutes. The broker fails its probes
+      #   until it is restarted.
+      # Action: Restart the broker if its supervisor has not, and keep its log. See [Raft has closed](../docs/operate/crash-loops.md#raft-has-closed).
+      - alert: SkepRaftClosed
+        expr: max_over_time(skep_raft_closed[5m]) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "Raft has closed on {{ $labels.instance }}, which needs a restart"
+
       # Meaning: No quorum of the partition's replicas can communicate. Its instances wait, but none is lost.
       # Action: Start the brokers that are down, and check the network. See [Running a cluster](../docs/operate/cluster.md).
       - alert: SkepPartitionWithoutLeader

@@ -9,6 +9,7 @@ import io.skep.port.in.PartitionStatuses;
 import io.skep.port.in.directory.DirectoryCopy;
 import io.skep.port.in.document.DocumentReport;
 import io.skep.port.out.Membership;
+import io.skep.port.out.UncleanExits;
 import io.skep.threads.ThreadWatch;
 import io.skep.threads.status.NetworkChecks;
 import io.skep.threads.status.StartProgress;
@@ -60,10 +61,11 @@ final class BrokerStatusUseCase implements NodeStatus {
   }
 
   /// Ready once commands can be run on all partitions and its replicas have caught up, and for ever
-  /// after: a broker that loses a partition must not lose its clients for the others as well.
+  /// after: a broker that loses a partition must not lose its clients for the others as well. The
+  /// exception is a broker that waits for a restart because Raft has closed.
   @Override
   public Report readiness() {
-    return new Report(List.of(ready())).and(directory.readiness());
+    return new Report(List.of(ready())).and(directory.readiness()).and(closedRaft());
   }
 
   @Override
@@ -87,16 +89,41 @@ final class BrokerStatusUseCase implements NodeStatus {
                             pendingErasures())
                         .flatMap(checks -> checks))
                 .toList())
+        .and(closedRaft())
+        .and(restarts())
         .and(NetworkChecks.health(membership))
         .and(directory.health())
         .and(Check.ofGuards(membership.guards()));
   }
 
-  /// Alive while it answers and its connections are served. Whoever asks restarts what is not
-  /// alive, and no restart would make a recovery shorter or a disk larger.
+  /// Alive while it answers, its connections are served and Raft is open. Whoever asks restarts
+  /// what is not alive, and no restart would make a recovery shorter or a disk larger.
   @Override
   public Report liveness() {
-    return new Report(List.of(ALIVE, threads.check()));
+    return new Report(List.of(ALIVE, threads.check())).and(closedRaft());
+  }
+
+  private List<Check> closedRaft() {
+    String closed = partitions.closedRaft();
+    return closed == null
+        ? List.of()
+        : List.of(new Check("raft", false, closed + ": restart this broker"));
+  }
+
+  @Override
+  public boolean hasClosedRaft() {
+    return partitions.closedRaft() != null;
+  }
+
+  /// A detail, because the broker works again, and a failing check would delay a rolling restart.
+  private List<Check> restarts() {
+    UncleanExits exits = uncleanExits();
+    return exits.recent() == 0 ? List.of() : List.of(new Check("restarts", true, exits.summary()));
+  }
+
+  @Override
+  public UncleanExits uncleanExits() {
+    return partitions.uncleanExits();
   }
 
   @Override

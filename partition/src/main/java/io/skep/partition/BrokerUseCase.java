@@ -40,6 +40,7 @@ import io.skep.port.out.Membership;
 import io.skep.port.out.PartitionLog;
 import io.skep.port.out.PartitionLogs;
 import io.skep.port.out.Reply;
+import io.skep.port.out.UncleanExits;
 import jakarta.inject.Inject;
 import jakarta.inject.Provider;
 import jakarta.inject.Singleton;
@@ -50,12 +51,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /// A broker: the partitions it holds, from start to stop.
 @Singleton
 final class BrokerUseCase implements Node, PartitionCommands, PartitionStatuses, ClusterPlan {
 
   private final int self;
+  private final PartitionLogs logs;
   private final Membership membership;
   private final DiskWatch disk;
   private final HeapRoom heap;
@@ -87,6 +90,7 @@ final class BrokerUseCase implements Node, PartitionCommands, PartitionStatuses,
   BrokerUseCase(
       PartitionEnvironment environment, PartitionLogs logs, Provider<BrokerReports> reports) {
     this.reports = reports;
+    this.logs = logs;
     this.self = environment.settings().nodeId();
     this.membership = environment.membership();
     this.disk = environment.disk();
@@ -319,6 +323,16 @@ final class BrokerUseCase implements Node, PartitionCommands, PartitionStatuses,
       if (replica != null && replica.isLeading()) aheadMs.put(partitionId, replica.timeAheadMs());
     }
     return new ClockReport(clock.offsetMs(), clock.problem(), aheadMs);
+  }
+
+  @Override
+  public @Nullable String closedRaft() {
+    return logs.closedRaft();
+  }
+
+  @Override
+  public UncleanExits uncleanExits() {
+    return logs.uncleanExits();
   }
 
   @Override

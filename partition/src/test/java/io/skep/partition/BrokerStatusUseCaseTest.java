@@ -14,6 +14,7 @@ import io.skep.port.in.PartitionStatuses;
 import io.skep.port.in.directory.DirectoryCopy;
 import io.skep.port.out.FakeMembership;
 import io.skep.port.out.SimulatedTime;
+import io.skep.port.out.UncleanExits;
 import io.skep.threads.ThreadWatch;
 import io.skep.threads.status.StartProgress;
 import java.util.ArrayList;
@@ -43,11 +44,17 @@ class BrokerStatusUseCaseTest {
   private final List<Integer> hanging = new ArrayList<>();
   private final Map<Integer, String> checkpointFailures = new TreeMap<>();
   private final List<OutboxReport> outboxes = new ArrayList<>();
+  private UncleanExits exits = UncleanExits.NONE;
   private final PartitionStatuses statuses =
       new PartitionStatuses() {
         @Override
         public List<PartitionReport> all() {
           return List.copyOf(partitions);
+        }
+
+        @Override
+        public UncleanExits uncleanExits() {
+          return exits;
         }
 
         @Override
@@ -121,6 +128,21 @@ class BrokerStatusUseCaseTest {
 
     // then
     assertTrue(status.readiness().isUp());
+  }
+
+  @Test
+  void shouldReportRecentUncleanExitsAndStayHealthy() {
+    // given
+    start.finish();
+    partitions.add(partition(1, "LEADER", true));
+    var restarts = new NodeStatus.Check("restarts", true, "3 unclean exits in the last 30 minutes");
+
+    // when
+    exits = new UncleanExits(3, 3);
+
+    // then
+    assertTrue(status.health().isUp());
+    assertTrue(status.health().checks().contains(restarts), status.health()::toString);
   }
 
   @Test

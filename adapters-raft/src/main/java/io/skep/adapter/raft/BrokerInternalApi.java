@@ -18,6 +18,7 @@ import io.skep.adapter.raft.ratis.fastpath.FastAppendPaths;
 import io.skep.adapter.raft.ratis.fastpath.FollowerCalls;
 import io.skep.adapter.raft.settings.InternalApiSettings;
 import io.skep.adapter.raft.storage.BrokerMarker;
+import io.skep.adapter.raft.storage.RunMarker;
 import io.skep.disk.Disk;
 import io.skep.domain.cluster.Address;
 import io.skep.domain.cluster.Broker;
@@ -26,12 +27,15 @@ import io.skep.port.in.DiskRoom;
 import io.skep.port.in.TransferLimit;
 import io.skep.port.out.BrokerClient;
 import io.skep.port.out.LogException;
+import io.skep.port.out.UncleanExits;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.LinkedHashSet;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// A broker's internal API: Ratis' server with its port, which gossip shares.
 @Singleton
@@ -50,7 +54,8 @@ public final class BrokerInternalApi implements InternalApi {
   private final BrokerClient brokers;
 
   private GuardWatch guardWatch;
-  private RunningApi running;
+  private volatile RunningApi running;
+  private volatile @Nullable RunMarker run;
   private boolean abandoned;
 
   /// `null` if this broker may start empty.
@@ -174,6 +179,7 @@ public final class BrokerInternalApi implements InternalApi {
         marker.close();
       }
     }
+    run = RunMarker.begin(directory, InstantSource.system());
     if (abandoned) running.admission().abandon();
     RunningApi api = running;
     membership.onVanished(nodeId -> vanished(nodeId, api));
@@ -209,6 +215,8 @@ public final class BrokerInternalApi implements InternalApi {
   public synchronized void stop() {
     if (running == null) return;
     closeGuardWatch();
+    // While the directory is still locked.
+    if (run != null) run.end();
     running.close();
     running = null;
     PeerNames.remove(settings.clusterName(), addresses);
@@ -236,6 +244,18 @@ public final class BrokerInternalApi implements InternalApi {
           "Expected the internal API to run before a partition is opened, but it does not");
     }
     return running;
+  }
+
+  /// See [io.skep.port.out.PartitionLogs#closedRaft].
+  @Nullable String closedRaft() {
+    RunningApi api = running;
+    return api == null ? null : api.closedRaft();
+  }
+
+  /// See [io.skep.port.out.PartitionLogs#uncleanExits].
+  UncleanExits uncleanExits() {
+    RunMarker marker = run;
+    return marker == null ? UncleanExits.NONE : marker.exits();
   }
 
   ClusterMembership membership() {

@@ -11,10 +11,12 @@ import io.skep.port.out.PartitionLog;
 import io.skep.port.out.PartitionLogs;
 import io.skep.port.out.RecoveryStore;
 import io.skep.port.out.Replica;
+import io.skep.port.out.UncleanExits;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// Opens this broker's partitions: in Ratis' server those that others have copies of, the rest
 /// without it.
@@ -63,5 +65,15 @@ public final class BrokerLogs implements PartitionLogs {
   @Override
   public Optional<RecoveryStore> recoveries() {
     return Optional.of(recoveries);
+  }
+
+  @Override
+  public @Nullable String closedRaft() {
+    return api.closedRaft();
+  }
+
+  @Override
+  public UncleanExits uncleanExits() {
+    return api.uncleanExits();
   }
 }

@@ -10,10 +10,12 @@ import io.skep.port.in.DiskRoom;
 import io.skep.port.out.Membership;
 import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,6 +35,7 @@ public record RunningApi(
   private static final Logger LOG = LoggerFactory.getLogger(RunningApi.class);
   private static final long CLOSE_MS = 15_000;
   private static final long STOP_MS = 500;
+  private static final long SERVER_CHECK_MS = 1_000;
 
   RunningApi(
       BrokerMarker marker,
@@ -51,6 +54,7 @@ public record RunningApi(
         room,
         membership,
         ConcurrentHashMap.newKeySet());
+    housekeeping.everyBriefly(SERVER_CHECK_MS, server::logIfClosed);
     admission.onNewDirectory(() -> logs.forEach(MemberLog::writeNothing));
     // Repeated, because partitions may still be opening.
     admission
@@ -63,6 +67,14 @@ public record RunningApi(
   @Override
   public boolean isOnlyBroker() {
     return membership.topology().hasOneBroker();
+  }
+
+  /// See [io.skep.port.out.PartitionLogs#closedRaft].
+  @Nullable String closedRaft() {
+    if (server.hasClosedByItself()) return "the Raft server has closed";
+    List<String> groups =
+        logs.stream().map(MemberLog::closedGroup).filter(Objects::nonNull).sorted().toList();
+    return groups.isEmpty() ? null : String.join("; ", groups);
   }
 
   @Override

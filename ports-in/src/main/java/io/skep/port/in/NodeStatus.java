@@ -5,6 +5,7 @@ import io.skep.domain.guard.GuardStatus;
 import io.skep.domain.protocol.ErasureReport;
 import io.skep.domain.protocol.QueryResult.HistoryStatus;
 import io.skep.port.in.document.DocumentReport;
+import io.skep.port.out.UncleanExits;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -46,6 +47,17 @@ public interface NodeStatus {
   /// One for each open replica of this broker; empty on a gateway.
   default List<OutboxReport> outboxes() {
     return List.of();
+  }
+
+  /// Whether this broker's Raft server or one of its groups has closed, so that it needs a restart;
+  /// `false` on a gateway.
+  default boolean hasClosedRaft() {
+    return false;
+  }
+
+  /// This broker's exits before this run; none on a gateway.
+  default UncleanExits uncleanExits() {
+    return UncleanExits.NONE;
   }
 
   /// The disks that are watched; empty on a gateway.

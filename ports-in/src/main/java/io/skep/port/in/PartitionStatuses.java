@@ -3,8 +3,10 @@ package io.skep.port.in;
 import io.skep.domain.cluster.admission.ReplicaHold;
 import io.skep.port.in.NodeStatus.PartitionReport;
 import io.skep.port.in.document.DocumentReport;
+import io.skep.port.out.UncleanExits;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /// Tells what the partitions of this broker do.
 public interface PartitionStatuses {
@@ -41,6 +43,16 @@ public interface PartitionStatuses {
   /// Why the last checkpoint of a partition failed, by ascending partition ID. Cheap, as above.
   default Map<Integer, String> checkpointFailures() {
     return Map.of();
+  }
+
+  /// See [io.skep.port.out.PartitionLogs#closedRaft]. Cheap, as above.
+  default @Nullable String closedRaft() {
+    return null;
+  }
+
+  /// The exits before this run. Cheap, as above.
+  default UncleanExits uncleanExits() {
+    return UncleanExits.NONE;
   }
 
   /// Whether the broker has started and the cluster has no partition for it.

@@ -2,6 +2,7 @@ package io.skep.port.out;
 
 import io.skep.domain.cluster.PartitionDistribution.Replicas;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// The replicated logs of this broker.
 public interface PartitionLogs {
@@ -22,5 +23,18 @@ public interface PartitionLogs {
   /// Empty if the cluster cannot be recovered by force.
   default Optional<RecoveryStore> recoveries() {
     return Optional.empty();
+  }
+
+  /// What Raft has closed by itself and only a restart opens again, in words for operators; `null`
+  /// if nothing. A replica that has stopped for a cause of its own, such as a disk error or a
+  /// failing command, does not count: it would stop again. Does not block. From any thread.
+  default @Nullable String closedRaft() {
+    return null;
+  }
+
+  /// The exits before this run; none until the data directory is open. Does not block. From any
+  /// thread.
+  default UncleanExits uncleanExits() {
+    return UncleanExits.NONE;
   }
 }

@@ -16,6 +16,7 @@ import io.skep.port.in.NodeStatus.DiskReport;
 import io.skep.port.in.NodeStatus.OutboxReport;
 import io.skep.port.in.NodeStatus.PartitionReport;
 import io.skep.port.in.TopologyQuery;
+import io.skep.port.out.UncleanExits;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
@@ -67,6 +68,17 @@ public final class StatusMeters {
     Gauge.builder("skep_broken_links", status, NodeStatus::brokenLinks)
         .description(
             "Links from or to this node that are broken although both ends are running. Each direction counts")
+        .strongReference(true)
+        .register(registry);
+    Gauge.builder("skep_raft_closed", status, each -> each.hasClosedRaft() ? 1 : 0)
+        .description(
+            "1 if the broker's Raft server or the Raft group of a partition has closed, so that the broker needs a restart")
+        .strongReference(true)
+        .register(registry);
+    Gauge.builder("skep_recent_unclean_exits", status, each -> each.uncleanExits().recent())
+        .description(
+            "How often the broker has started after a crash, a kill or a power cut in the last %d minutes. The count survives restarts, and is 0 on a gateway"
+                .formatted(UncleanExits.WINDOW.toMinutes()))
         .strongReference(true)
         .register(registry);
     // What a replica has run is what was committed: it runs nothing else.

@@ -2,6 +2,7 @@ package io.skep.adapter.raft.log;
 
 import io.skep.port.out.PartitionLog;
 import java.util.Collection;
+import org.jspecify.annotations.Nullable;
 
 /// A partition's log, as this broker's part of the cluster sees it.
 public interface MemberLog extends PartitionLog {
@@ -16,6 +17,11 @@ public interface MemberLog extends PartitionLog {
 
   /// A broker's process has ended. See [io.skep.adapter.raft.ratis.Succession#vanished].
   default void vanished(int nodeId, Collection<Integer> present) {}
+
+  /// This log's part of [io.skep.port.out.PartitionLogs#closedRaft].
+  default @Nullable String closedGroup() {
+    return null;
+  }
 
   /// @throws IllegalArgumentException if there is nothing in it, or more than an entry may hold
   default void checkSize(byte[] content) {

@@ -231,6 +231,10 @@ final class RatisGroup {
     return division.getInfo().getLifeCycleState() == LifeCycle.State.RUNNING;
   }
 
+  boolean hasEnded() {
+    return RatisServer.hasEnded(division.getInfo().getLifeCycleState());
+  }
+
   boolean isLeader() {
     return division.getInfo().isLeader();
   }

@@ -203,6 +203,13 @@ public final class RatisPartitionLog implements MemberLog {
   }
 
   @Override
+  public @Nullable String closedGroup() {
+    return machine.wasClosedByRatis()
+        ? "the Raft group of partition %d has closed".formatted(partition.partitionId())
+        : null;
+  }
+
+  @Override
   public int leader() {
     return closed.get() || machine.hasFailed() ? -1 : group.leader();
   }
@@ -309,6 +316,8 @@ public final class RatisPartitionLog implements MemberLog {
   }
 
   private void look() {
+    // Ratis notifies the state machine only at the end of closing, which can hang.
+    if (!closed.get() && group.hasEnded()) machine.closedByRatis();
     if (closed.get() || machine.hasFailed()) return;
     electionTimeout.looks();
     try {

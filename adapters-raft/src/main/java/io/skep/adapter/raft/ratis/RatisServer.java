@@ -55,6 +55,8 @@ public final class RatisServer implements AutoCloseable {
   private final ClientId client = ClientId.randomId();
   private final Map<RaftGroupId, StateMachine> machines = new ConcurrentHashMap<>();
   private long firstElectionExtraMs;
+  private volatile boolean isCloseRequested;
+  private boolean hasLoggedClosing;
 
   /// Listens as soon as it is constructed.
   ///
@@ -216,6 +218,23 @@ public final class RatisServer implements AutoCloseable {
     return inspections;
   }
 
+  /// Whether the server has stopped although [#close] was not called. It cannot start again.
+  public boolean hasClosedByItself() {
+    return hasEnded(server.getLifeCycleState()) && !isCloseRequested;
+  }
+
+  static boolean hasEnded(LifeCycle.State state) {
+    return state.isClosingOrClosed() || state == LifeCycle.State.EXCEPTION;
+  }
+
+  /// Logs once that it [#hasClosedByItself]. To be called regularly, from one thread.
+  public void logIfClosed() {
+    if (hasLoggedClosing || !hasClosedByItself()) return;
+    hasLoggedClosing = true;
+    LOG.error(
+        "The Raft server has closed, so this broker neither replicates nor hears from other members. Its probes fail until it is restarted. See docs/operate/crash-loops.md");
+  }
+
   public int port() {
     return server.getServerRpc().getInetSocketAddress().getPort();
   }
@@ -226,6 +245,7 @@ public final class RatisServer implements AutoCloseable {
   /// @throws InterruptedIOException if the thread is interrupted
   @Override
   public void close() throws IOException {
+    isCloseRequested = true;
     int port = port();
     Thread closing = Thread.ofPlatform().daemon().name("close-ratis").start(this::closeWhole);
     try {

@@ -57,6 +57,7 @@ final class ReplicaStateMachine extends BaseStateMachine {
   private volatile boolean leading;
   private volatile boolean closing;
   private volatile boolean isLeaving;
+  private volatile boolean isClosedByRatis;
   private volatile LogException refusal;
   private volatile RaftStorage storage;
   private volatile long configurationTerm;
@@ -176,7 +177,8 @@ final class ReplicaStateMachine extends BaseStateMachine {
         var content = context.getStateMachineLogEntry().getLogData();
         if (!content.isEmpty()) apply(entry, content.toByteArray(), null);
       }
-    } catch (RuntimeException | Error e) {
+    } catch (Throwable e) {
+      // Also an undeclared exception, as Scala may throw.
       fail(e);
       // Ends the apply thread: nothing may be applied on top of what is broken.
       throw e;
@@ -339,16 +341,23 @@ final class ReplicaStateMachine extends BaseStateMachine {
     guard.close();
   }
 
-  private void closedByRatis() {
-    if (closing) return;
+  /// Stops the replica, unless this process has asked Ratis to close it.
+  void closedByRatis() {
+    if (closing || failed.get()) return;
     if (isLeaving) {
       stopAsRemoved();
       return;
     }
+    isClosedByRatis = true;
     fail(
         new IllegalStateException(
-            "Expected partition %d to keep running, but Ratis closed it, because a scaling change is removing this replica, because the process paused for a minute or more, or because of an error that Ratis has logged"
+            "Expected partition %d to keep running, but Ratis closed it, because a scaling change is removing this replica, or because of an error that Ratis has logged. The broker's probes fail until it is restarted or the replica is removed. See docs/operate/crash-loops.md"
                 .formatted(partitionId)));
+  }
+
+  /// Whether Ratis has closed a replica that had not failed and is not being removed.
+  boolean wasClosedByRatis() {
+    return isClosedByRatis && !isLeaving;
   }
 
   /// See [io.skep.port.out.PartitionLog#expectRemoval].
