@@ -62,6 +62,7 @@ module io.skep.domain {
   exports io.skep.domain.engine.process.job.secret;
   exports io.skep.domain.engine.process.job.type;
   exports io.skep.domain.engine.process.message;
+  exports io.skep.domain.engine.process.queue;
   exports io.skep.domain.engine.process.signal;
   exports io.skep.domain.engine.process.timer;
   exports io.skep.domain.engine.process.trace;

@@ -36,11 +36,11 @@ import org.jspecify.annotations.NullMarked;
 final class BackgroundWork {
   /// The maximum number of due timers, jobs and messages that one command handles, because each may
   /// need a disk read. The next command handles the rest.
-  private static final int MAX_DUE = 64;
+  static final int MAX_DUE = 64;
 
   /// No further item starts after this many commands and events, because a single item can cause a
   /// full turn of follow-ups.
-  private static final int MAX_DUE_RECORDS = 2_000;
+  static final int MAX_DUE_RECORDS = 2_000;
 
   /// No further item of a batch starts after this many steps of expressions. It is far below the
   /// limit of a turn, because clients wait behind each of a batch's many commands.
@@ -61,19 +61,26 @@ final class BackgroundWork {
     this.runner = runner;
   }
 
-  /// Runs each due item in its own turn, and postpones an item whose turn fails.
+  /// Runs the due items in the order of their times, for entries before [Feature#PROCESS_QUEUES].
   void triggerDue(long seed) {
     long enough = runner.position() + MAX_DUE_RECORDS;
     for (var due : state.due().dueAt(state.clock().at(runner.nowMs()), MAX_DUE)) {
       if (runner.position() >= enough) break;
-      Command command = commandFor(due);
-      if (!runner.run(command, seed ^ due.key(), -1, -1))
-        runner.run(new TimerCommand.PostponeDue(due), seed, -1, -1);
+      trigger(due, seed);
     }
+  }
+
+  /// Runs a due item in its own turn, and postpones it if the turn fails.
+  void trigger(DueIndex.Due due, long seed) {
+    if (!runner.run(commandFor(due), seed ^ due.key(), -1, -1))
+      runner.run(new TimerCommand.PostponeDue(due), seed, -1, -1);
+  }
+
+  /// Reviews the shares of job limits that are due.
+  void reviewQuotas(long seed) {
     for (String queue : state.quotas().dueAt(runner.nowMs(), MAX_DUE))
       if (!runner.run(new QuotaCommand.ReviewQuota(queue), seed, -1, -1))
         runner.run(new QuotaCommand.PostponeReview(queue), seed, -1, -1);
-    outcome.answer = new Answer.Done(-1);
   }
 
   /// The command that handles a due item.

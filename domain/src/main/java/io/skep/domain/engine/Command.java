@@ -48,6 +48,7 @@ import io.skep.domain.engine.process.message.CatchUpCommand;
 import io.skep.domain.engine.process.message.CorrelationCommand;
 import io.skep.domain.engine.process.message.MessageCommand;
 import io.skep.domain.engine.process.message.MessageMoveCommand;
+import io.skep.domain.engine.process.queue.QueueCommand;
 import io.skep.domain.engine.process.signal.SignalCommand;
 import io.skep.domain.engine.process.slot.ParkedCommand;
 import io.skep.domain.engine.process.timer.TimerCommand;
@@ -89,6 +90,7 @@ public sealed interface Command extends PartitionRequest
         CatchUpCommand,
         SignalCommand,
         TimerCommand,
+        QueueCommand,
         OutboxCommand,
         ExportCommand,
         ConfigureTracing,
@@ -123,13 +125,17 @@ public sealed interface Command extends PartitionRequest
     MESSAGES,
     FILES,
     IDENTITY_DATA,
-    SAVED_VIEWS
+    SAVED_VIEWS,
+
+    /// Such as cluster variables, documents and notes.
+    OTHER_STATE
   }
 
   /// A command that [Engine] runs itself, because it takes several turns or changes the time.
   sealed interface OfEngine
       permits TimerCommand.TriggerDue,
           ElementCommand.ContinueFollowUps,
+          QueueCommand.TakeTurns,
           OutboxCommand.ReceiveMessages,
           OutboxCommand.ReceivePiece,
           BatchCommand.ContinueBatches,

@@ -93,6 +93,8 @@ import io.skep.domain.engine.process.message.MessageMoveCommand;
 import io.skep.domain.engine.process.message.Messages;
 import io.skep.domain.engine.process.message.MovedMessages;
 import io.skep.domain.engine.process.message.ProcessSubscriptions;
+import io.skep.domain.engine.process.queue.QueueCommand;
+import io.skep.domain.engine.process.queue.StepQueues;
 import io.skep.domain.engine.process.signal.SignalCommand;
 import io.skep.domain.engine.process.signal.Signals;
 import io.skep.domain.engine.process.slot.ParkedCommand;
@@ -150,6 +152,7 @@ final class Deciders {
       case ConditionCommand c -> ConditionalStarts.process(c, turn);
       case VariableCommand c -> Variables.process(c, turn);
       case TimerCommand c -> Timers.process(c, turn);
+      case QueueCommand c -> StepQueues.process(c, turn);
       case IncidentCommand c -> Incidents.process(c, turn);
       case NoteCommand c -> Notes.process(c, turn);
       case MessageCommand c -> Messages.process(c, turn);

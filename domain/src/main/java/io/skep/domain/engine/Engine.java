@@ -18,6 +18,10 @@ import io.skep.domain.engine.operation.batch.Batches;
 import io.skep.domain.engine.operation.dryrun.DryRun;
 import io.skep.domain.engine.process.deployment.UpgradeOrigin;
 import io.skep.domain.engine.process.element.ElementCommand.ContinueFollowUps;
+import io.skep.domain.engine.process.element.Place;
+import io.skep.domain.engine.process.queue.ProcessName;
+import io.skep.domain.engine.process.queue.QueueCommand.TakeTurns;
+import io.skep.domain.engine.process.queue.Restraints;
 import io.skep.domain.engine.process.timer.TimerCommand.TriggerDue;
 import io.skep.domain.expression.ProcessReader;
 import java.util.List;
@@ -42,6 +46,7 @@ public final class Engine {
   private final Turn turn;
   private final TurnRunner runner;
   private final BackgroundWork background;
+  private final ProcessTurns processes;
 
   /// @param partitionCount how many partitions the cluster began with
   /// @param recording whether outcomes hold records
@@ -56,6 +61,7 @@ public final class Engine {
     turn = new Turn(state, reader, partitionCount, outcome, recording);
     runner = new TurnRunner(turn, outcome);
     background = new BackgroundWork(turn, outcome, runner);
+    processes = new ProcessTurns(turn, runner, background);
   }
 
   /// Has a new engine count its keys and positions behind a number.
@@ -110,13 +116,16 @@ public final class Engine {
   /// When there is something to do without being asked, epoch milliseconds by the leader's clock;
   /// [Long#MAX_VALUE] if never. To be met by [TriggerDue].
   public long nextDueAtMs() {
-    long dueAtMs = state.clock().machineMsAt(state.due().nextAtMs());
-    return Math.min(dueAtMs, state.quotas().nextDueAtMs());
+    long dueAtMs =
+        Restraints.exist(state)
+            ? state.due().nextAtMs((key, adds) -> Restraints.allowsTimer(key, adds, state))
+            : state.due().nextAtMs();
+    return Math.min(state.clock().machineMsAt(dueAtMs), state.quotas().nextDueAtMs());
   }
 
   /// Whether [ContinueFollowUps] should be proposed.
   public boolean hasBacklog() {
-    return !state.backlog().isEmpty();
+    return state.hasRunnableSteps();
   }
 
   /// Whether [ContinueBatches] should be proposed.
@@ -157,6 +166,13 @@ public final class Engine {
   /// Says which entry of the log has the commands that are run next.
   public void enter(long logIndex) {
     turn.enter(logIndex);
+    state.loads().beginEntry();
+  }
+
+  /// The element that the engine is running or has run last, `null` if the current turn has none
+  /// yet. Any thread may ask without a lock, and may then get an earlier one.
+  public Place runningElement() {
+    return turn.running();
   }
 
   /// Runs a command by the newest behaviour.
@@ -178,6 +194,8 @@ public final class Engine {
     state.acted(logicVersion);
     runner.setTime(Math.max(nowMs(), timeMs));
     outcome.clear();
+    // Without a log, each command counts as an entry.
+    if (turn.logIndex() == 0) state.loads().beginEntry();
     runAside(origin, seed);
     if (state.commandNumbers().use(command, nowMs()))
       dispatch(Envelopes.withoutNumber(command), timeMs, seed, request);
@@ -201,8 +219,12 @@ public final class Engine {
     turn.refer(context.operationReference());
     if (Envelopes.withoutName(command) instanceof Command.OfEngine own) {
       switch (own) {
-        case TriggerDue _ -> background.triggerDue(seed);
-        case ContinueFollowUps proposed -> runner.continueFollowUps(proposed, seed);
+        case TriggerDue _ -> triggerDue(List.of(), seed);
+        case ContinueFollowUps _ -> continueSteps(List.of(), seed);
+        case TakeTurns(boolean isForTimers, var busy) -> {
+          if (isForTimers) triggerDue(busy, seed);
+          else continueSteps(busy, seed);
+        }
         case ReceiveMessages delivery -> background.receiveMessages(delivery, seed);
         case ReceivePiece piece -> background.receivePiece(piece, seed);
         case ContinueBatches _ -> background.continueBatches(seed);
@@ -210,6 +232,19 @@ public final class Engine {
         case ClockCommand.ResetTime reset -> resetTime(reset, timeMs, seed, request);
       }
     } else runOfClient(CommandContext.unwrap(command), seed, request);
+  }
+
+  private void triggerDue(List<ProcessName> busy, long seed) {
+    if (turn.has(Feature.PROCESS_QUEUES)) processes.triggerDue(busy, seed);
+    else background.triggerDue(seed);
+    background.reviewQuotas(seed);
+    outcome.answer = new Answer.Done(-1);
+  }
+
+  private void continueSteps(List<ProcessName> busy, long seed) {
+    if (turn.has(Feature.PROCESS_QUEUES)) processes.continueSteps(busy, seed);
+    else runner.continueBacklog(seed);
+    outcome.answer = new Answer.Done(-1);
   }
 
   private void runOnce(Command command, KeyedRequest key, long timeMs, long seed, long request) {

@@ -76,6 +76,7 @@ public final class EngineRestore {
           state.beginTurn();
           state.startSubscriptions().restored();
           state.startTimers().restored();
+          state.loads().restored(state.processes()::restoredVersion);
           state.jobs().indexed(state.processes()::restoredVersion);
           state.processes().restored();
         });

@@ -532,6 +532,10 @@ public enum Feature {
   /// A date or cycle around a job or user task that a catch-up has withheld leaves time for that
   /// work, and keeps its place in the order of events.
   DATES_OF_WITHHELD_WORK(18, Scope.VERSION),
+
+  /// Postponed steps and due timers are queued by process. The leader chooses their order and can
+  /// hold a process, and each process has a budget of expression steps in a log entry.
+  PROCESS_QUEUES(18),
   ;
 
   /// What decides whether a feature applies.

@@ -8,7 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// Follow-ups that were too many for one turn and wait for the next.
+/// Follow-ups that were too many for one turn and wait for the next. With [Feature#PROCESS_QUEUES],
+/// only those that belong to no process instance wait here.
 public final class FollowUpBacklog implements Journal.Undoable {
   private final Journal journal;
   private List<Command> commands;

@@ -12,6 +12,7 @@ import io.skep.domain.engine.kernel.outbox.PartialMessages;
 import io.skep.domain.engine.kernel.setting.ClusterSetting;
 import io.skep.domain.engine.operation.batch.BatchTable;
 import io.skep.domain.engine.process.deployment.rollout.RolloutCounts;
+import io.skep.domain.engine.process.queue.Holds;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -134,6 +135,7 @@ record HeadSection(
             .onlyIf(s -> s.savedViews().count() > 0),
         ofSetting(RecoveryMark.SETTING),
         ofSetting(RolloutCounts.SETTING),
+        ofSetting(Holds.SETTING),
         ofSetting(PartialMessages.SETTING));
   }
 

@@ -84,6 +84,11 @@ final class ScopeContext implements EvaluationContext {
     return state.observer();
   }
 
+  /// The scope of the last evaluation, 0 if it had none.
+  long scopeKey() {
+    return scopeKey;
+  }
+
   long seed() {
     return seed;
   }

@@ -74,6 +74,9 @@ import io.skep.domain.engine.process.message.MessageTable;
 import io.skep.domain.engine.process.message.ProcessSubscriptionEvent;
 import io.skep.domain.engine.process.message.ProcessSubscriptionTable;
 import io.skep.domain.engine.process.message.StartLockTable;
+import io.skep.domain.engine.process.queue.Holds;
+import io.skep.domain.engine.process.queue.ProcessLoads;
+import io.skep.domain.engine.process.queue.StepQueues;
 import io.skep.domain.engine.process.signal.SignalEvent;
 import io.skep.domain.engine.process.signal.SignalSubscriptionTable;
 import io.skep.domain.engine.process.timer.StartPauseChanged;
@@ -110,6 +113,7 @@ public final class State {
   private final DocumentTable documents;
   private final DirectoryTable directory;
   private DueIndex due;
+  private ProcessLoads loads;
   private ProcessTable processes;
   private ResourceTable resources;
   private DistributionTable distributions;
@@ -169,11 +173,12 @@ public final class State {
 
   private void createTables() {
     due = new DueIndex(journal);
+    loads = new ProcessLoads(journal);
     processes = new ProcessTable(journal, aggregates, settings);
     resources = new ResourceTable(journal, aggregates, settings);
     distributions = new DistributionTable(journal, due);
     BooleanSupplier storesValuesOnce = () -> Feature.VALUES_STORED_ONCE.isIn(logicVersion);
-    elements = new ElementInstanceTable(journal, aggregates, fingerprints, storesValuesOnce);
+    elements = new ElementInstanceTable(journal, aggregates, fingerprints, loads, storesValuesOnce);
     awaitedResults = new AwaitedResultTable(journal, aggregates);
     long lastValueKey = variables == null ? 0 : variables.values().lastKey();
     var values = new ValueTable(journal, aggregates, fingerprints, lastValueKey);
@@ -188,7 +193,7 @@ public final class State {
     conditions = new ConditionTable(journal, elements);
     mailboxes = new MailboxTable(journal);
     startSubscriptions = new StartSubscriptionTable(journal, processes);
-    startTimers = new StartTimerTable(journal, due, processes);
+    startTimers = new StartTimerTable(journal, due, processes, loads);
     messages = new MessageTable(journal, aggregates, fingerprints, due);
     messageSubscriptions = new MessageSubscriptionTable(journal, aggregates, fingerprints);
     processSubscriptions = new ProcessSubscriptionTable(elements);
@@ -282,7 +287,10 @@ public final class State {
         switch (e) {
           case ElementEvent.ElementTerminated terminated -> awaitedResults.apply(terminated);
           case ElementEvent.FollowUpsLeft(_, List<Command> commands) -> backlog.add(commands);
-          case ElementEvent.ElementMigrated migrated -> jobs.apply(migrated);
+          case ElementEvent.ElementMigrated migrated -> {
+            jobs.apply(migrated);
+            timers.apply(migrated);
+          }
           case ElementEvent.CatchUpEnded ended -> jobs.apply(ended);
           case ElementEvent.MessageHeld held -> processSubscriptions.apply(held);
           case ElementEvent.FollowUpsTaken _ -> backlog.clear();
@@ -365,7 +373,7 @@ public final class State {
     mailboxes.goOnFrom(before, new PurgeCommand.SkipMessage());
     for (var sent : event.dropped()) mailboxes.drop(sent.partitionId(), sent.number());
     settings.purge(ClusterSettings.ALL);
-    settings.purge(List.of(RolloutCounts.SETTING, PartialMessages.SETTING));
+    settings.purge(List.of(RolloutCounts.SETTING, Holds.SETTING, PartialMessages.SETTING));
     directory.purged();
     journal.begin();
   }
@@ -442,6 +450,11 @@ public final class State {
 
   public DueIndex due() {
     return due;
+  }
+
+  /// The size and the current work of each process.
+  public ProcessLoads loads() {
+    return loads;
   }
 
   public ProcessTable processes() {
@@ -560,6 +573,11 @@ public final class State {
   /// Who listens to all tasks for people.
   public GlobalListenerTable globalListeners() {
     return globalListeners;
+  }
+
+  /// Whether postponed steps may run, in the backlog or in the queue of a process.
+  public boolean hasRunnableSteps() {
+    return !backlog.isEmpty() || StepQueues.hasRunnable(this);
   }
 
   public FollowUpBacklog backlog() {

@@ -16,6 +16,7 @@ import io.skep.domain.engine.process.businessid.UniqueId;
 import io.skep.domain.engine.process.condition.ConditionEvent.ConditionCreated;
 import io.skep.domain.engine.process.condition.ConditionWatch;
 import io.skep.domain.engine.process.element.ElementEvent;
+import io.skep.domain.engine.process.element.Place;
 import io.skep.domain.engine.process.incident.IncidentEvent;
 import io.skep.domain.engine.process.job.JobEvent;
 import io.skep.domain.engine.process.job.quota.QuotaEvent;
@@ -67,6 +68,7 @@ public final class Turn {
   private final boolean recording;
   private final RecordContexts contexts;
   private long logIndex;
+  private final TurnMeter meter;
   private long machineMs;
   private long nowMs;
   private long request;
@@ -97,6 +99,7 @@ public final class Turn {
     this.evaluator = new Evaluator(context);
     this.availableJobs = new AvailableJobs(state, outcome);
     this.conditions = new ConditionWatch(state);
+    this.meter = new TurnMeter(state);
   }
 
   /// @param machineMs the leader's time, epoch milliseconds
@@ -123,6 +126,7 @@ public final class Turn {
     followUps.clear();
     causes.clear();
     contexts.beginTurn();
+    meter.begin(position, request == -1);
   }
 
   /// The turn goes on with follow-ups that others have left.
@@ -300,6 +304,16 @@ public final class Turn {
     return traceParent;
   }
 
+  /// Charges the work since the last call to the process of the current step.
+  void endStep() {
+    meter.endStep(position, context.steps(), context.scopeKey());
+  }
+
+  /// See [Engine#runningElement].
+  Place running() {
+    return meter.running();
+  }
+
   /// Begins the next command within the turn.
   void step(Command command) {
     source = ++position;
@@ -432,6 +446,7 @@ public final class Turn {
     state.apply(event);
     position++;
     outcome.events.add(event);
+    meter.note(event);
     if (recording) record(event, context);
     // Of an element's events, which most are, only two have anything to note.
     if (!(event instanceof ElementEvent)

@@ -11,9 +11,13 @@ import io.skep.domain.engine.operation.dryrun.Effects;
 import io.skep.domain.engine.process.element.ElementCommand.ContinueFollowUps;
 import io.skep.domain.engine.process.element.ElementEvent.FollowUpsLeft;
 import io.skep.domain.engine.process.element.ElementEvent.FollowUpsTaken;
+import io.skep.domain.engine.process.element.ElementEvent.StepsDequeued;
+import io.skep.domain.engine.process.element.ElementEvent.StepsQueued;
 import io.skep.domain.engine.process.element.limits.StepBudget;
 import io.skep.domain.engine.process.element.limits.StepFaults;
 import io.skep.domain.engine.process.job.quota.Quotas;
+import io.skep.domain.engine.process.queue.StepGate;
+import io.skep.domain.engine.process.queue.StepQueues;
 import io.skep.domain.engine.process.signal.SignalChains;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +30,9 @@ import org.jspecify.annotations.Nullable;
 /// with isolated steps, so that a bug in a follow-up stops only that step's process instance.
 @NullMarked
 final class TurnRunner {
+  /// The command of each turn that continues postponed steps.
+  private static final Command CONTINUATION = new ContinueFollowUps();
+
   private final State state;
   private final Turn turn;
   private final Outcome outcome;
@@ -71,9 +78,12 @@ final class TurnRunner {
     try {
       decideIfPermitted(dryRun.isPossible() ? dryRun.change() : dryRun);
       int decided = outcome.events.size();
-      drain(null);
+      drain();
       List<Event> events = outcome.events;
-      boolean isUnfinished = events.size() > decided && events.getLast() instanceof FollowUpsLeft;
+      boolean isUnfinished =
+          events.subList(decided, events.size()).stream()
+                  .anyMatch(event -> event instanceof StepsQueued)
+              || (events.size() > decided && events.getLast() instanceof FollowUpsLeft);
       answer =
           outcome.answer instanceof Rejection || outcome.answer instanceof Answer.ResourcesNeeded
               ? outcome.answer
@@ -136,7 +146,7 @@ final class TurnRunner {
         audit.finish(
             turn.isAnswered() ? outcome.answer : new Answer.Done(-1),
             List.copyOf(outcome.events.subList(begun, outcome.events.size())));
-      drain(null);
+      drain();
       settleLimits();
       if (!turn.isAnswered()) turn.answer(new Answer.Done(-1));
       position = turn.position();
@@ -179,26 +189,42 @@ final class TurnRunner {
     turn.begin(state.clock(), nowMs, seed, request, position, cause);
   }
 
-  /// Runs the turn's follow-ups up to the limit, and leaves the rest to the backlog.
+  private void drain() {
+    drain(null, 0, 0);
+  }
+
+  /// Runs the turn's follow-ups up to the limit, and postpones the rest.
   ///
   /// @param efforts counts the steps; `null` if they are not counted
-  private void drain(@Nullable StepBudget efforts) {
-    int left = maxFollowUps;
-    for (Command next; (next = turn.nextFollowUp()) != null; ) {
-      if (left-- == 0 || turn.isLong()) {
-        var rest = new ArrayList<Command>();
-        rest.add(next);
-        rest.addAll(turn.leaveFollowUps());
-        List<Command> goOn = efforts == null ? rest : efforts.settle(rest);
-        if (!goOn.isEmpty()) turn.append(new FollowUpsLeft(-1, goOn));
-        return;
-      }
+  /// @param taken how many of the follow-ups come from the queue of the instance `fromKey`
+  /// @return whether no follow-up was left
+  private boolean drain(@Nullable StepBudget efforts, int taken, long fromKey) {
+    turn.endStep();
+    StepGate gate = StepGate.ifNeeded(turn);
+    int done = 0;
+    Command next = turn.nextFollowUp();
+    for (; next != null && done < maxFollowUps && !turn.isLong(); next = turn.nextFollowUp()) {
+      done++;
+      if (gate != null && gate.queues(next)) continue;
       if (efforts != null) efforts.begin(next);
       if (turn.isIsolating()) decideApart(next);
       else Deciders.decide(next, turn);
       if (efforts != null) efforts.end();
+      turn.endStep();
     }
-    if (efforts != null) efforts.settle(List.of());
+    if (turn.expressionSteps() > 0) state.loads().checkBudgets();
+    if (next == null) {
+      if (efforts != null) efforts.settle(List.of());
+      return true;
+    }
+    var rest = new ArrayList<Command>();
+    rest.add(next);
+    rest.addAll(turn.leaveFollowUps());
+    List<Command> goOn = efforts == null ? rest : efforts.settle(rest);
+    int returned = goOn.size() == rest.size() ? Math.max(0, taken - done) : 0;
+    if (turn.has(Feature.PROCESS_QUEUES)) StepQueues.postpone(goOn, returned, fromKey, turn);
+    else if (!goOn.isEmpty()) turn.append(new FollowUpsLeft(-1, goOn));
+    return false;
   }
 
   /// Runs a follow-up in isolation, so that a bug in it stops only its process instance.
@@ -218,44 +244,57 @@ final class TurnRunner {
   }
 
   /// Runs the follow-ups that earlier turns have left in the backlog.
-  void continueFollowUps(ContinueFollowUps proposed, long seed) {
-    continueFollowUps(proposed, seed, false);
+  void continueBacklog(long seed) {
+    continueSteps(state.backlog().commands(), 0, seed, false);
   }
 
-  private void continueFollowUps(ContinueFollowUps proposed, long seed, boolean isolating) {
-    List<Command> commands = state.backlog().commands();
+  /// Runs the queued steps of a process instance.
+  ///
+  /// @return whether the turn has ended without postponing a step for its length
+  boolean continueQueue(long processInstanceKey, long seed) {
+    List<Command> steps = state.elements().get(processInstanceKey).queuedSteps().commands();
+    return continueSteps(steps, processInstanceKey, seed, false);
+  }
+
+  /// @param fromKey the process instance whose queue has the steps, 0 for the backlog
+  private boolean continueSteps(List<Command> steps, long fromKey, long seed, boolean isolating) {
     begin(seed, -1, -1);
     if (isolating) turn.isolate();
     try {
-      turn.inputs().commandBegins(proposed, turn.nowMs(), seed);
-      turn.step(proposed);
-      turn.append(new FollowUpsTaken(-1));
+      turn.inputs().commandBegins(CONTINUATION, turn.nowMs(), seed);
+      take(fromKey);
       turn.continueOthers();
-      commands.forEach(turn::then);
-      drain(turn.has(Feature.RUNAWAY_LIMITS) && !isolating ? new StepBudget(turn) : null);
+      steps.forEach(turn::then);
+      var efforts = turn.has(Feature.RUNAWAY_LIMITS) && !isolating ? new StepBudget(turn) : null;
+      boolean isDone = drain(efforts, fromKey == 0 ? 0 : steps.size(), fromKey);
       settleLimits();
       SignalChains.forgetIfOver(turn);
       position = turn.position();
+      return isDone;
     } catch (ArchiveException e) {
       throw e;
     } catch (RuntimeException bug) {
       state.undoTurn();
       outcome.rollback();
       if (!isolating && turn.has(Feature.FAULTS_AS_INCIDENTS))
-        continueFollowUps(proposed, seed, true);
-      else runOneByOne(proposed, commands, seed);
+        continueSteps(steps, fromKey, seed, true);
+      else runOneByOne(steps, fromKey, seed);
       outcome.fault = bug;
+      return false;
     }
-    outcome.answer = new Answer.Done(-1);
+  }
+
+  private void take(long fromKey) {
+    turn.step(CONTINUATION);
+    turn.append(fromKey == 0 ? new FollowUpsTaken(-1) : new StepsDequeued(fromKey));
   }
 
   /// Runs each follow-up in its own turn after a bug, so that only the faulty one is skipped.
-  private void runOneByOne(ContinueFollowUps proposed, List<Command> commands, long seed) {
+  private void runOneByOne(List<Command> steps, long fromKey, long seed) {
     long cause = position + 1;
     begin(seed, -1, -1);
-    turn.step(proposed);
-    turn.append(new FollowUpsTaken(-1));
+    take(fromKey);
     position = turn.position();
-    for (Command command : commands) run(command, seed, -1, cause);
+    for (Command step : steps) run(step, seed, -1, cause);
   }
 }

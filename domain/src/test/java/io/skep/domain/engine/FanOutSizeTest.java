@@ -21,7 +21,9 @@ import io.skep.domain.engine.process.signal.SignalCommand.BroadcastSignal;
 import io.skep.domain.engine.process.variable.VariableEvent;
 import io.skep.domain.json.JsonObject;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -188,7 +190,10 @@ class FanOutSizeTest {
     long mostBytes = 0;
     for (; engine.hasBacklog(); process(new ContinueFollowUps())) {
       long pending =
-          engine.state().backlog().commands().stream()
+          Arrays.stream(engine.state().elements().sortedKeys())
+              .mapToObj(key -> engine.state().elements().get(key).queuedSteps())
+              .filter(Objects::nonNull)
+              .flatMap(steps -> steps.commands().stream())
               .filter(
                   step ->
                       step instanceof CompleteElement complete && !complete.variables().isEmpty())

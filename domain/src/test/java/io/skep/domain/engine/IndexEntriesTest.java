@@ -101,10 +101,10 @@ class IndexEntriesTest {
     checksums.forEach((kind, crc) -> found.append("\n%s %x".formatted(kind, crc.getValue())));
     assertEquals(
         """
-        format 1
+        format 2
         MESSAGE 5bb91815
         MESSAGE_SUBSCRIPTION c349886b
-        INSTANCE 73ceaa25
+        INSTANCE 7ad78d3e
         DEFINITION 24068ff7
         RESOURCE 4b4e525a
         CLAIM 9deb373f

@@ -34,7 +34,7 @@ public final class Standstill {
   /// @throws AssertionError if an element instance waits without a reason
   public static Map<Long, Reason> reasons(State state) {
     var reasons = new TreeMap<Long, Reason>();
-    if (!state.backlog().isEmpty()) return reasons;
+    if (!state.backlog().isEmpty() || !state.elements().queued().isEmpty()) return reasons;
     ElementInstanceTable elements = state.elements();
     for (long key : elements.sortedKeys()) {
       ElementInstance at = elements.get(key);

@@ -59,6 +59,7 @@ public final class StateInvariants {
     boolean isAtRest =
         lossless
             && state.backlog().isEmpty()
+            && state.elements().queued().isEmpty()
             && state.elements().suspended().isEmpty()
             && Arrays.stream(state.elements().sortedKeys())
                 .noneMatch(key -> state.elements().get(key).isStopped());
@@ -139,7 +140,9 @@ public final class StateInvariants {
   private void checkBelongings(ElementInstance instance) {
     long key = instance.key();
     if (instance.scopeKey() == 0) instances++;
-    if (instance.catchUp() != null && state.backlog().isEmpty()) checkCatchUp(instance);
+    if (instance.catchUp() != null
+        && state.backlog().isEmpty()
+        && state.elements().queued().isEmpty()) checkCatchUp(instance);
     VariableScope variables = state.variables().get(key);
     if (variables != null) variableScopes++;
     for (int i = 0; variables != null && i < variables.size(); i++) {

@@ -1,10 +1,12 @@
 package io.skep.partition.leader;
 
+import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.process.timer.TimerCommand.TriggerDue;
 import io.skep.port.out.Clock;
 import io.skep.port.out.Reply;
 import io.skep.port.out.Scheduler;
+import java.util.function.Supplier;
 
 /// Proposes [TriggerDue] when something is due. State changes only by what comes back through the
 /// log.
@@ -18,6 +20,7 @@ public final class DueTrigger implements LeaderDuty {
 
   private final Clock clock;
   private final Scheduler scheduler;
+  private final Supplier<Command> trigger;
   private final Proposer proposer;
   private Scheduler.Cancellable alarm;
   private long alarmAtMs = Long.MAX_VALUE;
@@ -28,10 +31,13 @@ public final class DueTrigger implements LeaderDuty {
   /// Proposes a command of this broker itself.
   @FunctionalInterface
   public interface Proposer {
-    void propose(io.skep.domain.engine.Command command, Reply.Listener listener);
+    void propose(Command command, Reply.Listener listener);
   }
 
-  public DueTrigger(Clock clock, Scheduler scheduler, Proposer proposer) {
+  /// @param trigger gives the command to propose: [TriggerDue], or one that also orders processes
+  public DueTrigger(
+      Clock clock, Scheduler scheduler, Supplier<Command> trigger, Proposer proposer) {
+    this.trigger = trigger;
     this.clock = clock;
     this.scheduler = scheduler;
     this.proposer = proposer;
@@ -82,7 +88,7 @@ public final class DueTrigger implements LeaderDuty {
       }
       proposed = true;
     }
-    proposer.propose(new TriggerDue(), this::triggered);
+    proposer.propose(trigger.get(), this::triggered);
   }
 
   private synchronized void triggered(Reply reply) {

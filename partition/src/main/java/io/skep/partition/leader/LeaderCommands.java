@@ -17,7 +17,6 @@ import io.skep.domain.engine.admin.slot.SlotWork;
 import io.skep.domain.engine.operation.batch.BatchCommand.ContinueBatches;
 import io.skep.domain.engine.process.businessid.BusinessIdCommand;
 import io.skep.domain.engine.process.deployment.UpgradeOrigin;
-import io.skep.domain.engine.process.element.ElementCommand.ContinueFollowUps;
 import io.skep.domain.engine.process.slot.SlotTable;
 import io.skep.domain.engine.process.usertask.listener.GlobalListenerCommand.ConfigureGlobalListeners;
 import io.skep.partition.log.ClusterLogicVersion;
@@ -30,9 +29,8 @@ import io.skep.port.out.LogCodec;
 import io.skep.port.out.Reply;
 import io.skep.port.out.Scheduler;
 
-/// Proposes the commands that a leader issues itself, such as continuing follow-ups and batches,
-/// moving slots, and applying the broker's settings. Refused commands are retried while the replica
-/// is the leader.
+/// Proposes the commands that a leader issues itself, such as continuing batches, moving slots, and
+/// applying the broker's settings. Refused commands are retried while the replica is the leader.
 public final class LeaderCommands implements LeaderDuty {
   private static final long RETRY_MS = 100;
 
@@ -43,7 +41,6 @@ public final class LeaderCommands implements LeaderDuty {
   private final Scheduler scheduler;
   private final Sequencer sequencer;
   private final ClusterLogicVersion logic;
-  private volatile boolean continuing;
   private volatile boolean batching;
   private volatile boolean moving;
   private volatile SlotWork slotWork = new SlotWork();
@@ -74,7 +71,6 @@ public final class LeaderCommands implements LeaderDuty {
   /// Resets the flags, because no command of an earlier leadership is still in flight.
   @Override
   public void prepare(Engine engine) {
-    continuing = false;
     batching = false;
     moving = false;
     slotWork = new SlotWork();
@@ -117,13 +113,9 @@ public final class LeaderCommands implements LeaderDuty {
     return new Pending(command, encoded, null, retrying, false, clock.nanoTime());
   }
 
-  /// Proposes commands to continue the follow-ups, batches, slot moves and repairs that turns have
-  /// left unfinished. At most one command of each kind is in flight.
+  /// Proposes commands to continue the batches, slot moves and repairs that turns have left
+  /// unfinished. At most one command of each kind is in flight.
   public void goOn(Engine engine) {
-    if (engine.hasBacklog() && !continuing) {
-      continuing = true;
-      propose(new ContinueFollowUps(), _ -> continuing = false);
-    }
     if (engine.hasBatches() && !batching) {
       batching = true;
       propose(new ContinueBatches(), _ -> batching = false);

@@ -19,6 +19,7 @@ public final class Leadership {
   private final PartitionClock clock;
   private final ClusterLogicVersion logic;
   private final LeaderCommands commands;
+  private final StepContinuer steps;
   private final ScaleWatcher scale;
   private final MailSender mail;
   private final List<LeaderDuty> duties = new ArrayList<>();
@@ -30,6 +31,7 @@ public final class Leadership {
       PartitionClock clock,
       ClusterLogicVersion logic,
       LeaderCommands commands,
+      StepContinuer steps,
       ScaleWatcher scale,
       MailSender mail,
       List<LeaderDuty> others) {
@@ -38,9 +40,10 @@ public final class Leadership {
     this.clock = clock;
     this.logic = logic;
     this.commands = commands;
+    this.steps = steps;
     this.scale = scale;
     this.mail = mail;
-    duties.addAll(List.of(commands, scale, mail));
+    duties.addAll(List.of(commands, steps, scale, mail));
     duties.addAll(others);
   }
 
@@ -68,6 +71,7 @@ public final class Leadership {
   ///
   /// @param whenCommitted releases an effect once all that is applied is committed
   public void continueWork(Engine engine, Consumer<Effect> whenCommitted) {
+    steps.continueIn(engine);
     commands.goOn(engine);
     scale.look(engine, whenCommitted);
     State state = engine.state();

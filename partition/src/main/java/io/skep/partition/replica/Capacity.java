@@ -3,12 +3,14 @@ package io.skep.partition.replica;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.process.instance.InstanceCommand.CreateProcessInstance;
 import io.skep.domain.engine.process.job.JobCommand.ActivateJobs;
+import io.skep.domain.engine.process.queue.ProcessName;
 import io.skep.domain.limit.Footprint;
 import io.skep.partition.leader.DeferredRequests;
 import io.skep.partition.leader.MailSender;
 import io.skep.partition.resources.DiskWatch;
 import io.skep.partition.resources.HeapRoom;
 import io.skep.partition.state.ResidentBytes;
+import io.skep.partition.usage.ProcessHolder;
 import org.jspecify.annotations.Nullable;
 
 /// Decides whether a partition has the disk space, memory and queue space for a command.
@@ -18,7 +20,8 @@ record Capacity(
     HeapRoom heap,
     ResidentBytes large,
     DeferredRequests deferred,
-    MailSender mail) {
+    MailSender mail,
+    ProcessHolder holder) {
 
   /// Why no command can be written to the disk, or `null` if there is enough space.
   @Nullable String diskShortage() {
@@ -48,11 +51,15 @@ record Capacity(
     if (own instanceof CreateProcessInstance create && create.result() != null && deferred.isFull())
       return "Expected at most %d requests on partition %d to wait for the result of an instance, but the limit is reached: try again later"
           .formatted(DeferredRequests.FULL, partitionId);
+    ProcessName held = own instanceof CreateProcessInstance start ? holder.heldBy(start) : null;
+    if (held != null)
+      return "Expected enough memory to start %s, but partition %d holds it because it grows while the heap is short: try again later"
+          .formatted(held.describe(), partitionId);
     int full = mail.fullFor();
     return switch (own.rules().adds()) {
       case NOTHING -> null;
-      case INSTANCES ->
-          full > 0 ? mailIsFull(full) : lack(heap.instances(), "creates no instances");
+      case INSTANCES -> full > 0 ? mailIsFull(full) : lack(roomFor(own), "creates no instances");
+      case OTHER_STATE -> lack(heap.messages(), "stores nothing new");
       case MESSAGES ->
           full > 0 ? mailIsFull(full) : lack(heap.messages(), "rejects messages and signals");
       case IDENTITY_DATA -> lack(heap.messages(), "rejects new users and permissions");
@@ -63,6 +70,13 @@ record Capacity(
                   .formatted(partitionId)
               : lack(heap.instances(), "rejects deployments");
     };
+  }
+
+  /// While the cause of a shortage is held, other processes can still be started for a while.
+  private HeapRoom.Limit roomFor(Command own) {
+    return own instanceof CreateProcessInstance && heap.isHolding()
+        ? heap.instancesBesideHolds()
+        : heap.instances();
   }
 
   private String mailIsFull(int receiver) {

@@ -115,6 +115,10 @@ final class EntryApplier {
         progress.position - before > Integer.MAX_VALUE ? count : (int) (progress.position - before);
     metrics.applied(partitionId, count, records, progress.position, nanos);
     turns.spent(records, nanos);
+    if (sequencer.isLeading()) {
+      leader.usage.applied(turns.engine(), nanos);
+      leader.holder.applied(turns.engine());
+    }
     leader.answers.prompt();
     if (sequencer.isLeading()) leader.leadership.continueWork(turns.engine(), withheld::add);
     if (own instanceof Sequencer.Batch batch) {

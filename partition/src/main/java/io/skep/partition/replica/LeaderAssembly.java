@@ -23,9 +23,12 @@ import io.skep.partition.leader.MailSender;
 import io.skep.partition.leader.RolloutReporter;
 import io.skep.partition.leader.ScaleWatcher;
 import io.skep.partition.leader.SpanPublisher;
+import io.skep.partition.leader.StepContinuer;
 import io.skep.partition.state.EngineObserver;
 import io.skep.partition.state.EngineTurns;
 import io.skep.partition.state.PartitionOrigin;
+import io.skep.partition.usage.ProcessHolder;
+import io.skep.partition.usage.UsageMeter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -33,6 +36,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Builds the parts of a replica that work while it leads, and lists them in their start order.
 final class LeaderAssembly {
+  final UsageMeter usage;
+  final ProcessHolder holder;
   final DueTrigger dueTrigger;
   final MailSender mail;
   final EngineObserver observer;
@@ -69,7 +74,11 @@ final class LeaderAssembly {
     var streams =
         new JobStreams(
             env.codec(), clock, scheduler, sequencer::submit, waiters::jobsAvailable, skipped);
-    dueTrigger = new DueTrigger(log.clock, scheduler, log.time.delaying(proposer));
+    usage = new UsageMeter(clock);
+    holder = new ProcessHolder(id, env.heap(), usage, clock, proposer, env.log());
+    var steps = new StepContinuer(scheduler, turns::isOverfull, usage::continueSteps, proposer);
+    dueTrigger =
+        new DueTrigger(log.clock, scheduler, usage::triggerDue, log.time.delaying(proposer));
     mail =
         new MailSender(
             id,
@@ -111,6 +120,8 @@ final class LeaderAssembly {
                 spans,
                 backups,
                 padding,
+                usage,
+                holder,
                 dueTrigger,
                 history.expiries,
                 deferred,
@@ -120,7 +131,8 @@ final class LeaderAssembly {
                 history.changes));
     if (shipper != null) duties.add(shipper);
     leadership =
-        new Leadership(origin, sequencer, log.clock, log.logic, log.commands, scale, mail, duties);
+        new Leadership(
+            origin, sequencer, log.clock, log.logic, log.commands, steps, scale, mail, duties);
 
     inbound = new InboundServer(id, sequencer, turns);
     var news =

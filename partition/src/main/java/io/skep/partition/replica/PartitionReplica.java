@@ -174,6 +174,7 @@ public final class PartitionReplica implements Replica {
   public void clockChecked() {
     if (log.time.endWait()) sequencer.roomChanged();
     log.time.undoRetractedTime(log.commands::propose);
+    leader.holder.choose();
     PartitionLog open = progress.log;
     history.status.followClock(open);
     if (open == null) return;

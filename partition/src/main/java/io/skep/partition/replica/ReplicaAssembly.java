@@ -68,7 +68,8 @@ final class ReplicaAssembly {
     erasure = new ReplicaErasure(id, clock, env.records(), env.feed(), leader.padding);
     handlers = handlers(id, env);
     var capacity =
-        new Capacity(id, env.disk(), env.heap(), turns.large(), leader.deferred, leader.mail);
+        new Capacity(
+            id, env.disk(), env.heap(), turns.large(), leader.deferred, leader.mail, leader.holder);
     intake =
         new Intake(
             id,

@@ -10,6 +10,9 @@ import io.skep.port.out.Scheduler;
 import io.skep.threads.RegularLook;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
@@ -21,6 +24,9 @@ public final class HeapRoom {
 
   /// Percent of the heap that have to be free beyond a limit before what it stopped goes on.
   private static final int MARGIN = 10;
+
+  /// The heap is [HeapPressure#TIGHT] from this many percent below the limit for instances.
+  private static final int TIGHT_MARGIN = 15;
 
   /// Collections leave garbage for later ones. After so many looks it is state that takes the room.
   static final int LOOKS = 3;
@@ -41,15 +47,26 @@ public final class HeapRoom {
   private final AtomicLong largeState = new AtomicLong();
 
   private final StateSize state;
+
+  /// The IDs of the partitions that hold a process.
+  private final Set<Integer> holding = ConcurrentHashMap.newKeySet();
+
+  private volatile boolean isTight;
   private final SharedDefinitions definitions;
 
   /// With less the collector is busy with nothing but finding room.
   private final Limit instances = new Limit(15, 16 * MB, 48 * MB, "instances are created");
 
+  /// The same for other processes, while the one that has filled the heap is held.
+  private final Limit instancesBesideHolds =
+      new Limit(12, 14 * MB, 42 * MB, "instances of any process are created");
+
   /// Instances that wait for messages and signals could not end without, so these are taken for
   /// longer. But some are kept, and some create instances.
   private final Limit messages =
       new Limit(10, 12 * MB, 36 * MB, "messages and signals are accepted");
+
+  private final List<Limit> limits = List.of(instances, instancesBesideHolds, messages);
 
   @Inject
   HeapRoom(HeapMemory heap, Scheduler scheduler, OperatorLog log, PartitionSettings partitions) {
@@ -131,6 +148,29 @@ public final class HeapRoom {
     return instances;
   }
 
+  /// Like [#instances], for the processes that are not held while another one is.
+  public Limit instancesBesideHolds() {
+    return instancesBesideHolds;
+  }
+
+  /// How full the heap is. Answers at once.
+  public HeapPressure pressure() {
+    if (!instancesBesideHolds.isEnough()) return HeapPressure.FULL;
+    if (!instances.isEnough()) return HeapPressure.SHORT;
+    return isTight || isFullOfLargeState(0) ? HeapPressure.TIGHT : HeapPressure.NORMAL;
+  }
+
+  /// Records whether a partition that this broker leads holds a process.
+  public void holding(int partitionId, boolean holds) {
+    if (holds) holding.add(partitionId);
+    else holding.remove(partitionId);
+  }
+
+  /// Whether any partition that this broker leads holds a process.
+  public boolean isHolding() {
+    return !holding.isEmpty();
+  }
+
   /// What there has to be for messages and signals to be taken.
   public Limit messages() {
     return messages;
@@ -146,16 +186,20 @@ public final class HeapRoom {
   }
 
   private void look() {
-    if (!instances.isEnough()) state.refusing();
+    if (!instances.isEnough() || isHolding()) state.refusing();
     definitions.tick();
     if (state.hasRefused()) definitions.release();
-    long used = state.look(commands.takePeakBytes(), instances.mostBytes());
+    long closingBytes = Long.MAX_VALUE;
+    for (Limit limit : limits)
+      if (limit.enough && limit.shortLooks >= LOOKS - 1)
+        closingBytes = Math.min(closingBytes, limit.mostBytes());
+    long used = state.look(commands.takePeakBytes(), instances.mostBytes(), closingBytes);
+    isTight = used > instances.mostBytes() - percent(TIGHT_MARGIN);
     // Once before anything is refused: what the cache holds may make the difference.
     if (instances.shortLooks == 0 && used > instances.mostBytes()) definitions.release();
     // The cache can grow again afterwards, and must not take the rest of the heap.
     if (used > messages.mostBytes()) definitions.release();
-    instances.look(used);
-    messages.look(used);
+    for (Limit limit : limits) limit.look(used, state.isConfirmed());
   }
 
   /// What the state takes, to tell whether a large command fits beside it.
@@ -197,9 +241,9 @@ public final class HeapRoom {
       return enough;
     }
 
-    private void look(long used) {
+    private void look(long used, boolean isConfirmed) {
       shortLooks = used > mostBytes() ? shortLooks + 1 : 0;
-      if (enough && shortLooks == LOOKS) {
+      if (enough && shortLooks >= LOOKS && isConfirmed) {
         enough = false;
         log.warn(
             "%s: no %s until instances have ended or messages have expired. To allow more, increase SKEP_MEMORY"

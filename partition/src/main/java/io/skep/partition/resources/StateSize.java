@@ -7,8 +7,8 @@ import io.skep.port.out.HeapMemory;
 ///
 /// A garbage collection during a large command also counts the command's trees and copies, and an
 /// idle broker may not collect again for a minute. If such a measurement would cause a refusal,
-/// this class requests a full collection once the large commands are done, or in a small heap
-/// before the first refusal.
+/// this class requests a full collection once the large commands are done. No limit starts to
+/// refuse work without a full collection, so garbage does not count as used heap.
 public final class StateSize {
   private static final long MB = 1 << 20;
 
@@ -23,12 +23,14 @@ public final class StateSize {
   /// second.
   private static final int LOOKS_BETWEEN_COLLECTIONS = 3;
 
-  /// A small heap that is too full for new instances is collected after this many checks.
+  /// A small heap that refuses or holds work is collected after this many checks.
   static final int LOOKS_WHILE_REFUSING = 10;
 
   /// Up to this size the garbage of one expression can make a heap look full, and a full collection
   /// is short.
   private static final long SMALL_HEAP_BYTES = 400 * MB;
+
+  private static final int MAX_COST = 6;
 
   private final HeapMemory heap;
 
@@ -47,10 +49,12 @@ public final class StateSize {
 
   private int looksUntilCollection;
 
-  /// The number of checks in a row that found the heap over the limit, without an exact figure.
-  private int unconfirmedLooks;
+  /// Keeps a large heap whose garbage often looks like a shortage from being collected constantly.
+  private int looksAfterFalseAlarm;
 
-  /// The number of checks since the last full collection at which instances were being refused.
+  private boolean isConfirmed;
+
+  /// The number of checks since the last full collection at which work was refused or held.
   private int refusingLooks;
 
   StateSize(HeapMemory heap) {
@@ -61,38 +65,49 @@ public final class StateSize {
   ///
   /// @param peakBytes the most that large commands have taken since the last call
   /// @param mostBytes the size beyond which the state is too large
+  /// @param closingBytes the size beyond which this check would start refusals
   /// @return the size of the state in bytes
-  long look(long peakBytes, long mostBytes) {
-    boolean collects = wantsCollection(peakBytes, mostBytes);
+  long look(long peakBytes, long mostBytes, long closingBytes) {
+    boolean collects = wantsCollection(peakBytes, mostBytes, closingBytes);
     if (collects) heap.collect();
-    return measure(collects && peakBytes == 0, peakBytes, mostBytes);
+    return measure(collects, peakBytes, mostBytes);
   }
 
-  /// Call this before [#look] while new instances are refused. Freed memory counts as used until a
-  /// full collection, and a refusing broker creates too little garbage to trigger one.
+  /// Whether the last [#look] has collected all garbage first.
+  synchronized boolean isConfirmed() {
+    return isConfirmed;
+  }
+
+  /// Call this before [#look] while work is refused or held. Freed memory counts as used until a
+  /// full collection, and such a broker creates too little garbage to trigger one.
   synchronized void refusing() {
-    if (heap.maxBytes() <= SMALL_HEAP_BYTES) refusingLooks++;
+    refusingLooks++;
   }
 
-  private synchronized boolean wantsCollection(long peakBytes, long mostBytes) {
+  private synchronized boolean wantsCollection(long peakBytes, long mostBytes, long closingBytes) {
     looksUntilCollection = Math.max(0, looksUntilCollection - 1);
+    looksAfterFalseAlarm = Math.max(0, looksAfterFalseAlarm - 1);
     // Large commands may never pause, so the check that would start refusals does not wait for
     // that.
-    if (heap.maxBytes() <= SMALL_HEAP_BYTES
-        && !isKnownFull
-        && unconfirmedLooks == HeapRoom.LOOKS - 1
-        && heap.usedBytes() > mostBytes) return true;
-    boolean mayBeGarbage =
-        passingBytes > 0 || (heap.maxBytes() <= SMALL_HEAP_BYTES && !isKnownFull);
+    if (heap.usedBytes() > closingBytes) return looksAfterFalseAlarm == 0;
+    boolean mayBeGarbage = passingBytes > 0 || (cost() == 1 && !isKnownFull);
     boolean isInDoubt =
         hasRefused
-            || refusingLooks >= LOOKS_WHILE_REFUSING
+            || refusingLooks >= LOOKS_WHILE_REFUSING * cost()
             || (mayBeGarbage && heap.usedBytes() > mostBytes);
     return isInDoubt && peakBytes == 0 && looksUntilCollection == 0;
   }
 
-  private synchronized long measure(boolean isExact, long peakBytes, long mostBytes) {
+  /// How many times longer a full collection takes than in a small heap: 1 to 6.
+  private int cost() {
+    return Math.clamp(Math.ceilDiv(heap.maxBytes(), SMALL_HEAP_BYTES), 1, MAX_COST);
+  }
+
+  private synchronized long measure(boolean hasCollected, long peakBytes, long mostBytes) {
     long used = heap.usedBytes();
+    boolean isExact = hasCollected && peakBytes == 0;
+    isConfirmed = hasCollected;
+    if (hasCollected && used <= mostBytes) looksAfterFalseAlarm = HeapRoom.LOOKS * (cost() - 1);
     isKnownFull = used > mostBytes && (isExact || isKnownFull);
     if (isExact) {
       measuredBytes = 0;
@@ -104,7 +119,6 @@ public final class StateSize {
     if (isExact || used <= mostBytes / 2) passingBytes = 0;
     passingBytes = Math.max(passingBytes, peakBytes);
     measuredBytes = Math.max(measuredBytes, used - passingBytes);
-    unconfirmedLooks = !isExact && used - passingBytes > mostBytes ? unconfirmedLooks + 1 : 0;
     return used - passingBytes;
   }
 

@@ -66,6 +66,7 @@ public final class EngineTurns {
   private int checkpointAt;
   private volatile long restoredPosition;
   private volatile boolean wantsCheckpoint;
+  private volatile int excessResidents;
 
   public EngineTurns(
       PartitionOrigin origin,
@@ -138,7 +139,8 @@ public final class EngineTurns {
   /// Entries have been applied. In turn.
   public void applied() {
     var aggregates = engine.state().aggregates();
-    wantsCheckpoint = aggregates.presentCount() > checkpointAt;
+    excessResidents = aggregates.presentCount() - checkpointAt;
+    wantsCheckpoint = excessResidents > 0;
     large.loaded(aggregates.large());
     large.applied(engine.state(), engine.partitionCount());
     metrics.idempotencyKeys(partitionId, engine.state().idempotencyKeys().count());
@@ -172,8 +174,16 @@ public final class EngineTurns {
   }
 
   private boolean hasTooManyResidents() {
-    int excess = read(_ -> engine.state().aggregates().presentCount() - checkpointAt);
-    return excess * RESIDENT_BYTES > shareBytes / 8;
+    return isTooMany(read(_ -> engine.state().aggregates().presentCount() - checkpointAt));
+  }
+
+  private boolean isTooMany(int excessResidents) {
+    return excessResidents * RESIDENT_BYTES > shareBytes / 8;
+  }
+
+  /// Like [#needsCheckpoint], as of the last entry or checkpoint. It needs no lock.
+  public boolean isOverfull() {
+    return large.needsEviction(shareBytes) || isTooMany(excessResidents);
   }
 
   /// See [io.skep.port.out.Replica#checkpoint].
@@ -300,10 +310,11 @@ public final class EngineTurns {
   private void checkpointed() {
     var aggregates = engine.state().aggregates();
     large.loaded(aggregates.large());
-    large.checkpointed();
+    large.checkpointed(engine.state());
     residents.adjust(aggregates.leftCount(), aggregates.returnedCount());
     int resident = aggregates.presentCount();
     checkpointAt = Math.max(residents.current(), resident + resident / 4);
+    excessResidents = 0;
   }
 
   /// The position of the checkpoint that the engine has gone on from, 0 if there was none.

@@ -24,6 +24,12 @@ public final class ResidentBytes {
   /// If fewer jobs than this fit into one request, job activations count as large commands.
   private static final int FEW_JOBS = 32;
 
+  /// What an element instance takes in memory, with its job and local variables.
+  private static final long ELEMENT_BYTES = 700;
+
+  /// Ordinary eviction by the number of instances assumes that each has no more elements.
+  private static final int USUAL_ELEMENTS = 8;
+
   private final HeapRoom heap;
   private final UndeliveredFiles undelivered = new UndeliveredFiles();
 
@@ -35,6 +41,9 @@ public final class ResidentBytes {
 
   private long ofDefinitions;
   private long largestTurn;
+
+  /// The least of [#wideElements] since the last checkpoint. So many were in use, and stayed.
+  private long keptElements;
 
   /// The bytes that the running checkpoint will evict.
   private long evicting;
@@ -102,7 +111,16 @@ public final class ResidentBytes {
     int residents = state.aggregates().presentCount();
     // Instances that have ended take no memory.
     ofInstances = Math.min(ofInstances, residents * largestTurn);
-    count(ofInstances + ofDefinitions + evicting);
+    long wide = wideElements(state);
+    keptElements = Math.min(keptElements, wide);
+    count(ofInstances + ofDefinitions + evicting + (wide - keptElements) * ELEMENT_BYTES);
+  }
+
+  /// The elements in memory of instances that have unusually many. The largest instance does not
+  /// count, because evicting it while it runs would only load it again.
+  private static long wideElements(State state) {
+    long usual = (long) USUAL_ELEMENTS * state.aggregates().presentCount();
+    return Math.max(0, state.elements().size() - state.elements().largestInMemory() - usual);
   }
 
   /// Whether there should be a checkpoint that evicts all that it can.
@@ -142,7 +160,7 @@ public final class ResidentBytes {
     if (!wantsEviction()) return new Kept(usual, usual);
     // Definitions in use would have to be parsed again, so they go only if they are the cause.
     long current = heap.definitions().generation();
-    boolean evictsDefinitions = ofDefinitions >= ofInstances || current != generation;
+    boolean evictsDefinitions = ofDefinitions >= counted - ofDefinitions || current != generation;
     generation = current;
     evicting += ofInstances + (evictsDefinitions ? ofDefinitions : 0);
     ofInstances = 0;
@@ -152,7 +170,12 @@ public final class ResidentBytes {
   }
 
   /// Called after a checkpoint is stored and has evicted.
-  void checkpointed() {
+  void checkpointed(State state) {
+    keptElements = wideElements(state);
+    evicted();
+  }
+
+  private void evicted() {
     evicting = 0;
     count(ofInstances + ofDefinitions);
   }
@@ -162,8 +185,9 @@ public final class ResidentBytes {
     ofInstances = 0;
     ofDefinitions = 0;
     generation = heap.definitions().generation();
+    keptElements = 0;
     undelivered.expect();
-    checkpointed();
+    evicted();
   }
 
   /// Removes a closed replica's bytes from the broker's total. Thread-safe.

@@ -21,6 +21,7 @@ class DueTriggerTest {
       new DueTrigger(
           time,
           time,
+          TriggerDue::new,
           (command, listener) -> {
             assertEquals(new TriggerDue(), command);
             proposed.add(listener);

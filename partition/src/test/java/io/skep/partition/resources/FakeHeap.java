@@ -12,6 +12,11 @@ public final class FakeHeap implements HeapMemory {
   public int maxMb = 1_000;
   public int usedMb = 300;
 
+  /// The part of `usedMb` that a full collection frees.
+  public int garbageMb;
+
+  public int collections;
+
   public FakeHeap(Scheduler scheduler, OperatorLog log) {
     room = new HeapRoom(this, scheduler, log);
   }
@@ -19,6 +24,13 @@ public final class FakeHeap implements HeapMemory {
   @Override
   public long maxBytes() {
     return maxMb * MB;
+  }
+
+  @Override
+  public void collect() {
+    collections++;
+    usedMb -= garbageMb;
+    garbageMb = 0;
   }
 
   @Override

@@ -32,6 +32,41 @@ class HeapRoomTest {
   }
 
   @Test
+  void shouldNotRefuseAnythingForGarbageInALargeHeap() {
+    // given
+    room.start();
+
+    // when: garbage fills the heap again and again
+    for (int look = 0; look < 60; look++) {
+      heap.garbageMb = 650;
+      heap.usedMb = 950;
+      time.pass(HeapRoom.INTERVAL_MS);
+
+      // then
+      assertTrue(room.instances().isEnough());
+      assertTrue(room.messages().isEnough());
+    }
+    assertTrue(heap.collections <= 10, "collections: " + heap.collections);
+  }
+
+  @Test
+  void shouldAcceptMessagesIfOnlyGarbageExceedsTheirLimit() {
+    // given
+    heap.usedMb = 860;
+    room.start();
+    time.pass(HeapRoom.LOOKS * HeapRoom.INTERVAL_MS);
+    assertEquals(HeapPressure.SHORT, room.pressure());
+
+    // when
+    heap.garbageMb = 100;
+    heap.usedMb = 960;
+    time.pass(2 * HeapRoom.LOOKS * HeapRoom.INTERVAL_MS);
+
+    // then
+    assertTrue(room.messages().isEnough());
+  }
+
+  @Test
   void shouldTellOperatorsOnce() {
     // given
     room.start();

@@ -38,18 +38,18 @@ class StateSizeTest {
     // given
     live = 90 * MB;
     used = live;
-    assertEquals(live, state.look(0, MOST));
+    assertEquals(live, state.look(0, MOST, Long.MAX_VALUE));
 
     // when
     live = 20 * MB;
     for (int look = 1; look < StateSize.LOOKS_WHILE_REFUSING; look++) {
       state.refusing();
-      assertEquals(90 * MB, state.look(0, MOST));
+      assertEquals(90 * MB, state.look(0, MOST, Long.MAX_VALUE));
     }
     state.refusing();
 
     // then
-    assertEquals(live, state.look(0, MOST));
+    assertEquals(live, state.look(0, MOST, Long.MAX_VALUE));
   }
 
   @Test
@@ -58,8 +58,8 @@ class StateSizeTest {
     used = 90 * MB;
 
     // then
-    assertEquals(50 * MB, state.look(40 * MB, MOST));
-    assertEquals(live, state.look(0, MOST));
+    assertEquals(50 * MB, state.look(40 * MB, MOST, Long.MAX_VALUE));
+    assertEquals(live, state.look(0, MOST, Long.MAX_VALUE));
   }
 
   @Test
@@ -67,16 +67,16 @@ class StateSizeTest {
     // given
     used = 95 * MB;
     for (int look = 1; look < HeapRoom.LOOKS; look++)
-      assertEquals(90 * MB, state.look(5 * MB, MOST));
+      assertEquals(90 * MB, state.look(5 * MB, MOST, Long.MAX_VALUE));
 
     // then
-    assertEquals(live - 5 * MB, state.look(5 * MB, MOST));
+    assertEquals(live - 5 * MB, state.look(5 * MB, MOST, MOST));
   }
 
   @Test
   void shouldNotCountTheGarbageOfAnExpressionAsState() {
     used = 90 * MB;
-    assertEquals(live, state.look(0, MOST));
+    assertEquals(live, state.look(0, MOST, Long.MAX_VALUE));
   }
 
   @Test
@@ -84,26 +84,27 @@ class StateSizeTest {
     // given
     used = 95 * MB;
     live = 90 * MB;
-    assertEquals(live, state.look(0, MOST));
+    assertEquals(live, state.look(0, MOST, Long.MAX_VALUE));
 
     // when
     used = 92 * MB;
 
     // then
-    for (int look = 0; look < 10; look++) assertEquals(92 * MB, state.look(0, MOST));
+    for (int look = 0; look < 10; look++)
+      assertEquals(92 * MB, state.look(0, MOST, Long.MAX_VALUE));
   }
 
   @Test
   void shouldRefuseCommandsThatDoNotFitBesideDefinitionsUntilTheHeapIsMeasured() {
     // given
-    state.look(0, MOST);
+    state.look(0, MOST, Long.MAX_VALUE);
     state.deployed(50 * MB);
     live = 30 * MB;
 
     // then
     assertNotNull(state.refusal(40 * MB));
     assertNull(state.refusal(MB));
-    state.look(0, MOST);
+    state.look(0, MOST, Long.MAX_VALUE);
     assertNull(state.refusal(40 * MB));
     assertNotNull(state.refusal(70 * MB));
   }

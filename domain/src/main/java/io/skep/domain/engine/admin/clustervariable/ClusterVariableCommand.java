@@ -33,7 +33,7 @@ public sealed interface ClusterVariableCommand extends Command {
                     ? Context.NONE
                     : new Context.OfSetting(tenantId.apply(c), ""))
         .runsWhileSuspended()
-        .sizeNotCounted()
+        .size(verb == Verb.CREATE ? Adds.OTHER_STATE : Adds.NOTHING, _ -> 0)
         .byPeople()
         .endingWork();
   }

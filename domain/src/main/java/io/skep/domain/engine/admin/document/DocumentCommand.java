@@ -10,18 +10,24 @@ import java.util.List;
 ///
 /// A command that exceeds a limit is rejected with `EXCEEDED_BATCH_RECORD_SIZE`.
 public sealed interface DocumentCommand extends Command {
-  /// The kind of all document commands. They have no name in the record stream.
-  CommandKind KIND =
-      CommandKind.to(null, null, _ -> new Destination.Fixed(Document.PARTITION))
-          .roleOnly()
-          .notAudited()
-          .runsWhileSuspended()
-          .sizeNotCounted()
-          .needing(Feature.DOCUMENTS);
+  /// The kind of document commands. They have no name in the record stream.
+  CommandKind KIND = kind(Adds.NOTHING);
+
+  /// An upload is refused when it begins, not after its bytes have arrived.
+  CommandKind OPENING = kind(Adds.OTHER_STATE);
+
+  private static CommandKind kind(Adds adds) {
+    return CommandKind.to(null, null, _ -> new Destination.Fixed(Document.PARTITION))
+        .roleOnly()
+        .notAudited()
+        .runsWhileSuspended()
+        .size(adds, _ -> 0)
+        .needing(Feature.DOCUMENTS);
+  }
 
   @Override
   default CommandKind kind() {
-    return KIND;
+    return this instanceof OpenUpload ? OPENING : KIND;
   }
 
   /// Opens an upload, and reserves the file name under which replicas store its bytes. Answered

@@ -22,6 +22,11 @@ public final class DueIndex {
 
   private final OfKind[] entries = new OfKind[KINDS.length];
 
+  // Timers are not in the entries.
+  private final TimesByDefinition singles;
+  private final TimesByDefinition cycles;
+  private final TimesByDefinition starts;
+
   /// Until when things were put off. Seldom more than a few.
   private final TreeMap<Owner, Long> postponed;
 
@@ -36,6 +41,16 @@ public final class DueIndex {
     this.journal = journal;
     this.postponed = postponed;
     Arrays.setAll(entries, _ -> new OfKind());
+    singles = new TimesByDefinition(Kind.TIMER, journal);
+    cycles = new TimesByDefinition(Kind.TIMER, journal);
+    starts = new TimesByDefinition(Kind.START, journal);
+  }
+
+  /// Selects timers by their process definition.
+  @FunctionalInterface
+  public interface Selection {
+    /// @param addsWork whether the timers repeat or start instances
+    boolean includes(long definitionKey, boolean addsWork);
   }
 
   /// What is due of one kind.
@@ -90,12 +105,48 @@ public final class DueIndex {
   /// @param untilMs `null` if it is not put off
   private record Delay(Owner owner, Long untilMs) {}
 
+  /// Adds something other than a timer.
   public void add(long atMs, Kind kind, long key) {
     addEntry(seenToAtMs(atMs, kind, key), kind, key);
   }
 
   public void remove(long atMs, Kind kind, long key) {
     removeEntry(seenToAtMs(atMs, kind, key), kind, key);
+    forgetDelay(kind, key);
+  }
+
+  /// @param kind [Kind#TIMER] or [Kind#START]
+  public void addTimer(long atMs, Kind kind, long key, long definitionKey, boolean repeats) {
+    if (!timesOf(kind, repeats).add(seenToAtMs(atMs, kind, key), key, definitionKey))
+      throw unexpected("be new", atMs, kind, key);
+  }
+
+  /// Takes the arguments of [#addTimer].
+  public void removeTimer(long atMs, Kind kind, long key, long definitionKey, boolean repeats) {
+    if (!timesOf(kind, repeats).remove(seenToAtMs(atMs, kind, key), key, definitionKey))
+      throw unexpected("be due", atMs, kind, key);
+    forgetDelay(kind, key);
+  }
+
+  private TimesByDefinition timesOf(Kind kind, boolean repeats) {
+    if (kind == Kind.START) return starts;
+    return repeats ? cycles : singles;
+  }
+
+  /// Assigns the timer of a migrated instance to its new definition.
+  public void moveTimer(long atMs, long key, long definitionKey, boolean repeats) {
+    long scheduledAtMs = seenToAtMs(atMs, Kind.TIMER, key);
+    TimesByDefinition times = timesOf(Kind.TIMER, repeats);
+    if (times.remove(scheduledAtMs, key, times.definitionOf(scheduledAtMs, key)))
+      times.add(scheduledAtMs, key, definitionKey);
+  }
+
+  /// Whether the timer of an instance will fire at this time, in epoch milliseconds.
+  public boolean hasTimer(long atMs, long key) {
+    return singles.definitionOf(atMs, key) != 0 || cycles.definitionOf(atMs, key) != 0;
+  }
+
+  private void forgetDelay(Kind kind, long key) {
     if (postponed.isEmpty()) return;
     var owner = new Owner(kind, key);
     if (postponed.containsKey(owner)) delay(owner, null);
@@ -117,11 +168,23 @@ public final class DueIndex {
   public void apply(DueEvent event) {
     switch (event) {
       case DuePostponed(_, Due due, long untilMs) -> {
-        removeEntry(due.atMs, due.kind, due.key);
+        if (due.kind == Kind.TIMER || due.kind == Kind.START) {
+          postponeTimer(due, untilMs);
+        } else {
+          removeEntry(due.atMs, due.kind, due.key);
+          addEntry(untilMs, due.kind, due.key);
+        }
         delay(new Owner(due.kind, due.key), untilMs);
-        addEntry(untilMs, due.kind, due.key);
       }
     }
+  }
+
+  private void postponeTimer(Due due, long untilMs) {
+    TimesByDefinition times = timesOf(due.kind, cycles.definitionOf(due.atMs, due.key) != 0);
+    long definitionKey = times.definitionOf(due.atMs, due.key);
+    if (!times.remove(due.atMs, due.key, definitionKey))
+      throw unexpected("be due", due.atMs, due.kind, due.key);
+    times.add(untilMs, due.key, definitionKey);
   }
 
   private void delay(Owner owner, Long untilMs) {
@@ -155,7 +218,19 @@ public final class DueIndex {
 
   /// When the next is due, epoch milliseconds; [Long#MAX_VALUE] if nothing is.
   public long nextAtMs() {
-    long nextAtMs = Long.MAX_VALUE;
+    return earliest(singles.nextAtMs(), cycles.nextAtMs(), starts.nextAtMs());
+  }
+
+  /// Like [#nextAtMs()], without the timers that are not selected.
+  public long nextAtMs(Selection timers) {
+    return earliest(
+        singles.nextAtMs(key -> timers.includes(key, false)),
+        cycles.nextAtMs(key -> timers.includes(key, true)),
+        starts.nextAtMs(key -> timers.includes(key, true)));
+  }
+
+  private long earliest(long singleAtMs, long cycleAtMs, long startAtMs) {
+    long nextAtMs = Math.min(singleAtMs, Math.min(cycleAtMs, startAtMs));
     for (OfKind ofKind : entries)
       nextAtMs = Math.min(nextAtMs, ofKind.pairs.lowestMajor(Long.MAX_VALUE));
     return nextAtMs;
@@ -165,18 +240,32 @@ public final class DueIndex {
   ///
   /// @param limit how many at most
   public List<Due> dueAt(long nowMs, int limit) {
+    return dueAt(nowMs, limit, true, (_, _) -> true);
+  }
+
+  /// Like [#dueAt(long, int)], with only the selected timers.
+  ///
+  /// @param hasOthers whether to include what is not a timer
+  public List<Due> dueAt(long nowMs, int limit, boolean hasOthers, Selection timers) {
     var due = new ArrayList<Due>();
-    for (Kind kind : KINDS) {
-      int left = limit;
-      var entry = entries[kind.ordinal()].pairs.from(Long.MIN_VALUE, Long.MIN_VALUE);
-      for (; left > 0 && !entry.atEnd() && entry.major() <= nowMs; entry.advance(), left--)
-        due.add(new Due(entry.major(), kind, entry.minor()));
-    }
+    if (hasOthers)
+      for (Kind kind : KINDS) addDue(entries[kind.ordinal()].pairs, kind, nowMs, limit, due);
+    singles.addDue(nowMs, limit, key -> timers.includes(key, false), due);
+    cycles.addDue(nowMs, limit, key -> timers.includes(key, true), due);
+    starts.addDue(nowMs, limit, key -> timers.includes(key, true), due);
     due.sort(ORDER);
     return due.size() <= limit ? due : due.subList(0, limit);
   }
 
-  /// What is due of a kind next after a time and a key, `null` if nothing is.
+  static void addDue(SortedPairs pairs, Kind kind, long nowMs, int limit, List<Due> to) {
+    var entry = pairs.from(Long.MIN_VALUE, Long.MIN_VALUE);
+    for (int left = limit; left > 0 && !entry.atEnd() && entry.major() <= nowMs; left--) {
+      to.add(new Due(entry.major(), kind, entry.minor()));
+      entry.advance();
+    }
+  }
+
+  /// What is due of a kind next after a time and a key, `null` if nothing is. Not for timers.
   public Due after(Kind kind, long atMs, long key) {
     var entry = entries[kind.ordinal()].pairs.from(atMs, key + 1);
     return entry.atEnd() ? null : new Due(entry.major(), kind, entry.minor());

@@ -23,6 +23,7 @@ public final class Aggregate {
   boolean ended;
 
   private long mostVariableBytes;
+  private int elements;
 
   Aggregate(long key, Kind kind) {
     this.key = key;
@@ -73,6 +74,15 @@ public final class Aggregate {
 
   public Kind kind() {
     return kind;
+  }
+
+  /// The number of active element instances within a process instance, without itself.
+  public int elements() {
+    return elements;
+  }
+
+  public void addElements(int count) {
+    elements += count;
   }
 
   /// No less than its variables take. Not stored, and different on each replica: it saves

@@ -20,6 +20,8 @@ import io.skep.domain.engine.process.element.ElementEvent.Cause;
 import io.skep.domain.engine.process.element.ElementEvent.FollowUpsLeft;
 import io.skep.domain.engine.process.element.ElementEvent.FollowUpsTaken;
 import io.skep.domain.engine.process.element.ElementEvent.HeldStepsMigrated;
+import io.skep.domain.engine.process.element.ElementEvent.StepsDequeued;
+import io.skep.domain.engine.process.element.ElementEvent.StepsQueued;
 import io.skep.domain.engine.process.element.ElementEvent.StepsReleased;
 import io.skep.domain.engine.process.element.ElementEvent.StepsStopped;
 import io.skep.domain.engine.process.element.ElementEvent.TokenDropped;
@@ -50,9 +52,9 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Rewrites the pending steps of a migrated process instance: those in the partition's backlog,
-/// held by a suspension, or stopped by an incident. Steps refer to elements and flows by index, so
-/// each is rewritten for the target and keeps its place in the order.
+/// Rewrites the pending steps of a migrated process instance: those that wait for a turn, held by a
+/// suspension, or stopped by an incident. Steps refer to elements and flows by index, so each is
+/// rewritten for the target and keeps its place in the order.
 final class MigratedSteps {
   private final ElementInstance root;
   private final ElementInstance outermost;
@@ -60,6 +62,8 @@ final class MigratedSteps {
   private final NextElements next;
   private final Turn turn;
   private final Rewritten backlog;
+  private final Rewritten queued;
+  private final Rewritten queuedAround;
   private final Rewritten held;
   private final Rewritten stopped;
 
@@ -102,6 +106,8 @@ final class MigratedSteps {
     this.next = next;
     this.turn = turn;
     backlog = new Rewritten(turn.state().backlog().commands());
+    queued = new Rewritten(root.queuedSteps());
+    queuedAround = new Rewritten(outermost.key() == root.key() ? null : outermost.queuedSteps());
     held = new Rewritten(root.suspendedSteps());
     stopped = new Rewritten(root.stoppedSteps());
     stoppedAround = new Rewritten(outermost.key() == root.key() ? null : outermost.stoppedSteps());
@@ -111,7 +117,7 @@ final class MigratedSteps {
   ///
   /// @param targets the target element of each element instance, by its key
   void plan(Map<Long, Element> targets) {
-    for (Rewritten steps : List.of(backlog, held, stopped, stoppedAround)) {
+    for (Rewritten steps : List.of(backlog, queued, queuedAround, held, stopped, stoppedAround)) {
       for (Command step : steps.before()) {
         Command rewritten = rewrite(step, targets);
         if (rewritten != null) steps.after().add(rewritten);
@@ -138,8 +144,17 @@ final class MigratedSteps {
         turn.append(new FollowUpsLeft(-1, List.copyOf(backlog.after())));
     }
     if (held.isChanged()) turn.append(new HeldStepsMigrated(root.key(), List.copyOf(held.after())));
+    queueAgain(root, queued);
+    queueAgain(outermost, queuedAround);
     stopAgain(root, stopped);
     stopAgain(outermost, stoppedAround);
+  }
+
+  private void queueAgain(ElementInstance holder, Rewritten steps) {
+    if (!steps.isChanged()) return;
+    turn.append(new StepsDequeued(holder.key()));
+    if (!steps.after().isEmpty())
+      turn.append(new StepsQueued(holder.key(), List.copyOf(steps.after())));
   }
 
   private void stopAgain(ElementInstance holder, Rewritten steps) {

@@ -36,7 +36,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// Exports the pending steps of an instance: those that a suspension or an incident holds back, and
-/// those in the partition's backlog. Steps without an effect are omitted.
+/// those that wait for a turn. Steps without an effect are omitted.
 final class StepExport {
   private final State state;
 
@@ -44,6 +44,7 @@ final class StepExport {
   private final Map<Long, ElementInstance> elements = new HashMap<>();
 
   private final List<Command> held = new ArrayList<>();
+  private final List<Command> queued = new ArrayList<>();
   private final List<Long> signals = new ArrayList<>();
 
   StepExport(State state) {
@@ -60,14 +61,16 @@ final class StepExport {
         throw beingDelivered();
     }
     if (self.isSuspended()) held.addAll(self.heldSteps());
+    if (self.queuedSteps() != null) queued.addAll(self.queuedSteps().commands());
   }
 
-  /// Returns the held and backlog steps. Call it after [#know] has seen all elements.
+  /// Returns the held and waiting steps. Call it after [#know] has seen all elements.
   List<JsonObject> pending() {
     List<Command> left = state.backlog().commands();
     for (Command step : left)
       if (step instanceof EventDelivery delivery && bringsEvent(delivery)) throw beingDelivered();
     held.addAll(left);
+    held.addAll(queued);
     return write(held);
   }
 

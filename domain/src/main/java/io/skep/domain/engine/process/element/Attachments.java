@@ -77,6 +77,9 @@ final class Attachments implements Cloneable {
   /// `null` of nearly all. Only while somebody is told that it begins.
   JsonObject occurredWith;
 
+  /// The steps that wait for the next turn of a process instance, `null` if there are none.
+  HeldSteps queued;
+
   /// What an outermost process instance has done since it last waited, `null` if it waits or that
   /// fitted into a turn.
   StepUsage effort;

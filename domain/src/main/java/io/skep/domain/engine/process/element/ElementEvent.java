@@ -288,6 +288,14 @@ public sealed interface ElementEvent extends Event {
   /// @param key of the outermost process instance
   record StepsReleased(long key) implements Internal {}
 
+  /// Steps wait for the next turn of a process instance, behind those that already do.
+  ///
+  /// @param key of the process instance
+  record StepsQueued(long key, List<Command> steps) implements Internal {}
+
+  /// The queued steps of a process instance come next.
+  record StepsDequeued(long key) implements Internal {}
+
   /// So many instances have been started by thrown signals since there last were no follow-ups
   /// left.
   ///

@@ -89,6 +89,8 @@ public final class ElementInstance extends Row implements Stored {
     if (summary != null && attachments.taskSummary == null) attach().taskSummary = summary;
     long rolloutId = fields.laterNumber(131, attachments.rolloutId);
     if (rolloutId != attachments.rolloutId) attach().rolloutId = rolloutId;
+    byte[] queued = fields.bytes(132, queuedSteps() == null ? null : queuedSteps().toBytes());
+    if (queued != null && queuedSteps() == null) attach().queued = HeldSteps.of(queued);
   }
 
   /// What else it has, for reading.
@@ -441,6 +443,11 @@ public final class ElementInstance extends Row implements Stored {
   /// The steps of a process instance that a limit or a fault has stopped, `null` if none has.
   public HeldSteps stoppedSteps() {
     return attachments.stopped;
+  }
+
+  /// The steps that wait for the next turn of a process instance, `null` if there are none.
+  public HeldSteps queuedSteps() {
+    return attachments.queued;
   }
 
   /// The key of the incident that keeps the [#stoppedSteps], 0 if there is none.

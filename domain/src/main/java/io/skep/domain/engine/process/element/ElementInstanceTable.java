@@ -24,6 +24,8 @@ import io.skep.domain.engine.process.element.limits.StepUsage;
 import io.skep.domain.engine.process.element.model.Element;
 import io.skep.domain.engine.process.element.model.Flow;
 import io.skep.domain.engine.process.instance.note.NoteEvent;
+import io.skep.domain.engine.process.queue.ProcessLoads;
+import io.skep.domain.engine.process.queue.QueuedInstances;
 import io.skep.domain.engine.process.usertask.TaskSummary;
 import io.skep.domain.json.JsonObject;
 import java.util.EnumMap;
@@ -42,18 +44,28 @@ public final class ElementInstanceTable implements IndexedTable {
   private final SuspendedInstances suspended;
   private final DetailedInstances detailed;
   private final BooleanSupplier storesValuesOnce;
+  private final ProcessLoads loads;
+  private final QueuedInstances queued;
+  private final Journal.Undoable counting =
+      (by, owner) -> ((Aggregate) owner).addElements((int) -by);
+
+  /// The process instance in memory that was the largest when it last grew or was loaded.
+  private Aggregate largest;
 
   /// @param storesValuesOnce whether all brokers can read held results that share their values
   public ElementInstanceTable(
       Journal journal,
       Aggregates aggregates,
       Fingerprints fingerprints,
+      ProcessLoads loads,
       BooleanSupplier storesValuesOnce) {
     this.storesValuesOnce = storesValuesOnce;
     this.journal = journal;
     this.aggregates = aggregates;
     rows = new Table<>(journal, aggregates);
     counts = new InstanceCounts(journal);
+    this.loads = loads;
+    queued = new QueuedInstances(journal);
     suspended = new SuspendedInstances(journal);
     detailed = new DetailedInstances(journal, fingerprints, this);
   }
@@ -71,6 +83,16 @@ public final class ElementInstanceTable implements IndexedTable {
   /// How many process instances run by a definition.
   public int countInstances(long processDefinitionKey) {
     return counts.of(processDefinitionKey);
+  }
+
+  /// About how many elements the largest process instance in memory has. It differs between
+  /// replicas, so no outcome may depend on it.
+  public int largestInMemory() {
+    return largest == null ? 0 : largest.elements();
+  }
+
+  public QueuedInstances queued() {
+    return queued;
   }
 
   public SuspendedInstances suspended() {
@@ -124,8 +146,12 @@ public final class ElementInstanceTable implements IndexedTable {
       case ElementActivating activating -> enter(activating);
       case ElementActivated(Place place) -> rows.edit(place.key()).become(ElementState.ACTIVATED);
       case ElementCompleting(Place place) -> rows.edit(place.key()).become(ElementState.COMPLETING);
-      case ElementTerminating(Place place) ->
-          rows.edit(place.key()).become(ElementState.TERMINATING);
+      case ElementTerminating(Place place) -> {
+        ElementInstance ending = rows.edit(place.key());
+        leaveQueue(ending);
+        ending.become(ElementState.TERMINATING);
+        joinQueue(ending);
+      }
       case ElementCompleted(Place place) -> remove(place.key());
       case ElementTerminated(Place place) -> remove(place.key());
       case FlowTaken taken -> take(taken);
@@ -228,6 +254,18 @@ public final class ElementInstanceTable implements IndexedTable {
         root.stopped = stopped;
         root.stoppedBy = incidentKey;
       }
+      case ElementEvent.StepsQueued(long key, List<Command> steps) -> {
+        ElementInstance process = rows.edit(key);
+        HeldSteps all = process.queuedSteps() == null ? HeldSteps.NONE : process.queuedSteps();
+        for (Command step : steps) all = all.and(step, storesValuesOnce.getAsBoolean());
+        process.attach().queued = all;
+        joinQueue(process);
+      }
+      case ElementEvent.StepsDequeued(long key) -> {
+        ElementInstance process = rows.edit(key);
+        leaveQueue(process);
+        process.attach().queued = null;
+      }
       case StepsReleased(long key) -> {
         Attachments root = rows.edit(key).attach();
         root.stopped = null;
@@ -269,8 +307,38 @@ public final class ElementInstanceTable implements IndexedTable {
     var entered = new ElementInstance(place);
     entered.startedAtMs = event.atMs();
     rows.insert(place.key(), aggregates.ofInstance(place.processInstanceKey()), entered);
-    if (place.scopeKey() == 0) counts.add(place.definition().key(), 1);
-    else enterScope(entered, event.cause());
+    count(entered, 1);
+    if (place.scopeKey() != 0) enterScope(entered, event.cause());
+  }
+
+  private void count(ElementInstance instance, int by) {
+    boolean isProcess = instance.scopeKey() == 0;
+    loads.count(instance.definition().deployed(), isProcess, by);
+    if (isProcess) {
+      counts.add(instance.definition().key(), by);
+      return;
+    }
+    grow(instance.owner(), by);
+    journal.note(counting, by, instance.owner());
+  }
+
+  private void grow(Aggregate owner, int by) {
+    owner.addElements(by);
+    if (owner.elements() > largestInMemory()) largest = owner;
+  }
+
+  private void joinQueue(ElementInstance process) {
+    if (process.queuedSteps() != null) queued.add(queueOf(process), process.key());
+  }
+
+  private void leaveQueue(ElementInstance process) {
+    if (process.queuedSteps() != null) queued.remove(queueOf(process), process.key());
+  }
+
+  private static long queueOf(ElementInstance process) {
+    return process.state() == ElementState.TERMINATING
+        ? QueuedInstances.CANCELED
+        : process.definition().key();
   }
 
   private void take(FlowTaken event) {
@@ -282,7 +350,11 @@ public final class ElementInstanceTable implements IndexedTable {
   private void migrate(ElementMigrated event) {
     Place place = event.place();
     ElementInstance instance = rows.edit(place.key());
+    count(instance, -1);
+    leaveQueue(instance);
     instance.move(place);
+    joinQueue(instance);
+    count(instance, 1);
     if (!event.countedTokens().isEmpty())
       instance.attach().countedTokens =
           event.countedTokens().stream().mapToLong(Long::longValue).toArray();
@@ -292,9 +364,6 @@ public final class ElementInstanceTable implements IndexedTable {
       for (int i = 0; i < instance.partCount(); i++)
         if (instance.partKey(i) == moved.subscriptionKey())
           parts(instance.partKind(i)).move(moved.subscriptionKey(), moved.event());
-    if (place.scopeKey() != 0) return;
-    counts.add(event.before().definition().key(), -1);
-    counts.add(place.definition().key(), 1);
   }
 
   /// A table whose rows belong to the same aggregates.
@@ -336,8 +405,9 @@ public final class ElementInstanceTable implements IndexedTable {
 
   private void remove(long key) {
     ElementInstance gone = rows.remove(key);
+    count(gone, -1);
     if (gone.scopeKey() == 0) {
-      counts.add(gone.definition().key(), -1);
+      leaveQueue(gone);
       suspended.remove(key);
       detailed.remove(gone);
       aggregates.end(gone.owner());
@@ -380,7 +450,9 @@ public final class ElementInstanceTable implements IndexedTable {
   /// Puts an instance that was stored into its scope.
   private void put(ElementInstance instance, Aggregate owner) {
     rows.load(instance.key(), owner, instance);
-    if (instance.scopeKey() != 0) append(instance, rows.get(instance.scopeKey()));
+    if (instance.scopeKey() == 0) return;
+    append(instance, rows.get(instance.scopeKey()));
+    grow(owner, 1);
   }
 
   private void append(ElementInstance child, ElementInstance scope) {
@@ -394,6 +466,8 @@ public final class ElementInstanceTable implements IndexedTable {
   public void writeIndexEntry(long processInstanceKey, StateWriter out) {
     ElementInstance root = rows.get(processInstanceKey);
     out.writeLong(root.definition().key()).writeBoolean(root.isSuspended());
+    out.writeInt(root.owner().elements()).writeBoolean(root.queuedSteps() != null);
+    if (root.queuedSteps() != null) out.writeLong(queueOf(root));
     detailed.writeIndexEntry(root, out);
     writeIndexedParts(root, processInstanceKey, out);
   }
@@ -413,6 +487,8 @@ public final class ElementInstanceTable implements IndexedTable {
     long definitionKey = in.readLong();
     counts.restore(definitionKey);
     if (in.readBoolean()) suspended.add(processInstanceKey);
+    loads.restore(definitionKey, in.readInt());
+    if (in.readBoolean()) queued.add(in.readLong(), processInstanceKey);
     detailed.restoreIndexEntry(processInstanceKey, in);
     while (!in.atEnd())
       parts(Numbered.of(in.readByte(), PartKind.ALL))
@@ -423,6 +499,7 @@ public final class ElementInstanceTable implements IndexedTable {
   public void forget(ElementInstance instance) {
     for (int i = 0; i < instance.partCount(); i++)
       parts(instance.partKind(i)).forget(instance.partKey(i));
+    if (largest != null && largest.key() == instance.key()) largest = null;
     rows.forget(instance.key());
   }
 

@@ -8,6 +8,7 @@ import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.PartKind;
 import io.skep.domain.engine.process.instance.Children;
 import io.skep.domain.engine.process.message.CatchUpCommand.ContinueCatchUp;
+import io.skep.domain.engine.process.queue.StepQueues;
 import io.skep.domain.engine.process.slot.Homes;
 import io.skep.domain.engine.process.timer.Timer;
 import java.util.List;
@@ -76,7 +77,7 @@ public final class CatchUpStarts {
   public static boolean beforeResume(ElementInstance root, Turn turn) {
     if (!turn.has(Feature.CATCH_UP)) return false;
     // The backlog may have steps of this instance, or a message on its way to it.
-    boolean hasBacklog = !turn.state().backlog().isEmpty();
+    boolean hasBacklog = !turn.state().backlog().isEmpty() || StepQueues.pendingIn(root, turn) != 0;
     // A called instance competes like a job, and a pending step may lead to one.
     int waits = root.heldSteps().size() + (hasBacklog ? 1 : 0);
     boolean isNeeded = false;

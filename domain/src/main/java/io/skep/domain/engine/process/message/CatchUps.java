@@ -12,6 +12,7 @@ import io.skep.domain.engine.process.element.ElementEvent.CatchUpChanged;
 import io.skep.domain.engine.process.element.ElementEvent.CatchUpEnded;
 import io.skep.domain.engine.process.element.ElementEvent.FollowUpsLeft;
 import io.skep.domain.engine.process.element.ElementEvent.MessageHeld;
+import io.skep.domain.engine.process.element.ElementEvent.StepsQueued;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.Part;
 import io.skep.domain.engine.process.element.PartKind;
@@ -20,6 +21,7 @@ import io.skep.domain.engine.process.instance.Children;
 import io.skep.domain.engine.process.message.CatchUpCommand.ContinueCatchUp;
 import io.skep.domain.engine.process.message.CatchUpCommand.QueryBuffer;
 import io.skep.domain.engine.process.message.CatchUpCommand.ReportBuffer;
+import io.skep.domain.engine.process.queue.StepQueues;
 import io.skep.domain.engine.process.slot.Homes;
 import io.skep.domain.engine.process.timer.Timers;
 import java.util.ArrayList;
@@ -133,6 +135,11 @@ public final class CatchUps {
     // The steps of the previous event come first, including those that an earlier turn has left.
     if (!turn.state().backlog().isEmpty()) {
       turn.append(new FollowUpsLeft(-1, List.of(step)));
+      return;
+    }
+    long queueKey = StepQueues.pendingIn(root, turn);
+    if (queueKey != 0) {
+      turn.append(new StepsQueued(queueKey, List.of(step)));
       return;
     }
     if (turn.hasFollowUp(other -> isStepIn(root, other, turn))) {

@@ -36,7 +36,7 @@ public sealed interface CorrelationCommand extends Command {
                 (c, f) ->
                     new CorrelateAtOnce(
                         c.name, c.correlationKey, f.filter(c.variables), c.tenantId, c.businessId))
-            .size(Adds.NOTHING, c -> Footprint.of(c.variables()));
+            .size(Adds.MESSAGES, c -> Footprint.of(c.variables()));
     private static final CommandKind WITH_BUSINESS_ID = KIND.needing(Feature.BUSINESS_IDS);
 
     /// A message without a business id.

@@ -41,7 +41,7 @@ public final class SignalChains {
   /// Resets the count if no follow-ups are pending. Runs after each turn that continued follow-ups.
   public static void forgetIfOver(Turn turn) {
     FollowUpBacklog backlog = turn.state().backlog();
-    if (backlog.isEmpty() && backlog.signalStarts() != 0)
+    if (backlog.signalStarts() != 0 && !turn.state().hasRunnableSteps())
       turn.append(new SignalStartsCounted(-1, 0));
   }
 }

@@ -9,6 +9,7 @@ import io.skep.domain.engine.kernel.due.DueIndex.Kind;
 import io.skep.domain.engine.kernel.store.Journal;
 import io.skep.domain.engine.process.deployment.DeployedProcess;
 import io.skep.domain.engine.process.deployment.ProcessTable;
+import io.skep.domain.engine.process.queue.ProcessLoads;
 import io.skep.domain.engine.process.timer.StartTimerEvent.*;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,11 +28,14 @@ public final class StartTimerTable implements Journal.Undoable {
   private final Journal journal;
   private final DueIndex due;
   private final ProcessTable processes;
+  private final ProcessLoads loads;
 
   /// Timers that were read from storage, and wait for their definitions to be restored.
   private final List<Unread> unread = new ArrayList<>();
 
-  public StartTimerTable(Journal journal, DueIndex due, ProcessTable processes) {
+  public StartTimerTable(
+      Journal journal, DueIndex due, ProcessTable processes, ProcessLoads loads) {
+    this.loads = loads;
     this.journal = journal;
     this.due = due;
     this.processes = processes;
@@ -115,13 +119,15 @@ public final class StartTimerTable implements Journal.Undoable {
     String name = Tenants.qualify(process.bpmnProcessId(), process.tenantId()).intern();
     byKey.put(key, new Waiting(process.key(), name, start, isPaused));
     journal.note(this, key, null);
-    if (!isPaused) due.add(start.dueAtMs(), Kind.START, key);
+    loads.register(process);
+    if (!isPaused) due.addTimer(start.dueAtMs(), Kind.START, key, process.key(), true);
   }
 
   private void remove(long key) {
     Waiting timer = byKey.remove(key);
     journal.note(this, key, timer);
-    if (!timer.isPaused) due.remove(timer.start.dueAtMs(), Kind.START, key);
+    if (!timer.isPaused)
+      due.removeTimer(timer.start.dueAtMs(), Kind.START, key, timer.definitionKey, true);
   }
 
   @Override

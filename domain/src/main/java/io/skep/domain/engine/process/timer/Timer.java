@@ -12,6 +12,11 @@ public final class Timer extends Subscription<Timer.Start> {
     super(key, place, start);
   }
 
+  /// Whether it is a cycle.
+  public boolean repeats() {
+    return !start().interval().isEmpty();
+  }
+
   @Override
   public int event() {
     return start().element();

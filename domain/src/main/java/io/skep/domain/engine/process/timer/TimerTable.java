@@ -5,6 +5,7 @@ import io.skep.domain.encoding.StateWriter;
 import io.skep.domain.engine.kernel.due.DueIndex;
 import io.skep.domain.engine.kernel.due.DueIndex.Kind;
 import io.skep.domain.engine.kernel.store.Aggregate;
+import io.skep.domain.engine.process.element.ElementEvent.ElementMigrated;
 import io.skep.domain.engine.process.element.ElementInstanceTable;
 import io.skep.domain.engine.process.element.PartIndex;
 import io.skep.domain.engine.process.element.PartKind;
@@ -19,6 +20,7 @@ public final class TimerTable implements PartIndex<Timer> {
 
   private final PartTable<Timer> rows;
   private final DueIndex due;
+  private final ElementInstanceTable elements;
   private final SuspendedInstances suspended;
 
   public TimerTable(ElementInstanceTable elements, DueIndex due) {
@@ -26,6 +28,7 @@ public final class TimerTable implements PartIndex<Timer> {
         new PartTable<>(
             PartKind.TIMER, elements, (key, holder) -> new Timer(key, holder, UNREAD), this);
     this.due = due;
+    this.elements = elements;
     suspended = elements.suspended();
   }
 
@@ -46,8 +49,7 @@ public final class TimerTable implements PartIndex<Timer> {
         becomesDue(timer);
       }
       case TimerTriggered(long key, _, _, _) -> remove(key);
-      case TimerSuspended(long key, _, Timer.Start start, _) ->
-          due.remove(start.dueAtMs(), Kind.TIMER, key);
+      case TimerSuspended(long key, _, _, _) -> unschedule(rows.get(key));
       case TimerResumed(long key, _, _, _) -> becomesDue(rows.get(key));
       case TimerCanceled(long key, _, _, _) -> remove(key);
     }
@@ -55,12 +57,30 @@ public final class TimerTable implements PartIndex<Timer> {
 
   private void becomesDue(Timer timer) {
     if (isSuspended(timer)) return;
-    due.add(timer.start().dueAtMs(), Kind.TIMER, timer.key());
+    due.addTimer(
+        timer.start().dueAtMs(), Kind.TIMER, timer.key(), definitionOf(timer), timer.repeats());
+  }
+
+  private void unschedule(Timer timer) {
+    due.removeTimer(
+        timer.start().dueAtMs(), Kind.TIMER, timer.key(), definitionOf(timer), timer.repeats());
+  }
+
+  private static long definitionOf(Timer timer) {
+    return timer.place().definition().key();
+  }
+
+  /// Timers are found by their definition, which is another one now.
+  public void apply(ElementMigrated event) {
+    for (long key : elements.get(event.place().key()).parts(PartKind.TIMER)) {
+      Timer timer = rows.get(key);
+      due.moveTimer(timer.start().dueAtMs(), key, definitionOf(timer), timer.repeats());
+    }
   }
 
   private void remove(long key) {
     Timer timer = rows.end(key);
-    if (!isSuspended(timer)) due.remove(timer.start().dueAtMs(), Kind.TIMER, key);
+    if (!isSuspended(timer)) unschedule(timer);
   }
 
   private boolean isSuspended(Timer timer) {
@@ -69,14 +89,16 @@ public final class TimerTable implements PartIndex<Timer> {
 
   @Override
   public void writeIndexEntry(Timer timer, StateWriter out) {
-    out.writeLong(timer.start().dueAtMs());
+    out.writeLong(timer.start().dueAtMs()).writeBoolean(timer.repeats());
   }
 
   @Override
   public void restoreIndexEntry(
       long key, long processInstanceKey, long definitionKey, StateReader in) {
     long dueAtMs = in.readLong();
-    if (!suspended.has(processInstanceKey)) due.add(dueAtMs, Kind.TIMER, key);
+    boolean repeats = in.readBoolean();
+    if (!suspended.has(processInstanceKey))
+      due.addTimer(dueAtMs, Kind.TIMER, key, definitionKey, repeats);
   }
 
   /// Reads what format 5 wrote.

@@ -68,7 +68,8 @@ public final class StepBudget {
     List<Command> goOn = left;
     for (Map.Entry<Long, StepUsage> entry : efforts.entrySet()) {
       ElementInstance instance = turn.state().elements().get(entry.getKey());
-      if (!resting.contains(instance.key())) goOn = judge(instance, entry.getValue(), goOn);
+      if (!resting.contains(instance.key()) || instance.queuedSteps() != null)
+        goOn = judge(instance, entry.getValue(), goOn);
       else if (instance.effort() != null) turn.append(new EffortCounted(instance.key(), null));
     }
     return goOn;

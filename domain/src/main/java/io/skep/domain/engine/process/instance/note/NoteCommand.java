@@ -23,7 +23,7 @@ public sealed interface NoteCommand extends Command {
             .audited(
                 c -> auditEntry(Subject.PROCESS_INSTANCE, c.processInstanceKey(), "note added"))
             .runsWhileSuspended()
-            .sizeNotCounted()
+            .size(Adds.OTHER_STATE, _ -> 0)
             .byPeople()
             .needing(Feature.NOTES);
 
@@ -40,7 +40,7 @@ public sealed interface NoteCommand extends Command {
             .permissionOnPart(CommandPermits.UPDATE_INSTANCE, PartKind.INCIDENT)
             .audited(c -> auditEntry(Subject.INCIDENT, c.incidentKey(), "note added"))
             .runsWhileSuspended()
-            .sizeNotCounted()
+            .size(Adds.OTHER_STATE, _ -> 0)
             .byPeople()
             .needing(Feature.NOTES);
 
@@ -59,7 +59,7 @@ public sealed interface NoteCommand extends Command {
                 (gate, c) -> TaskPermissions.checkWork(gate, c.userTaskKey()))
             .audited(c -> auditEntry(Subject.USER_TASK, c.userTaskKey(), "note added"))
             .runsWhileSuspended()
-            .sizeNotCounted()
+            .size(Adds.OTHER_STATE, _ -> 0)
             .byPeople()
             .needing(Feature.NOTES);
 

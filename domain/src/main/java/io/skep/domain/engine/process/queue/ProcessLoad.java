@@ -1,0 +1,58 @@
+package io.skep.domain.engine.process.queue;
+
+/// The size of one process on a partition, and its work in the current log entry. [ProcessLoads]
+/// keeps it up to date.
+public final class ProcessLoad {
+  private final ProcessName name;
+  long instances;
+  long elements;
+  long records;
+  long expressionSteps;
+  long variableBytes;
+  boolean hasBackgroundWork;
+  boolean isExhausted;
+  boolean isTouched;
+
+  ProcessLoad(ProcessName name) {
+    this.name = name;
+  }
+
+  public ProcessName name() {
+    return name;
+  }
+
+  /// The number of running instances, including called ones.
+  public long instances() {
+    return instances;
+  }
+
+  /// The number of active element instances within those instances.
+  public long elements() {
+    return elements;
+  }
+
+  /// The number of commands and events of its steps in this entry.
+  public long records() {
+    return records;
+  }
+
+  /// The steps that its expressions have taken in this entry.
+  public long expressionSteps() {
+    return expressionSteps;
+  }
+
+  /// The bytes of the variables that it has written in this entry.
+  public long variableBytes() {
+    return variableBytes;
+  }
+
+  /// Whether it has run in this entry without a client's command, from its queue or by a timer.
+  public boolean hasBackgroundWork() {
+    return hasBackgroundWork;
+  }
+
+  /// Whether earlier turns of this entry have used up its budget of expression steps.
+  public boolean isExhausted() {
+    return isExhausted;
+  }
+}

@@ -1,0 +1,154 @@
+package io.skep.domain.engine.process.queue;
+
+import static java.util.Objects.requireNonNull;
+
+import io.skep.domain.engine.kernel.store.Journal;
+import io.skep.domain.engine.process.deployment.DeployedProcess;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongFunction;
+import org.agrona.collections.Long2ObjectHashMap;
+import org.jspecify.annotations.Nullable;
+
+/// The [ProcessLoad] of each process, found without loading a definition or an instance. Nothing
+/// here is stored: a restore counts the sizes from the index entries.
+public final class ProcessLoads {
+  /// After its expressions have taken this many steps, the further turns of a process in the same
+  /// log entry are postponed. That is a third of what one expression may take.
+  static final long ENTRY_BUDGET_STEPS = 1_000_000;
+
+  private final Journal journal;
+  private final Map<ProcessName, ProcessLoad> byName = new LinkedHashMap<>();
+  private final Long2ObjectHashMap<ProcessLoad> byDefinition = new Long2ObjectHashMap<>();
+  private final List<ProcessLoad> touched = new ArrayList<>();
+  private final Journal.Undoable ofInstances = (by, load) -> ((ProcessLoad) load).instances -= by;
+  private final Journal.Undoable ofElements = (by, load) -> ((ProcessLoad) load).elements -= by;
+
+  /// Instances and elements by definition key, until [#restored].
+  private final Long2ObjectHashMap<long[]> restoring = new Long2ObjectHashMap<>();
+
+  private boolean hasExhausted;
+
+  public ProcessLoads(Journal journal) {
+    this.journal = journal;
+  }
+
+  /// Lets [#of(long)] find a version that has no instance yet.
+  public void register(DeployedProcess version) {
+    var _ = of(version);
+  }
+
+  private ProcessLoad of(DeployedProcess version) {
+    ProcessLoad known = byDefinition.get(version.key());
+    if (known != null) return known;
+    var name = new ProcessName(version.tenantId(), version.bpmnProcessId());
+    ProcessLoad load = byName.computeIfAbsent(name, ProcessLoad::new);
+    byDefinition.put(version.key(), load);
+    // A deployment that is rolled back gives its key to another process.
+    journal.note((key, _) -> byDefinition.remove(key), version.key(), null);
+    return load;
+  }
+
+  /// The load of a version that has instances or start timers.
+  public ProcessLoad of(long definitionKey) {
+    return requireNonNull(byDefinition.get(definitionKey));
+  }
+
+  /// `null` if the process has not run on this partition since the broker started.
+  public @Nullable ProcessLoad find(ProcessName name) {
+    return byName.get(name);
+  }
+
+  /// All that [#find] finds.
+  public Collection<ProcessLoad> all() {
+    return Collections.unmodifiableCollection(byName.values());
+  }
+
+  /// Counts an element instance that begins or ends.
+  ///
+  /// @param isProcess whether it is a process instance
+  /// @param by 1 or -1
+  public void count(DeployedProcess version, boolean isProcess, int by) {
+    ProcessLoad load = touch(of(version));
+    if (isProcess) load.instances += by;
+    else load.elements += by;
+    journal.note(isProcess ? ofInstances : ofElements, by, load);
+  }
+
+  /// Counts a restored instance. Call [#restored] after the last one.
+  public void restore(long definitionKey, long elements) {
+    long[] counts = restoring.computeIfAbsent(definitionKey, (long _) -> new long[2]);
+    counts[0]++;
+    counts[1] += elements;
+  }
+
+  /// Assigns the restored counts to their processes, whose definitions may have come later.
+  public void restored(LongFunction<DeployedProcess> definitions) {
+    restoring.forEachLong(
+        (key, counts) -> {
+          ProcessLoad load = of(definitions.apply(key));
+          load.instances += counts[0];
+          load.elements += counts[1];
+        });
+    restoring.clear();
+  }
+
+  /// Adds the work of a step to its process.
+  public void charge(
+      DeployedProcess version, long records, long expressionSteps, boolean isBackgroundWork) {
+    ProcessLoad load = touch(of(version));
+    load.records += records;
+    load.expressionSteps += expressionSteps;
+    load.hasBackgroundWork |= isBackgroundWork;
+  }
+
+  /// Adds variables that a step has written to its process.
+  public void wrote(DeployedProcess version, long bytes) {
+    touch(of(version)).variableBytes += bytes;
+  }
+
+  private ProcessLoad touch(ProcessLoad load) {
+    if (!load.isTouched) touched.add(load);
+    load.isTouched = true;
+    return load;
+  }
+
+  /// Marks the processes that have exceeded their budget. Called after a turn with expressions, so
+  /// that a single command always runs as far as it would without a budget.
+  public void checkBudgets() {
+    for (int i = 0; i < touched.size(); i++) {
+      ProcessLoad load = touched.get(i);
+      load.isExhausted = load.expressionSteps > ENTRY_BUDGET_STEPS;
+      hasExhausted |= load.isExhausted;
+    }
+  }
+
+  /// Whether any process [is exhausted][ProcessLoad#isExhausted].
+  public boolean hasExhausted() {
+    return hasExhausted;
+  }
+
+  /// The processes that have run or changed in the current entry. Do not change the list.
+  public List<ProcessLoad> touched() {
+    return touched;
+  }
+
+  /// Resets the work of all processes.
+  public void beginEntry() {
+    for (int i = 0; i < touched.size(); i++) {
+      ProcessLoad load = touched.get(i);
+      load.records = 0;
+      load.expressionSteps = 0;
+      load.variableBytes = 0;
+      load.hasBackgroundWork = false;
+      load.isExhausted = false;
+      load.isTouched = false;
+    }
+    touched.clear();
+    hasExhausted = false;
+  }
+}

@@ -1,0 +1,26 @@
+package io.skep.domain.engine.process.queue;
+
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.CommandKind;
+import io.skep.domain.engine.Feature;
+import java.util.List;
+
+/// The choices of a leader about whose work runs next. They depend on its clock and its heap, so
+/// they reach the replicas through the log.
+public sealed interface QueueCommand extends Command {
+  CommandKind KIND = CommandKind.ofMembers().endingWork().needing(Feature.PROCESS_QUEUES);
+
+  @Override
+  default CommandKind kind() {
+    return KIND;
+  }
+
+  /// Like `TriggerDue` or `ContinueFollowUps`, but some processes come after all others.
+  ///
+  /// @param isForTimers whether it runs what is due, instead of postponed steps
+  /// @param busy the processes that have recently taken much time, the busiest last
+  record TakeTurns(boolean isForTimers, List<ProcessName> busy) implements QueueCommand, OfEngine {}
+
+  /// Replaces the partition's holds.
+  record HoldProcesses(List<Hold> holds) implements QueueCommand {}
+}

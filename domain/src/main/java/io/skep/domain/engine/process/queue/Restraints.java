@@ -1,0 +1,34 @@
+package io.skep.domain.engine.process.queue;
+
+import io.skep.domain.engine.State;
+
+/// Decides which work of a process has to wait because of a pause or a [Hold].
+public final class Restraints {
+  private Restraints() {}
+
+  /// Whether any process is paused or held, which is rare.
+  public static boolean exist(State state) {
+    Holds holds = Holds.of(state);
+    return holds.isSafeMode() || !holds.processes().isEmpty();
+  }
+
+  /// Whether no instance of a process may advance, and none of its timers may fire.
+  public static boolean isPaused(ProcessName process, State state) {
+    return Holds.of(state).isSafeMode();
+  }
+
+  /// Whether a process may not enter elements, because it is paused or at the limit of its hold.
+  static boolean isBlocked(ProcessLoad load, State state) {
+    Hold hold = Holds.of(state).find(load.name());
+    return (hold != null && load.elements() >= hold.maxElements()) || isPaused(load.name(), state);
+  }
+
+  /// Whether a due timer of a version may fire. A timer that fires once does so under a hold, since
+  /// the process may need it to shrink.
+  ///
+  /// @param addsWork whether the timer repeats or starts an instance
+  public static boolean allowsTimer(long definitionKey, boolean addsWork, State state) {
+    ProcessLoad load = state.loads().of(definitionKey);
+    return addsWork ? !isBlocked(load, state) : !isPaused(load.name(), state);
+  }
+}

@@ -1,0 +1,118 @@
+package io.skep.domain.engine.process.queue;
+
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.State;
+import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.kernel.setting.SettingChanged;
+import io.skep.domain.engine.process.element.ElementEvent.FollowUpsLeft;
+import io.skep.domain.engine.process.element.ElementEvent.StepsQueued;
+import io.skep.domain.engine.process.element.ElementInstance;
+import io.skep.domain.engine.process.element.ElementInstanceTable;
+import io.skep.domain.engine.process.element.ElementState;
+import io.skep.domain.engine.process.element.ElementStep;
+import io.skep.domain.engine.process.element.limits.StepOwners;
+import io.skep.domain.engine.process.message.CatchUpCommand.ContinueCatchUp;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// Stores the steps that a turn postpones in their process instances, where they can be evicted and
+/// can wait without delaying other processes.
+///
+/// The steps of called instances go to the root instance, so that they keep their order and count
+/// toward its limits. Steps that belong to no instance, such as those of messages and signals, go
+/// to the partition's backlog, which always runs.
+public final class StepQueues {
+  private StepQueues() {}
+
+  /// Stores the choice of the leader. The engine runs [QueueCommand.TakeTurns] itself.
+  public static void process(QueueCommand command, Turn turn) {
+    boolean isSafeMode = Holds.of(turn.state()).isSafeMode();
+    if (command instanceof QueueCommand.HoldProcesses(var holds))
+      turn.append(new SettingChanged<>(-1, Holds.SETTING, new Holds(holds, isSafeMode)));
+  }
+
+  /// Postpones steps, and drops those whose element has ended.
+  ///
+  /// @param returned how many of the first steps came from the queue of `fromKey`, and go back
+  public static void postpone(List<Command> steps, int returned, long fromKey, Turn turn) {
+    if (returned > 0 && turn.state().elements().get(fromKey) != null)
+      turn.append(new StepsQueued(fromKey, List.copyOf(steps.subList(0, returned))));
+    var shared = new ArrayList<Command>();
+    var byHolder = new LinkedHashMap<Long, List<Command>>();
+    var holders = new HashMap<Long, Long>();
+    for (Command step : steps.subList(returned, steps.size())) {
+      ElementInstance at = elementOf(step, turn);
+      if (at != null) {
+        long holder = holderOf(at.processInstanceKey(), holders, turn.state());
+        byHolder.computeIfAbsent(holder, _ -> new ArrayList<>()).add(step);
+      } else if (!(step instanceof ElementStep)) shared.add(step);
+    }
+    byHolder.forEach((key, own) -> turn.append(new StepsQueued(key, own)));
+    if (!shared.isEmpty()) turn.append(new FollowUpsLeft(-1, shared));
+  }
+
+  /// The element instance that a step belongs to, `null` if there is none.
+  static @Nullable ElementInstance elementOf(Command step, Turn turn) {
+    long key =
+        step instanceof ContinueCatchUp(long processInstanceKey)
+            ? processInstanceKey
+            : StepOwners.elementOf(step, turn);
+    return key == 0 ? null : turn.state().elements().get(key);
+  }
+
+  /// An instance keeps its own steps if some already wait there, or if its root instance is
+  /// blocked.
+  private static long holderOf(long processInstanceKey, Map<Long, Long> known, State state) {
+    return known.computeIfAbsent(
+        processInstanceKey,
+        key -> {
+          ElementInstance own = state.elements().get(key);
+          if (own.queuedSteps() != null) return key;
+          ElementInstance root = rootOf(own, state.elements());
+          boolean isBlocked =
+              root.state() != ElementState.TERMINATING
+                  && Restraints.isBlocked(state.loads().of(root.definition().key()), state);
+          return isBlocked ? key : root.key();
+        });
+  }
+
+  private static ElementInstance rootOf(ElementInstance process, ElementInstanceTable elements) {
+    ElementInstance at = process;
+    while (at.callerKey() != 0)
+      at = elements.get(elements.get(at.callerKey()).processInstanceKey());
+    return at;
+  }
+
+  /// The key of the instance whose queue may have steps of a process instance, 0 if there is none.
+  public static long pendingIn(ElementInstance process, Turn turn) {
+    ElementInstanceTable elements = turn.state().elements();
+    if (elements.queued().isEmpty()) return 0;
+    if (process.queuedSteps() != null) return process.key();
+    ElementInstance root = rootOf(process, elements);
+    if (root.queuedSteps() == null) return 0;
+    for (Command step : root.queuedSteps().commands()) {
+      ElementInstance at = step instanceof ElementStep ? elementOf(step, turn) : null;
+      while (at != null && at.processInstanceKey() != process.key())
+        at = elements.get(at.aroundKey());
+      if (at != null) return root.key();
+    }
+    return 0;
+  }
+
+  /// Whether any queued step may run.
+  public static boolean hasRunnable(State state) {
+    QueuedInstances queued = state.elements().queued();
+    if (queued.isEmpty()) return false;
+    if (!Restraints.exist(state) || queued.oldest(QueuedInstances.CANCELED) != 0) return true;
+    return queued.definitions().stream().anyMatch(key -> mayRun(key, state));
+  }
+
+  /// Whether the queue of a definition may run.
+  public static boolean mayRun(long definitionKey, State state) {
+    return !Restraints.isBlocked(state.loads().of(definitionKey), state);
+  }
+}

@@ -1,0 +1,130 @@
+package io.skep.partition.usage;
+
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.Engine;
+import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.process.element.ElementCommand.ContinueFollowUps;
+import io.skep.domain.engine.process.queue.ProcessLoad;
+import io.skep.domain.engine.process.queue.ProcessName;
+import io.skep.domain.engine.process.queue.QueueCommand.TakeTurns;
+import io.skep.domain.engine.process.timer.TimerCommand.TriggerDue;
+import io.skep.partition.leader.LeaderDuty;
+import io.skep.port.out.Clock;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/// Keeps the [ProcessUsage] of each process while this replica leads, and derives the order of the
+/// processes' turns from it. Any thread can read it without the engine's lock.
+public final class UsageMeter implements LeaderDuty {
+  /// This many expression steps take about as long as one record.
+  private static final int STEPS_PER_RECORD = 10;
+
+  /// A process with less recent time than this takes its turns in the plain order of its work.
+  private static final double BUSY_NANOS = 50e6;
+
+  private static final int MAX_BUSY = 16;
+
+  private final Clock clock;
+  private final Map<ProcessName, ProcessUsage> usages = new ConcurrentHashMap<>();
+  private final Set<ProcessName> busy = ConcurrentHashMap.newKeySet();
+  private volatile boolean hasQueues;
+
+  public UsageMeter(Clock clock) {
+    this.clock = clock;
+  }
+
+  @Override
+  public void prepare(Engine engine) {
+    stop();
+    long nowNanos = clock.nanoTime();
+    for (ProcessLoad load : engine.state().loads().all())
+      usages.put(
+          load.name(),
+          new ProcessUsage(
+              load.name(), load.instances(), load.elements(), 0, 0, 0, 0, 0, nowNanos));
+  }
+
+  @Override
+  public void stop() {
+    usages.clear();
+    busy.clear();
+  }
+
+  /// Divides the time of a log entry among its processes. Requires the engine's lock.
+  public void applied(Engine engine, long entryNanos) {
+    hasQueues = Feature.PROCESS_QUEUES.isIn(engine.state().logicVersion());
+    List<ProcessLoad> loads = engine.state().loads().touched();
+    if (loads.isEmpty()) return;
+    long nowNanos = clock.nanoTime();
+    double work = 0;
+    for (ProcessLoad load : loads) work += workOf(load);
+    for (ProcessLoad load : loads) add(load, (long) (entryNanos * workOf(load) / work), nowNanos);
+  }
+
+  private static double workOf(ProcessLoad load) {
+    return 1.0 + load.records() + (double) load.expressionSteps() / STEPS_PER_RECORD;
+  }
+
+  private void add(ProcessLoad load, long nanos, long nowNanos) {
+    ProcessUsage known = usages.get(load.name());
+    ProcessUsage before =
+        known == null
+            ? new ProcessUsage(load.name(), 0, 0, 0, 0, 0, 0, 0, nowNanos)
+            : known.at(nowNanos);
+    long grown = load.instances() + load.elements() - before.size();
+    double growth = before.growth() + grown;
+    double inBackground = before.backgroundGrowth() + (load.hasBackgroundWork() ? grown : 0);
+    var usage =
+        new ProcessUsage(
+            load.name(),
+            load.instances(),
+            load.elements(),
+            before.nanos() + nanos,
+            before.variableBytes() + load.variableBytes(),
+            before.recentNanos() + nanos,
+            growth,
+            Math.max(0, Math.min(inBackground, growth)),
+            nowNanos);
+    usages.put(load.name(), usage);
+    if (usage.recentNanos() >= BUSY_NANOS) busy.add(load.name());
+  }
+
+  /// The usage of all processes now, in no order; empty on a follower.
+  public List<ProcessUsage> all() {
+    long nowNanos = clock.nanoTime();
+    return usages.values().stream().map(usage -> usage.at(nowNanos)).toList();
+  }
+
+  /// The command that runs what is due.
+  public Command triggerDue() {
+    List<ProcessName> order = busiestLast();
+    return order.isEmpty() ? new TriggerDue() : new TakeTurns(true, order);
+  }
+
+  /// The command that continues postponed steps.
+  public Command continueSteps() {
+    List<ProcessName> order = busiestLast();
+    return order.isEmpty() ? new ContinueFollowUps() : new TakeTurns(false, order);
+  }
+
+  private List<ProcessName> busiestLast() {
+    if (busy.isEmpty() || !hasQueues) return List.of();
+    long nowNanos = clock.nanoTime();
+    var recent = new ArrayList<ProcessUsage>();
+    for (ProcessName process : busy) {
+      ProcessUsage usage = usages.get(process);
+      if (usage != null && usage.at(nowNanos).recentNanos() >= BUSY_NANOS)
+        recent.add(usage.at(nowNanos));
+      else busy.remove(process);
+    }
+    return recent.stream()
+        .sorted(Comparator.comparingDouble(ProcessUsage::recentNanos))
+        .skip(Math.max(0, recent.size() - MAX_BUSY))
+        .map(ProcessUsage::process)
+        .toList();
+  }
+}
