@@ -536,6 +536,9 @@ public enum Feature {
   /// Postponed steps and due timers are queued by process. The leader chooses their order and can
   /// hold a process, and each process has a budget of expression steps in a log entry.
   PROCESS_QUEUES(18),
+
+  /// An operator can pause all work of a process.
+  PROCESS_PAUSES(18),
   ;
 
   /// What decides whether a feature applies.

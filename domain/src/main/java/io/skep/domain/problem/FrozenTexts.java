@@ -25,6 +25,8 @@ public final class FrozenTexts {
     if (message.startsWith("Expected a history to search, but this broker keeps none")
         || message.startsWith("Expected to search the history, but history is disabled"))
       return ProblemCode.HISTORY_DISABLED;
+    if (message.endsWith("but it is paused: try again after an operator has resumed it"))
+      return ProblemCode.PROCESS_PAUSED;
     if (message.contains("but it waits for a listener of type"))
       return ProblemCode.TASK_LISTENER_RUNNING;
     if (message.contains("it is leased, and a lease token must be provided"))

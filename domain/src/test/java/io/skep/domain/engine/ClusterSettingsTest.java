@@ -20,6 +20,7 @@ import io.skep.domain.engine.admin.recovery.RecoveryCommand.BeginRecovery;
 import io.skep.domain.engine.admin.recovery.RecoveryMark;
 import io.skep.domain.engine.admin.scale.ScaleCommand.SetPartitionCount;
 import io.skep.domain.engine.admin.setting.ClusterSettings;
+import io.skep.domain.engine.admin.setting.SettingCommand.SetProcessPaused;
 import io.skep.domain.engine.kernel.outbox.Mailbox;
 import io.skep.domain.engine.kernel.setting.ClusterSetting;
 import io.skep.domain.engine.kernel.setting.SettingRecovery;
@@ -214,7 +215,7 @@ class ClusterSettingsTest {
   @MethodSource("settings")
   void shouldBeUndoneWithItsTurn(ClusterSetting<?> setting) {
     var state = new State(1);
-    List<Event> events = first.process(sampleOf(setting).change()).events();
+    List<Event> events = runSample(setting).events();
     state.beginTurn();
     events.forEach(state::apply);
     assertNotEquals(initial(setting), stored(setting, state));
@@ -263,11 +264,18 @@ class ClusterSettingsTest {
 
   /// Runs the sample on partition 1, and returns the value that it has there afterwards.
   private String change(ClusterSetting<?> setting) {
-    first.process(sampleOf(setting).change());
+    runSample(setting);
     partitions.settle();
     String changed = stored(setting, first.state());
     assertNotEquals(initial(setting), changed, "the sample changes the setting");
     return changed;
+  }
+
+  private EngineFixture.Step runSample(ClusterSetting<?> setting) {
+    Command change = sampleOf(setting).change();
+    // Only a deployed process can be paused.
+    if (change instanceof SetProcessPaused) first.deploy(FakeResources.SAMPLE);
+    return first.process(change);
   }
 
   private void beginRecovery() {

@@ -11,6 +11,7 @@ import io.skep.domain.engine.admin.clock.ClockCommand.MoveClock;
 import io.skep.domain.engine.admin.clock.ClockSetting;
 import io.skep.domain.engine.admin.clustervariable.ClusterVariableCommand.CreateClusterVariable;
 import io.skep.domain.engine.admin.directory.DirectoryCommand.ConfigureGroupNames;
+import io.skep.domain.engine.admin.setting.SettingCommand.SetProcessPaused;
 import io.skep.domain.engine.admin.slot.SlotCommand;
 import io.skep.domain.engine.kernel.permission.Need;
 import io.skep.domain.engine.kernel.trace.ConfigureTracing;
@@ -19,6 +20,7 @@ import io.skep.domain.engine.process.businessid.BusinessIdCommand.ConfigureUniqu
 import io.skep.domain.engine.process.deployment.DeploymentCommand.DeployResources;
 import io.skep.domain.engine.process.deployment.DeploymentCommand.RaiseUpgradeOrigin;
 import io.skep.domain.engine.process.job.type.JobTypeCommand.PauseJobType;
+import io.skep.domain.engine.process.queue.ProcessName;
 import io.skep.domain.engine.process.usertask.listener.GlobalListener;
 import io.skep.domain.engine.process.usertask.listener.GlobalListenerCommand.CreateGlobalListener;
 import io.skep.domain.engine.process.usertask.listener.ListenerSource;
@@ -77,6 +79,15 @@ public record SettingSample(
               Reach.CLUSTER,
               Purge.KEEPS,
               null),
+          new SettingSample(
+              "process-pauses",
+              new SetProcessPaused(new ProcessName(TENANT, "sample"), true),
+              Reach.CLUSTER,
+              Purge.RESETS,
+              need(
+                  ResourceType.PROCESS_DEFINITION,
+                  PermissionType.SUSPEND_PROCESS_INSTANCE,
+                  "sample")),
           new SettingSample(
               "slots", new SlotCommand.MoveSlots(2), Reach.CLUSTER, Purge.KEEPS, null));
 

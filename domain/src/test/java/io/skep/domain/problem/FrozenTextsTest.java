@@ -19,6 +19,7 @@ class FrozenTextsTest {
           JOB_LEASED | Expected to complete job with key '1', but it is leased, and a lease token must be provided: send the jobLeaseToken of its activation, or '*' to override the lease
           MESSAGE_QUEUE_FULL | Expected fewer than 1000 messages and 4194304 bytes of variables to be queued for the subscription to message 'm' with correlation key 'k', but there are 1000 messages and 2000 bytes. Retry later, or publish the message with a time to live.
           RESPONSE_NOT_STORED | Expected to repeat the response for this idempotency key, but it was erased. The request has run once and was not run again
+          PROCESS_PAUSED | Expected to start process 'order', but it is paused: try again after an operator has resumed it
           TASK_LISTENER_RUNNING | Expected to change user task with key '1', but it waits for a listener of type 'ASSIGNING_LISTENER'
           UNMAPPED_ELEMENT | Expected to migrate process instance '1' but no mapping instruction defined for active element with id 'a'. Elements cannot be migrated without a mapping.
           UPGRADE_PENDING | Expected all brokers to run this version of Skep before you deploy, but some run an older one or have not reported their version: upgrade them, then try again

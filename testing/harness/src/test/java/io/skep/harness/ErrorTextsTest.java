@@ -123,6 +123,7 @@ class ErrorTextsTest {
           problem/FrozenTexts | LocalHistory | "Expected a history to search, but this broker keeps none
           problem/FrozenTexts | HistoryQueries | "Expected to search the history, but history is disabled
           problem/FrozenTexts | UserTasks | but it waits for a listener of type
+          problem/FrozenTexts | Pauses | but it is paused: try again after an operator has resumed it
           problem/FrozenTexts | Leases | it is leased, and a lease token must be provided
           problem/FrozenTexts | MigrationPlan | no mapping instruction defined
           problem/FrozenTexts | DeferredRequests | Expected the process instance to complete, but it was canceled

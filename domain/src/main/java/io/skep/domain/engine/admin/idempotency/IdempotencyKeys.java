@@ -198,7 +198,8 @@ public final class IdempotencyKeys {
       return !request.runsAgainIfRejected()
           && rejection.reason() != Reason.FORBIDDEN
           && rejection.reason() != Reason.PROCESSING_ERROR
-          && rejection.code() != ProblemCode.MESSAGE_QUEUE_FULL;
+          && rejection.code() != ProblemCode.MESSAGE_QUEUE_FULL
+          && rejection.code() != ProblemCode.PROCESS_PAUSED;
     return !(answer instanceof Answer.Redirected || answer instanceof Answer.ResourcesNeeded);
   }
 

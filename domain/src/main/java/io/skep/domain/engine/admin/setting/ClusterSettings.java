@@ -10,6 +10,7 @@ import io.skep.domain.engine.admin.backup.ClusterIdentity;
 import io.skep.domain.engine.admin.clock.Clocks;
 import io.skep.domain.engine.admin.clustervariable.ClusterVariableTable;
 import io.skep.domain.engine.admin.setting.SettingCommand.DistributeSetting;
+import io.skep.domain.engine.admin.setting.SettingCommand.SetProcessPaused;
 import io.skep.domain.engine.kernel.outbox.Mail;
 import io.skep.domain.engine.kernel.setting.ClusterSetting;
 import io.skep.domain.engine.kernel.setting.SettingChanged;
@@ -19,6 +20,8 @@ import io.skep.domain.engine.process.deployment.Distributions;
 import io.skep.domain.engine.process.deployment.UpgradeOrigin;
 import io.skep.domain.engine.process.deployment.rollout.Rollouts;
 import io.skep.domain.engine.process.job.type.JobTypeTable;
+import io.skep.domain.engine.process.queue.Pauses;
+import io.skep.domain.engine.process.queue.ProcessName;
 import io.skep.domain.engine.process.slot.SlotTable;
 import io.skep.domain.engine.process.usertask.GroupNames;
 import io.skep.domain.engine.process.usertask.listener.GlobalListenerTable;
@@ -41,13 +44,16 @@ public final class ClusterSettings {
           SlotTable.SETTING,
           ClusterIdentity.SETTING,
           Rollouts.SETTING,
-          UpgradeOrigin.SETTING);
+          UpgradeOrigin.SETTING,
+          Pauses.SETTING);
 
   private ClusterSettings() {}
 
   public static void process(SettingCommand command, Turn turn) {
     switch (command) {
       case DistributeSetting(String id, byte[] value) -> receive(byId(id), value, turn);
+      case SetProcessPaused(ProcessName process, boolean isPaused) ->
+          PauseChanges.change(process, isPaused, turn);
     }
   }
 

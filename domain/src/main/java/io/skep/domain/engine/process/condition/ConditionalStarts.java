@@ -14,6 +14,8 @@ import io.skep.domain.engine.process.deployment.rollout.EventStart;
 import io.skep.domain.engine.process.element.event.ConditionStartEvent;
 import io.skep.domain.engine.process.element.event.SubscribedStartEvent.Trigger;
 import io.skep.domain.engine.process.element.lifecycle.Elements;
+import io.skep.domain.engine.process.queue.Pauses;
+import io.skep.domain.engine.process.queue.ProcessName;
 import io.skep.domain.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,6 +51,13 @@ public final class ConditionalStarts {
           "Expected a process definition with key '%d', but there is none"
               .formatted(command.processDefinitionKey()));
       return;
+    }
+    Pauses pauses = Pauses.of(turn.state());
+    for (EventStart start : starts) {
+      ProcessDefinition definition = start.definition();
+      if (pauses.has(new ProcessName(definition.tenantId(), definition.bpmnProcessId()))
+          && isTrue(start, command.variables(), turn)
+          && Pauses.refuseStart(definition, turn)) return;
     }
     long key = turn.nextKey();
     turn.append(

@@ -20,6 +20,7 @@ import io.skep.domain.engine.process.element.lifecycle.Insertions;
 import io.skep.domain.engine.process.instance.InstanceCommand.CreateProcessInstance;
 import io.skep.domain.engine.process.instance.InstanceEvent.InstanceCreated;
 import io.skep.domain.engine.process.instance.InstanceEvent.ResultAwaited;
+import io.skep.domain.engine.process.queue.Pauses;
 import io.skep.domain.engine.process.variable.Variables;
 import io.skep.domain.json.JsonObject;
 import java.util.List;
@@ -75,12 +76,12 @@ public final class Creations {
     return canStart ? candidate : found;
   }
 
-  /// Finds the definition, and checks the details and the start instructions against it.
+  /// Finds the definition, and checks its pause, the details and the start instructions.
   ///
   /// @return `null` if the command was rejected
   public static @Nullable ProcessDefinition validate(CreateProcessInstance command, Turn turn) {
     ProcessDefinition definition = find(command, turn);
-    if (definition == null) return null;
+    if (definition == null || Pauses.refuseStart(definition, turn)) return null;
     InstanceDetails details = command.details();
     String invalid = details == null ? null : problemOf(details, definition);
     if (invalid != null) {

@@ -8,6 +8,7 @@ import io.skep.domain.engine.process.job.JobCommand.HandOutJobs;
 import io.skep.domain.engine.process.job.quota.LimitedJobs;
 import io.skep.domain.engine.process.job.type.JobTypeSetting;
 import io.skep.domain.engine.process.job.type.JobTypeTable;
+import io.skep.domain.engine.process.job.type.JobWaits;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -21,12 +22,11 @@ final class ControlledActivations {
   /// Whether a limit or a pause may concern the jobs of these queues.
   static boolean isNeeded(List<String> queues, State state) {
     JobTypeTable settings = state.jobTypes();
-    if (settings.isEmpty()) return false;
     for (int i = 0; i < queues.size(); i++) {
       JobTypeSetting setting = settings.get(queues.get(i));
       if (setting != null && (setting.isPaused() || setting.limit() != null)) return true;
     }
-    return settings.hasPausedProcesses();
+    return JobWaits.hasPausedProcesses(state);
   }
 
   /// Activates jobs in the order of priority and position, as far as their types' limits allow.
@@ -69,9 +69,9 @@ final class ControlledActivations {
     OnlyProcesses allowed = command.processes();
     String tenantId = Tenants.ofQualified(queue);
     Predicate<String> isTaken =
-        id -> (allowed == null || allowed.has(id)) && !state.jobTypes().isPaused(id, tenantId);
+        id -> (allowed == null || allowed.has(id)) && !JobWaits.isPaused(id, tenantId, state);
     OnlyProcesses only =
-        state.jobTypes().hasPausedProcesses()
+        JobWaits.hasPausedProcesses(state)
             ? OnlyProcesses.of(
                 state.jobs().processesWithActivatable(queues).stream().filter(isTaken).toList())
             : allowed;

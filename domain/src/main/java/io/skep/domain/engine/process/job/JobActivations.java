@@ -45,7 +45,7 @@ final class JobActivations {
       turn.answer(new Answer.ResourcesNeeded(turn.state().jobs().processesWithActivatable(queues)));
       return;
     }
-    if (!turn.state().jobTypes().isEmpty()
+    if (JobWaits.hasControls(turn.state())
         && ControlledActivations.isNeeded(queues, turn.state())) {
       ControlledActivations.activate(command, command.maxJobs(), turn);
       return;
@@ -81,8 +81,7 @@ final class JobActivations {
       if (job == null || !turn.state().jobs().isActivatable(job)) continue;
       if (!queues.contains(job.queue())) continue;
       // It was offered before its limit or pause was set.
-      if (!turn.state().jobTypes().isEmpty() && JobWaits.isControlled(job.origin(), turn.state()))
-        continue;
+      if (JobWaits.isControlled(job.origin(), turn.state())) continue;
       // It may have been migrated since it was offered.
       if (command.processes() != null && !command.processes().has(job.origin().processId()))
         continue;

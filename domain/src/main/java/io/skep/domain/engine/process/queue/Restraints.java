@@ -9,12 +9,12 @@ public final class Restraints {
   /// Whether any process is paused or held, which is rare.
   public static boolean exist(State state) {
     Holds holds = Holds.of(state);
-    return holds.isSafeMode() || !holds.processes().isEmpty();
+    return holds.isSafeMode() || !holds.processes().isEmpty() || !Pauses.of(state).isEmpty();
   }
 
   /// Whether no instance of a process may advance, and none of its timers may fire.
   public static boolean isPaused(ProcessName process, State state) {
-    return Holds.of(state).isSafeMode();
+    return Holds.of(state).isSafeMode() || Pauses.of(state).has(process);
   }
 
   /// Whether a process may not enter elements, because it is paused or at the limit of its hold.

@@ -3,11 +3,8 @@ package io.skep.domain.engine.process.job.type;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Rejection.Reason;
-import io.skep.domain.engine.Tenants;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.deployment.Distributions;
-import io.skep.domain.engine.process.job.JobTable;
-import io.skep.domain.engine.process.job.Leases;
 import io.skep.domain.engine.process.job.RetryPolicy;
 import io.skep.domain.engine.process.job.quota.Quotas;
 import io.skep.domain.engine.process.job.type.JobTypeCommand.ChangeJobType;
@@ -128,13 +125,7 @@ public final class JobTypes {
     boolean wasPaused =
         turn.state().jobTypes().isPaused(process.bpmnProcessId(), process.tenantId());
     turn.append(new ProcessPauseChanged(key, process, isPaused));
-    if (isPaused || !wasPaused) return;
-    JobTable jobs = turn.state().jobs();
-    for (String queue : jobs.activatableQueues()) {
-      String plain = Leases.plainQueueOf(queue);
-      if (Tenants.ofQualified(plain).equals(process.tenantId())
-          && jobs.processesWithActivatable(List.of(queue)).contains(process.bpmnProcessId()))
-        turn.announceJobs(plain);
-    }
+    if (wasPaused && !isPaused)
+      JobWaits.announce(process.bpmnProcessId(), process.tenantId(), turn);
   }
 }
