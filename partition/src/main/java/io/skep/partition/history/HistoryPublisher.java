@@ -73,6 +73,11 @@ public final class HistoryPublisher {
         });
   }
 
+  /// Whether the history has written the turns up to a position, or accepts none at the moment.
+  public boolean isWritten(long position) {
+    return !isKept || !history.isReady() || feed.writtenPosition(partitionId) >= position;
+  }
+
   /// Whether checkpoints should wait for the history. They do not while the heap is full, because
   /// they evict instances.
   public boolean holdsLog() {

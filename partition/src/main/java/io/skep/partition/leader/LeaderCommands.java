@@ -14,7 +14,6 @@ import io.skep.domain.engine.admin.recovery.RecoveryCommand;
 import io.skep.domain.engine.admin.recovery.RecoveryMark;
 import io.skep.domain.engine.admin.recovery.RepairWork;
 import io.skep.domain.engine.admin.slot.SlotWork;
-import io.skep.domain.engine.operation.batch.BatchCommand.ContinueBatches;
 import io.skep.domain.engine.process.businessid.BusinessIdCommand;
 import io.skep.domain.engine.process.deployment.UpgradeOrigin;
 import io.skep.domain.engine.process.slot.SlotTable;
@@ -29,8 +28,8 @@ import io.skep.port.out.LogCodec;
 import io.skep.port.out.Reply;
 import io.skep.port.out.Scheduler;
 
-/// Proposes the commands that a leader issues itself, such as continuing batches, moving slots, and
-/// applying the broker's settings. Refused commands are retried while the replica is the leader.
+/// Proposes the commands that a leader issues itself, such as moving slots and applying the
+/// broker's settings. Refused commands are retried while the replica is the leader.
 public final class LeaderCommands implements LeaderDuty {
   private static final long RETRY_MS = 100;
 
@@ -41,7 +40,6 @@ public final class LeaderCommands implements LeaderDuty {
   private final Scheduler scheduler;
   private final Sequencer sequencer;
   private final ClusterLogicVersion logic;
-  private volatile boolean batching;
   private volatile boolean moving;
   private volatile SlotWork slotWork = new SlotWork();
   private boolean wereSlotsMoving;
@@ -71,7 +69,6 @@ public final class LeaderCommands implements LeaderDuty {
   /// Resets the flags, because no command of an earlier leadership is still in flight.
   @Override
   public void prepare(Engine engine) {
-    batching = false;
     moving = false;
     slotWork = new SlotWork();
     repairing = false;
@@ -113,13 +110,9 @@ public final class LeaderCommands implements LeaderDuty {
     return new Pending(command, encoded, null, retrying, false, clock.nanoTime());
   }
 
-  /// Proposes commands to continue the batches, slot moves and repairs that turns have left
-  /// unfinished. At most one command of each kind is in flight.
+  /// Proposes commands to continue the slot moves and repairs that turns have left unfinished. At
+  /// most one command of each kind is in flight.
   public void goOn(Engine engine) {
-    if (engine.hasBatches() && !batching) {
-      batching = true;
-      propose(new ContinueBatches(), _ -> batching = false);
-    }
     RecoveryMark recovery = RecoveryMark.of(engine.state());
     // Partitions may disagree about the phase of a move until they have reconciled.
     if (recovery.isDone() && (recoveryId == 0 || recoveryId == recovery.id())) moveSlots(engine);

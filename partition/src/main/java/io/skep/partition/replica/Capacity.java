@@ -33,7 +33,7 @@ record Capacity(
   /// An estimate of the heap that a command takes, in bytes.
   long footprintOf(Command command) {
     return command instanceof ActivateJobs activate
-        ? large.loadedBy(activate.maxJobs())
+        ? large.loadedBy(activate.type(), activate.maxJobs())
         : Footprint.of(command);
   }
 

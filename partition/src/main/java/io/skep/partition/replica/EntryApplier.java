@@ -118,6 +118,7 @@ final class EntryApplier {
     if (sequencer.isLeading()) {
       leader.usage.applied(turns.engine(), nanos);
       leader.holder.applied(turns.engine());
+      leader.pace.applied(turns.engine());
     }
     leader.answers.prompt();
     if (sequencer.isLeading()) leader.leadership.continueWork(turns.engine(), withheld::add);

@@ -3,6 +3,7 @@ package io.skep.partition.replica;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.admin.envelope.CommandContext;
+import io.skep.domain.engine.process.instance.InstanceCommand.CancelProcessInstance;
 import io.skep.domain.engine.process.job.JobCommand.ActivateJobs;
 import io.skep.domain.engine.process.job.JobCommand.EndJobStream;
 import io.skep.domain.engine.process.job.JobCommand.StreamJobs;
@@ -33,6 +34,7 @@ final class Intake {
   private final Sequencer sequencer;
   private final JobRequests jobs;
   private final Capacity capacity;
+  private final LargeCancellations cancellations;
   private final RequestHandlers handlers;
   private final HistoryQueries history;
   private volatile boolean isClosing;
@@ -46,6 +48,7 @@ final class Intake {
       Sequencer sequencer,
       JobRequests jobs,
       Capacity capacity,
+      LargeCancellations cancellations,
       RequestHandlers handlers,
       HistoryQueries history) {
     this.partitionId = partitionId;
@@ -56,6 +59,7 @@ final class Intake {
     this.sequencer = sequencer;
     this.jobs = jobs;
     this.capacity = capacity;
+    this.cancellations = cancellations;
     this.handlers = handlers;
     this.history = history;
   }
@@ -103,9 +107,15 @@ final class Intake {
       return;
     }
     if (command instanceof ActivateJobs activate
-        && activate.maxJobs() > capacity.large().mostJobs()) {
-      var fewer = activate.withMaxJobs(capacity.large().mostJobs());
+        && activate.maxJobs() > capacity.large().mostJobs(activate.type())) {
+      var fewer = activate.withMaxJobs(capacity.large().mostJobs(activate.type()));
       admit(fewer, codec.encode(fewer), session, listener);
+      return;
+    }
+    if (command.itself() instanceof CancelProcessInstance cancel
+        && capacity.large().isHuge(cancel.processInstanceKey())
+        && sequencer.isLeading()) {
+      cancellations.add(waited -> admit(command, encoded, session, waited), harmless(listener));
       return;
     }
     admit(command, encoded, session, listener);

@@ -27,6 +27,7 @@ import io.skep.partition.leader.StepContinuer;
 import io.skep.partition.state.EngineObserver;
 import io.skep.partition.state.EngineTurns;
 import io.skep.partition.state.PartitionOrigin;
+import io.skep.partition.usage.BackgroundPace;
 import io.skep.partition.usage.ProcessHolder;
 import io.skep.partition.usage.UsageMeter;
 import java.util.ArrayList;
@@ -38,6 +39,7 @@ import org.jspecify.annotations.Nullable;
 final class LeaderAssembly {
   final UsageMeter usage;
   final ProcessHolder holder;
+  final BackgroundPace pace;
   final DueTrigger dueTrigger;
   final MailSender mail;
   final EngineObserver observer;
@@ -76,9 +78,11 @@ final class LeaderAssembly {
             env.codec(), clock, scheduler, sequencer::submit, waiters::jobsAvailable, skipped);
     usage = new UsageMeter(clock);
     holder = new ProcessHolder(id, env.heap(), usage, clock, proposer, env.log());
-    var steps = new StepContinuer(scheduler, turns::isOverfull, usage::continueSteps, proposer);
+    pace = new BackgroundPace(scheduler, turns::isOverfull, history.publisher::isWritten);
+    var steps = new StepContinuer(usage::continueSteps, pace.delaying(proposer));
     dueTrigger =
-        new DueTrigger(log.clock, scheduler, usage::triggerDue, log.time.delaying(proposer));
+        new DueTrigger(
+            log.clock, scheduler, usage::triggerDue, pace.delaying(log.time.delaying(proposer)));
     mail =
         new MailSender(
             id,
@@ -122,6 +126,7 @@ final class LeaderAssembly {
                 padding,
                 usage,
                 holder,
+                pace,
                 dueTrigger,
                 history.expiries,
                 deferred,

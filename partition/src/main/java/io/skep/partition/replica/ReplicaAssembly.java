@@ -80,6 +80,7 @@ final class ReplicaAssembly {
             log.sequencer,
             leader.jobs,
             capacity,
+            new LargeCancellations(id, clock, env.scheduler(), turns::isOverfull),
             handlers,
             history.queries);
   }

@@ -8,7 +8,10 @@ import io.skep.domain.engine.kernel.store.LargeAggregates;
 import io.skep.domain.engine.process.deployment.DeploymentCommand;
 import io.skep.domain.limit.Footprint;
 import io.skep.partition.resources.HeapRoom;
+import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /// Estimates the heap that large turns have added to a partition's state, and requests a checkpoint
 /// to evict it. Ordinary eviction counts instances, so it would overlook a few very large ones.
@@ -42,7 +45,12 @@ public final class ResidentBytes {
   private long ofDefinitions;
   private long largestTurn;
 
-  /// The least of [#wideElements] since the last checkpoint. So many were in use, and stayed.
+  /// The [#wideElements] after the last entry, and how many came since a checkpoint last began.
+  private long wide;
+
+  private long addedElements;
+
+  /// How many of them the last checkpoint could not evict, because they were in use.
   private long keptElements;
 
   /// The bytes that the running checkpoint will evict.
@@ -53,6 +61,10 @@ public final class ResidentBytes {
 
   /// The size of the largest instance on disk; 0 if all large ones together fit into memory.
   private volatile long largestStored;
+
+  private volatile long[] hugeKeys = {};
+  private volatile Set<String> jobTypes = Set.of();
+  private int changesSeen = -1;
 
   ResidentBytes(HeapRoom heap) {
     this.heap = heap;
@@ -80,22 +92,32 @@ public final class ResidentBytes {
   /// Counts the instances that were loaded from disk, and notes the size of the largest stored one.
   void loaded(LargeAggregates stored) {
     add(stored.takeLoadedBytes());
+    if (stored.changes() != changesSeen) {
+      changesSeen = stored.changes();
+      hugeKeys = stored.hugeKeys();
+      jobTypes = new HashSet<>(stored.jobTypes());
+    }
     if (stored.largestBytes() == 0 && largestStored == 0) return;
     largestStored = stored.totalBytes() > heap.loadableBytes() ? stored.largestBytes() : 0;
   }
 
+  /// Whether a process instance is so large that only a few like it fit into memory.
+  public boolean isHuge(long processInstanceKey) {
+    return largestStored > 0 && Arrays.binarySearch(hugeKeys, processInstanceKey) >= 0;
+  }
+
   /// How many jobs one request may take. The instance of each is loaded, whatever variables the
   /// worker asks for, and stays until a checkpoint.
-  public int mostJobs() {
+  public int mostJobs(String type) {
     long largest = largestStored;
-    return largest == 0
+    return largest == 0 || !jobTypes.contains(type)
         ? Integer.MAX_VALUE
         : Math.clamp(heap.loadableBytes() / largest, 1, Integer.MAX_VALUE);
   }
 
   /// The footprint of a request for so many jobs; 0 unless instances are so large that it matters.
-  public long loadedBy(int maxJobs) {
-    return mostJobs() < FEW_JOBS ? KEPT_PART * largestStored * maxJobs : 0;
+  public long loadedBy(String type, int maxJobs) {
+    return mostJobs(type) < FEW_JOBS ? KEPT_PART * largestStored * maxJobs : 0;
   }
 
   /// Counts the bytes that a turn has created or loaded, unless they are few.
@@ -111,8 +133,14 @@ public final class ResidentBytes {
     int residents = state.aggregates().presentCount();
     // Instances that have ended take no memory.
     ofInstances = Math.min(ofInstances, residents * largestTurn);
-    long wide = wideElements(state);
+    long before = wide;
+    wide = wideElements(state);
+    addedElements += Math.max(0, wide - before);
     keptElements = Math.min(keptElements, wide);
+    countAll();
+  }
+
+  private void countAll() {
     count(ofInstances + ofDefinitions + evicting + (wide - keptElements) * ELEMENT_BYTES);
   }
 
@@ -157,6 +185,7 @@ public final class ResidentBytes {
   ///
   /// @param usual how many instances and definitions stay in memory while the heap has room
   Kept checkpointBegins(int usual) {
+    addedElements = 0;
     if (!wantsEviction()) return new Kept(usual, usual);
     // Definitions in use would have to be parsed again, so they go only if they are the cause.
     long current = heap.definitions().generation();
@@ -171,13 +200,14 @@ public final class ResidentBytes {
 
   /// Called after a checkpoint is stored and has evicted.
   void checkpointed(State state) {
-    keptElements = wideElements(state);
+    wide = wideElements(state);
+    keptElements = Math.max(0, wide - addedElements);
     evicted();
   }
 
   private void evicted() {
     evicting = 0;
-    count(ofInstances + ofDefinitions);
+    countAll();
   }
 
   /// Resets the estimate after the state was dropped from memory.
@@ -185,7 +215,9 @@ public final class ResidentBytes {
     ofInstances = 0;
     ofDefinitions = 0;
     generation = heap.definitions().generation();
+    wide = 0;
     keptElements = 0;
+    changesSeen = -1;
     undelivered.expect();
     evicted();
   }

@@ -177,6 +177,7 @@ public final class Aggregates implements Journal.Undoable {
   private int writeForCheckpoint(Aggregate aggregate) {
     aggregate.givenTo = checkpoints;
     int length = written(aggregate).size();
+    large.stored(aggregate.key(), aggregate.kind(), length);
     contents.writeIndexEntry(aggregate, writer);
     return length;
   }
@@ -253,7 +254,6 @@ public final class Aggregates implements Journal.Undoable {
               .formatted(owner, place),
           e);
     }
-    large.stored(owner, aggregate.kind(), bytes.length);
     large.loaded(bytes.length);
     absent.remove(owner);
     contents.forEachKey(aggregate, absent::disown);
@@ -350,7 +350,6 @@ public final class Aggregates implements Journal.Undoable {
     Aggregate aggregate = awaited.first();
     if (aggregate == null) return false;
     int length = writeForCheckpoint(aggregate);
-    large.stored(aggregate.key(), aggregate.kind(), length);
     writer.drainTo((bytes, total) -> sink.accept(aggregate.key(), bytes, length, total - length));
     given.add(aggregate);
     return true;

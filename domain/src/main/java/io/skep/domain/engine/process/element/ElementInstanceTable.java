@@ -9,6 +9,7 @@ import io.skep.domain.engine.kernel.store.Aggregates;
 import io.skep.domain.engine.kernel.store.Fingerprints;
 import io.skep.domain.engine.kernel.store.IndexedTable;
 import io.skep.domain.engine.kernel.store.Journal;
+import io.skep.domain.engine.kernel.store.LargeAggregates;
 import io.skep.domain.engine.kernel.store.Row;
 import io.skep.domain.engine.kernel.store.Table;
 import io.skep.domain.engine.kernel.trace.OpenSpan;
@@ -89,6 +90,11 @@ public final class ElementInstanceTable implements IndexedTable {
   /// replicas, so no outcome may depend on it.
   public int largestInMemory() {
     return largest == null ? 0 : largest.elements();
+  }
+
+  /// The instances that are large on disk.
+  public LargeAggregates large() {
+    return aggregates.large();
   }
 
   public QueuedInstances queued() {

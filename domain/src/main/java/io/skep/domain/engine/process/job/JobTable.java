@@ -227,6 +227,7 @@ public final class JobTable implements PartIndex<Job> {
   @Override
   public void writeIndexEntry(Job job, StateWriter out) {
     IndexedJob.write(job.origin(), out);
+    elements.large().noteJob(job.place().processInstanceKey(), job.type());
     out.writeBoolean(job.state == JobState.ACTIVATABLE && !elements.isHeldByCatchUp(job));
     out.writeBoolean(job.state == JobState.ACTIVATED).writeLong(job.dueAtMs);
   }
@@ -236,6 +237,7 @@ public final class JobTable implements PartIndex<Job> {
   public void restoreIndexEntry(
       long key, long processInstanceKey, long definitionKey, StateReader in) {
     IndexedJob job = IndexedJob.read(key, definitionKey, activatable.lastIndexedType(), in);
+    elements.large().noteJob(processInstanceKey, job.type());
     boolean isActivatable = in.readBoolean() && !suspended.has(processInstanceKey);
     if (isActivatable) activatable.index(job);
     quotas.index(job, in.readBoolean(), isActivatable);
