@@ -6,6 +6,7 @@ import io.skep.domain.engine.TurnCause;
 import io.skep.partition.log.Withheld;
 import io.skep.partition.resources.HeapRoom;
 import io.skep.partition.state.EngineTurns;
+import io.skep.partition.usage.BackgroundPace;
 import io.skep.port.in.TransferLimit;
 import io.skep.port.out.history.HistoryException;
 import io.skep.port.out.history.HistoryFeed;
@@ -13,7 +14,7 @@ import java.util.List;
 
 /// Passes each turn of a replica to its [ReplicaHistory] once the turn is committed. It also delays
 /// checkpoints, and thus log truncation, while the history may need the log to catch up.
-public final class HistoryPublisher {
+public final class HistoryPublisher implements BackgroundPace.Progress {
   private final int partitionId;
   private final HistoryFeed feed;
   private final HeapRoom heap;
@@ -73,7 +74,12 @@ public final class HistoryPublisher {
         });
   }
 
-  /// Whether the history has written the turns up to a position, or accepts none at the moment.
+  @Override
+  public void writeSoon(long position) {
+    feed.writeSoon(partitionId, position);
+  }
+
+  @Override
   public boolean isWritten(long position) {
     return !isKept || !history.isReady() || feed.writtenPosition(partitionId) >= position;
   }

@@ -78,7 +78,7 @@ final class LeaderAssembly {
             env.codec(), clock, scheduler, sequencer::submit, waiters::jobsAvailable, skipped);
     usage = new UsageMeter(clock);
     holder = new ProcessHolder(id, env.heap(), usage, clock, proposer, env.log());
-    pace = new BackgroundPace(scheduler, turns::isOverfull, history.publisher::isWritten);
+    pace = new BackgroundPace(scheduler, turns::isOverfull, history.publisher);
     var steps = new StepContinuer(usage::continueSteps, pace.delaying(proposer));
     dueTrigger =
         new DueTrigger(

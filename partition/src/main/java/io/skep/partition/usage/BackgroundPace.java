@@ -10,13 +10,12 @@ import io.skep.port.out.Scheduler;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.BooleanSupplier;
-import java.util.function.LongPredicate;
 
 /// Delays postponed steps, timers and batch items while they outrun the history or the eviction of
 /// instances. No client waits for that work, so nothing else would slow it down before it fills the
 /// heap, or the history's queue, which blocks the commands of all clients.
 public final class BackgroundPace implements LeaderDuty {
-  /// How many records of that work the history may lack: less than half of its queue.
+  /// How many records of that work the history may lack: those of about two long turns.
   static final int MAX_UNWRITTEN_RECORDS = 4_000;
 
   private static final long LOOK_MS = 10;
@@ -26,20 +25,26 @@ public final class BackgroundPace implements LeaderDuty {
 
   private final Scheduler scheduler;
   private final BooleanSupplier needsCheckpoint;
-  private final LongPredicate isWritten;
+  private final Progress history;
   private final Deque<Entry> unwritten = new ArrayDeque<>();
   private long unwrittenRecords;
 
   private record Entry(long position, long records) {}
 
-  /// @param needsCheckpoint whether instances have to be evicted first
-  /// @param isWritten whether the history has, or does not need, the turns up to a position.
-  ///   Neither function may block
-  public BackgroundPace(
-      Scheduler scheduler, BooleanSupplier needsCheckpoint, LongPredicate isWritten) {
+  /// How far the history is. Neither method may block.
+  public interface Progress {
+    /// Whether the history has, or does not need, the turns up to a position.
+    boolean isWritten(long position);
+
+    /// Asks it not to wait for more turns before it writes those up to a position.
+    void writeSoon(long position);
+  }
+
+  /// @param needsCheckpoint whether instances have to be evicted first; must not block
+  public BackgroundPace(Scheduler scheduler, BooleanSupplier needsCheckpoint, Progress history) {
     this.scheduler = scheduler;
     this.needsCheckpoint = needsCheckpoint;
-    this.isWritten = isWritten;
+    this.history = history;
   }
 
   @Override
@@ -63,13 +68,15 @@ public final class BackgroundPace implements LeaderDuty {
   }
 
   private void forgetWritten() {
-    while (!unwritten.isEmpty() && isWritten.test(unwritten.getFirst().position()))
+    while (!unwritten.isEmpty() && history.isWritten(unwritten.getFirst().position()))
       unwrittenRecords -= unwritten.removeFirst().records();
   }
 
   private synchronized boolean mustWait() {
     forgetWritten();
-    return unwrittenRecords > MAX_UNWRITTEN_RECORDS || needsCheckpoint.getAsBoolean();
+    if (unwrittenRecords <= MAX_UNWRITTEN_RECORDS) return needsCheckpoint.getAsBoolean();
+    history.writeSoon(unwritten.getLast().position());
+    return true;
   }
 
   /// Returns a proposer that waits for room before it passes a command on.

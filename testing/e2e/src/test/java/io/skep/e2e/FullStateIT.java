@@ -3,6 +3,7 @@ package io.skep.e2e;
 import static io.skep.e2e.RestApi.patiently;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.camunda.zeebe.client.ZeebeClient;
@@ -60,7 +61,6 @@ class FullStateIT {
   void shouldRestartAndGiveAnEmptyFollowerAllThatItAccepted() throws InterruptedException {
     // given
     first = broker(0).start();
-    publishFirstMessage();
     fillDirectory();
     fillWithDefinitionsAndInstances();
     fillWithMessagesAndSubscriptions();
@@ -128,16 +128,6 @@ class FullStateIT {
         .with("SKEP_BROKER_STATE_RESIDENTINSTANCES", 1_000)
         .with("SKEP_BROKER_HISTORY_FROMSTART", true)
         .withLongRequestTimeout();
-  }
-
-  /// The heap's figure includes garbage, so messages may be refused within seconds after
-  /// definitions are, before a new client has connected. The checks need a message also then.
-  private void publishFirstMessage() {
-    deploy(new RestApi(first.ports.rest()), "order.bpmn", FILES.process("order", 0));
-    try (ZeebeClient client = first.client()) {
-      publish(client, 0).join();
-    }
-    acceptedMessages.add(0);
   }
 
   private static ZeebeFuture<?> publish(ZeebeClient client, int number) {
@@ -211,7 +201,7 @@ class FullStateIT {
     var refused = new AtomicBoolean();
     try (ZeebeClient client = first.client()) {
       // Not polling: it fills the broker as fast as it accepts requests.
-      for (int i = 1; !refused.get(); i++) {
+      for (int i = 0; !refused.get(); i++) {
         assertTrue(System.nanoTime() < deadline && first.isAlive(), first::log);
         inFlight.acquire();
         int number = i;
@@ -225,6 +215,7 @@ class FullStateIT {
       }
       inFlight.acquire(IN_FLIGHT);
     }
+    assertFalse(acceptedMessages.isEmpty(), () -> "No message was accepted: " + first.log());
   }
 
   /// Repeats a request until it is accepted, or refused because the heap is full.
