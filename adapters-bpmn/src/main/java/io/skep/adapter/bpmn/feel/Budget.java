@@ -287,7 +287,7 @@ public final class Budget {
     return exceeded == null && count <= steps;
   }
 
-  private boolean canHold(long more) {
+  boolean canHold(long more) {
     return bytes + kept + more <= (long) megabytes << 20 && bytes >= 0;
   }
 

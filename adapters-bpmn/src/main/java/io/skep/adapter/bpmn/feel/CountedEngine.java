@@ -5,33 +5,35 @@ import io.skep.domain.expression.EvaluationContext;
 import org.camunda.feel.FeelEngine;
 import org.camunda.feel.FeelEngine$;
 import org.camunda.feel.api.EvaluationFailure;
-import org.camunda.feel.api.EvaluationFailureType;
 import org.camunda.feel.api.EvaluationResult;
 import org.camunda.feel.api.FailedEvaluationResult;
 import org.camunda.feel.api.SuccessfulEvaluationResult;
 import org.camunda.feel.context.Context;
-import org.camunda.feel.context.FunctionProvider;
-import org.camunda.feel.context.VariableProvider;
 import org.camunda.feel.impl.interpreter.EvalContext;
-import org.camunda.feel.impl.interpreter.EvaluationFailureCollector;
 import org.camunda.feel.syntaxtree.ParsedExpression;
 import org.camunda.feel.syntaxtree.Val;
 import org.camunda.feel.syntaxtree.ValError;
 import org.camunda.feel.syntaxtree.ValFatalError;
+import org.camunda.feel.valuemapper.ValueMapper;
 import scala.collection.immutable.List;
 
 /// The library's engine with a [CountedInterpreter]. Contexts bring all functions, the built-in
 /// ones too. Expressions were checked when they were read.
 final class CountedEngine extends FeelEngine {
-  private static final EvaluationFailureType ASSERTION =
-      EvaluationFailureType.ASSERT_FAILURE$.MODULE$;
+  private final Scopes scopes;
 
-  CountedEngine(JsonValues values) {
+  /// Makes the scope in which an evaluation begins.
+  interface Scopes {
+    EvalContext outermost(ValueMapper values, Context names, Warnings warnings);
+  }
+
+  CountedEngine(JsonValues values, Scopes scopes) {
     super(
         FeelEngine$.MODULE$.defaultFunctionProvider(),
         values,
         FeelEngine$.MODULE$.defaultConfiguration(),
         FeelEngine$.MODULE$.defaultClock());
+    this.scopes = scopes;
   }
 
   @Override
@@ -39,13 +41,7 @@ final class CountedEngine extends FeelEngine {
   public EvaluationResult evaluate(ParsedExpression expression, Context context) {
     var warnings = new Warnings();
     try {
-      var turn =
-          new EvalContext(
-                  valueMapper(),
-                  VariableProvider.EmptyVariableProvider$.MODULE$,
-                  FunctionProvider.EmptyFunctionProvider$.MODULE$,
-                  warnings)
-              .merge(context);
+      EvalContext turn = scopes.outermost(valueMapper(), context, warnings);
       Val value =
           new CountedInterpreter(
                   turn,
@@ -53,10 +49,10 @@ final class CountedEngine extends FeelEngine {
                   context instanceof TurnScope scope ? scope : null,
                   evaluationOf(context))
               .eval(expression.expression(), turn);
-      if (warnings.assertion != null) {
+      if (warnings.assertion() != null) {
         return failure(
             "Assertion failure on evaluate the expression '%s': %s"
-                .formatted(expression.text(), warnings.assertion),
+                .formatted(expression.text(), warnings.assertion()),
             warnings.failures());
       }
       return switch (value) {
@@ -88,22 +84,5 @@ final class CountedEngine extends FeelEngine {
 
   private static EvaluationResult failure(String message, List<EvaluationFailure> warnings) {
     return new FailedEvaluationResult(new FeelEngine.Failure(message), warnings);
-  }
-
-  /// The first of the problems that did not stop the evaluation. A loop may have a million.
-  private static final class Warnings extends EvaluationFailureCollector {
-    private static final int MOST = 100;
-
-    private int count;
-    private String assertion;
-
-    @Override
-    @SuppressWarnings("ReferenceEquality") // the library's types are singletons
-    public void addFailure(EvaluationFailureType type, String message) {
-      if (type == ASSERTION && assertion == null) assertion = message;
-      else if (count >= MOST) return;
-      count++;
-      super.addFailure(type, Budget.current().shorten(message));
-    }
   }
 }

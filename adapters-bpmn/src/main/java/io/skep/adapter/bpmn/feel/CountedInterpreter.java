@@ -8,6 +8,7 @@ import io.skep.adapter.bpmn.feel.syntax.EscapedSyntax;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.process.job.secret.SecretSight;
 import io.skep.domain.expression.EvaluationContext;
+import java.util.IdentityHashMap;
 import org.camunda.feel.FeelEngine;
 import org.camunda.feel.impl.interpreter.EvalContext;
 import org.camunda.feel.impl.interpreter.FeelInterpreter;
@@ -15,12 +16,14 @@ import org.camunda.feel.syntaxtree.Addition;
 import org.camunda.feel.syntaxtree.ArithmeticNegation;
 import org.camunda.feel.syntaxtree.ClosedConstRangeBoundary;
 import org.camunda.feel.syntaxtree.Comparison;
+import org.camunda.feel.syntaxtree.Conjunction;
 import org.camunda.feel.syntaxtree.ConstContext;
 import org.camunda.feel.syntaxtree.ConstList;
 import org.camunda.feel.syntaxtree.ConstNumber;
 import org.camunda.feel.syntaxtree.ConstRange;
 import org.camunda.feel.syntaxtree.ConstRangeBoundary;
 import org.camunda.feel.syntaxtree.ConstString;
+import org.camunda.feel.syntaxtree.Disjunction;
 import org.camunda.feel.syntaxtree.Division;
 import org.camunda.feel.syntaxtree.EveryItem;
 import org.camunda.feel.syntaxtree.Exp;
@@ -83,6 +86,11 @@ public final class CountedInterpreter extends FeelInterpreter {
 
   private final EvaluationContext evaluation;
 
+  private final Shortcuts shortcuts = new Shortcuts(this);
+
+  /// By condition, for the filters that are not being evaluated. `null` until the first filter.
+  private IdentityHashMap<Exp, FilterKeys> filterKeys;
+
   /// `null` outside of `juel()`.
   private JuelRules juel;
 
@@ -95,6 +103,7 @@ public final class CountedInterpreter extends FeelInterpreter {
     this.budget = budget;
     this.scope = scope;
     this.evaluation = evaluation;
+
     this.comparesInstants = evaluation.has(Feature.EQUAL_INSTANTS);
     this.isStandard = evaluation.has(Feature.STANDARD_EXPRESSIONS);
   }
@@ -109,6 +118,7 @@ public final class CountedInterpreter extends FeelInterpreter {
   public Val eval(Exp expression, EvalContext context) {
     if (expression instanceof EscapedSyntax both)
       return eval(isStandard ? both.standard() : both.earlier(), context);
+    if (expression instanceof Shortcuts.Paid paid) return paid.value();
     int depth = budget.enter();
     long held = budget.held();
     Val value = juel == null ? null : juel.evaluate(expression, context);
@@ -126,21 +136,33 @@ public final class CountedInterpreter extends FeelInterpreter {
   }
 
   private Val evaluate(Exp expression, EvalContext context) {
+    // The most frequent ones, without a switch: until it is fully compiled, it costs several steps.
+    if (expression instanceof Ref ref)
+      return ref.names().head().equals(SecretTrail.ROOT)
+          ? belowRoot(ref, context)
+          : ref(ref, context);
+    if (expression instanceof ConstNumber number) return new ValNumber(number.value());
+    if (expression instanceof ConstString text) return new ValString(text.value());
+    if (expression instanceof Known known) return known.value();
+    if (expression instanceof Comparison comparison)
+      return compare(
+          comparison, eval(comparison.x(), context), eval(comparison.y(), context), context);
+    if (expression instanceof FunctionInvocation call) return call(call, context);
+    if (expression instanceof If
+        || expression instanceof Conjunction
+        || expression instanceof Disjunction) return byShortcut(expression, context);
+    return evaluateOther(expression, context);
+  }
+
+  /// In a scope of its own class the library does all the work, which tests compare with ours.
+  private Val byShortcut(Exp expression, EvalContext context) {
+    return context instanceof NestedScope
+        ? shortcuts.evaluate(expression, context)
+        : super.eval(expression, context);
+  }
+
+  private Val evaluateOther(Exp expression, EvalContext context) {
     return switch (expression) {
-      // The most frequent ones first.
-      case Ref ref ->
-          ref.names().head().equals(SecretTrail.ROOT) ? belowRoot(ref, context) : ref(ref, context);
-      case ConstNumber number -> new ValNumber(number.value());
-      case ConstString text -> new ValString(text.value());
-      case FunctionInvocation call -> call(call, context);
-      case If choice -> super.eval(choice, context);
-      case Comparison comparison -> {
-        Val x = eval(comparison.x(), context);
-        Val y = eval(comparison.y(), context);
-        Val quick = Operators.compare(comparison, x, y, isStandard);
-        yield quick != null ? quick : compare(comparison, known(x), known(y), context);
-      }
-      case Known known -> known.value();
       case Weighed weighed -> operand(weighed.part(), context);
 
       case Addition sum -> {
@@ -202,8 +224,8 @@ public final class CountedInterpreter extends FeelInterpreter {
         if (list instanceof ValList items)
           budget.hold((long) Budget.PLACE_BYTES * items.itemsAsSeq().size());
         else budget.weigh(list);
-        yield isStandard && list instanceof ValList items
-            ? new Filters(this, items, context).evaluate(filter.filter())
+        yield list instanceof ValList items && (isStandard || context instanceof NestedScope)
+            ? filter(items, filter.filter(), context)
             : super.eval(new Filter(new Known(list), filter.filter()), context);
       }
       case PathExpression path -> path(eval(path.path(), context), path.key(), context);
@@ -216,7 +238,7 @@ public final class CountedInterpreter extends FeelInterpreter {
         long count = entries.entries().size();
         budget.spend((count * count) >> 5);
         budget.holdItems(count, Budget.ENTRY_BYTES);
-        yield super.eval(entries, context);
+        yield byShortcut(entries, context);
       }
 
       case In in -> {
@@ -243,9 +265,33 @@ public final class CountedInterpreter extends FeelInterpreter {
     };
   }
 
-  private Val compare(Comparison comparison, Known x, Known y, EvalContext context) {
+  private Val compare(Comparison comparison, Val left, Val right, EvalContext context) {
+    Val quick = Operators.compare(comparison, left, right, isStandard);
+    if (quick != null) return quick;
+    Known x = known(left);
+    Known y = known(right);
     Known other = comparesInstants && Instants.areSame(x.value(), y.value()) ? x : y;
     return super.eval(Operators.with(comparison, x, other), context);
+  }
+
+  private Val filter(ValList list, Exp condition, EvalContext context) {
+    FilterKeys keys = juel == null && context instanceof NestedScope ? takeKeys(condition) : null;
+    var filters = new Filters(this, budget, list, context, keys);
+    Val value = isStandard ? filters.evaluate(condition) : filters.evaluateAsLibrary(condition);
+    if (keys != null && filterKeys.size() < FilterKeys.MAX_FILTERS) filterKeys.put(condition, keys);
+    return value;
+  }
+
+  /// Removes them for the time of a pass, because the condition may call the same filter.
+  private FilterKeys takeKeys(Exp condition) {
+    if (filterKeys == null) filterKeys = new IdentityHashMap<>(4);
+    FilterKeys keys = filterKeys.remove(condition);
+    return keys != null ? keys : FilterKeys.of(condition, this, budget, isStandard);
+  }
+
+  /// The value of a name or a literal that was just evaluated in this scope for one step.
+  Val unpaid(Exp operand, EvalContext context) {
+    return evaluate(operand, context);
   }
 
   private Val expressionTest(Exp test, EvalContext context) {
@@ -382,25 +428,28 @@ public final class CountedInterpreter extends FeelInterpreter {
   /// Variables, and members of contexts within them.
   private Val ref(Ref ref, EvalContext context) {
     var names = ref.names();
-    if (names.size() == 1) return super.eval(ref, context);
     Val value = context.variable(names.head());
     // The library warns about what is missing.
     if (value instanceof ValError) return super.eval(ref, context);
-    for (int i = 1; i < names.size(); i++) {
+    for (names = rest(names); !names.isEmpty(); names = rest(names)) {
       Option<Object> member =
           value instanceof ValContext of
-              ? of.context().variableProvider().getVariable(names.apply(i))
+              ? of.context().variableProvider().getVariable(names.head())
               : Option.empty();
-      value =
-          member.isDefined() ? values.toVal(member.get()) : path(value, names.apply(i), context);
+      value = member.isDefined() ? values.toVal(member.get()) : path(value, names.head(), context);
     }
     return value;
+  }
+
+  @SuppressWarnings("unchecked") // Java sees none of Scala's bounds.
+  private static List<String> rest(List<String> names) {
+    return (List<String>) names.tail();
   }
 
   private Val path(Val of, String name, EvalContext context) {
     if (of instanceof ValList list) budget.spread(list);
     Val target = isStandard ? TemporalArithmetic.withWholeSeconds(of) : of;
-    return super.eval(new PathExpression(new Known(target), name), context);
+    return byShortcut(new PathExpression(new Known(target), name), context);
   }
 
   private Iterations loop(List<Tuple2<String, Exp>> iterators, EvalContext context) {

@@ -17,7 +17,8 @@ public final class Evaluator {
   public static final JsonValues VALUES = new JsonValues();
 
   /// Counts what it does on the [Budget] of the thread.
-  static final FeelEngineApi ENGINE = new FeelEngineApi(new CountedEngine(VALUES));
+  static final FeelEngineApi ENGINE =
+      new FeelEngineApi(new CountedEngine(VALUES, NestedScope::new));
 
   private Evaluator() {}
 

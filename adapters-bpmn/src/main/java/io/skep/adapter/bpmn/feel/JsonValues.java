@@ -30,12 +30,10 @@ public final class JsonValues implements ValueMapper {
 
   @Override
   public Val toVal(Object value) {
-    return switch (value) {
-      case Val known -> known;
-      case JsonText text -> text.value();
-      // What built-in functions give back: Scala's collections of values.
-      case null, default -> DefaultValueMapper.instance().toVal(value, this::toVal).get();
-    };
+    if (value instanceof JsonText text) return text.value();
+    if (value instanceof Val known) return known;
+    // What built-in functions give back: Scala's collections of values.
+    return DefaultValueMapper.instance().toVal(value, this::toVal).get();
   }
 
   /// @param json canonical text

@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.function.IntPredicate;
 import org.camunda.feel.impl.interpreter.EvalContext;
-import org.camunda.feel.impl.interpreter.EvaluationFailureCollector;
 import org.camunda.feel.syntaxtree.Val;
 import org.camunda.feel.syntaxtree.ValContext;
 import org.camunda.feel.syntaxtree.ValError;
@@ -179,12 +178,7 @@ final class MappingSources {
   /// Tries a source. The warnings and failed assertions of that try are discarded.
   private boolean givesValue(Assignment mapping, Map<String, Object> seen) {
     EvalContext scope = Assignments.with(context, seen);
-    var quiet =
-        new EvalContext(
-            scope.valueMapper(),
-            scope.variableProvider(),
-            scope.functionProvider(),
-            new EvaluationFailureCollector());
+    var quiet = new NestedScope(scope.valueMapper(), scope, new Warnings());
     var open = new ArrayDeque<>(List.of(interpreter.eval(mapping.source(), quiet)));
     while (!open.isEmpty()) {
       budget.spend(1);

@@ -17,6 +17,9 @@ import scala.math.BigDecimal$;
 /// What operators give for the most frequent operands, numbers and strings, and where the library's
 /// result depends on the processor.
 final class Operators {
+  private static final Val TRUE = new ValBoolean(true);
+  private static final Val FALSE = new ValBoolean(false);
+
   private Operators() {}
 
   /// `null` for other operands.
@@ -31,15 +34,16 @@ final class Operators {
               ? CodePoints.compare(a.value(), b.value())
               : a.value().compareTo(b.value());
     else return null;
-    return new ValBoolean(
-        switch (comparison) {
-          case Equal _ -> order == 0;
-          case LessThan _ -> order < 0;
-          case LessOrEqual _ -> order <= 0;
-          case GreaterThan _ -> order > 0;
-          case GreaterOrEqual _ -> order >= 0;
-          default -> throw unknown(comparison);
-        });
+    return holds(comparison, order) ? TRUE : FALSE;
+  }
+
+  private static boolean holds(Comparison comparison, int order) {
+    if (comparison instanceof Equal) return order == 0;
+    if (comparison instanceof LessThan) return order < 0;
+    if (comparison instanceof LessOrEqual) return order <= 0;
+    if (comparison instanceof GreaterThan) return order > 0;
+    if (comparison instanceof GreaterOrEqual) return order >= 0;
+    throw unknown(comparison);
   }
 
   /// The same comparison of other operands.
