@@ -41,6 +41,7 @@ class MetersTest {
     // when
     meters.received(2);
     meters.dropped(2);
+    meters.overdue(2);
     meters.answered(2, 1_500_000);
     meters.applied(2, 3, 20, 1234, 70_000);
     meters.busy(2, Work.CHECKPOINT_STEP, 8_000_000);
@@ -56,6 +57,7 @@ class MetersTest {
     // then
     shows("zeebe_received_request_count_total{partition=\"2\"} 1.0");
     shows("zeebe_dropped_request_count_total{partition=\"2\"} 1.0");
+    shows("skep_partition_overdue_commands_total{partition=\"2\"} 1.0");
     shows("zeebe_stream_processor_latency_bucket{partition=\"2\",le=\"0.001\"} 0");
     shows("zeebe_stream_processor_latency_bucket{partition=\"2\",le=\"0.0025\"} 1");
     shows("zeebe_stream_processor_latency_count{partition=\"2\"} 1");

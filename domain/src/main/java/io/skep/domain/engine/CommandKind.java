@@ -17,6 +17,7 @@ public final class CommandKind {
   private CommandRules<?> rules = CommandRules.NONE;
   private boolean isStep;
   private boolean endsWork;
+  private boolean isEvaluation;
   private boolean isByKey;
   private boolean isByPeople;
   private final String valueType;
@@ -39,6 +40,7 @@ public final class CommandKind {
     copy.rules = rules;
     copy.isStep = isStep;
     copy.endsWork = endsWork;
+    copy.isEvaluation = isEvaluation;
     copy.isByKey = isByKey;
     copy.isByPeople = isByPeople;
     copy.fieldNames = fieldNames;
@@ -99,6 +101,12 @@ public final class CommandKind {
   /// overload.
   public CommandKind endingWork() {
     return with(copy -> copy.endsWork = true);
+  }
+
+  /// Marks a client's request to evaluate expressions. It may take a whole budget of steps that
+  /// belongs to no process, so the leader gives it a log entry of its own.
+  public CommandKind evaluating() {
+    return with(copy -> copy.isEvaluation = true);
   }
 
   /// Marks a command that identifies its target by key, and does not name the target's tenant.
@@ -165,6 +173,10 @@ public final class CommandKind {
 
   public boolean endsWork() {
     return endsWork;
+  }
+
+  public boolean isEvaluation() {
+    return isEvaluation;
   }
 
   public boolean isByKey() {

@@ -210,12 +210,12 @@ final class CommandDelivery {
           }
           case RESOURCE_EXHAUSTED -> {
             busy = refused;
+            hindrance = refused;
             if (interruption != null) backOff(leftMs());
             else if (choice.canMoveOn()) attempt();
-            else if (numbering != null && numbering.isInBurst(partitionId, clock.nanoTime())) {
-              hindrance = refused;
+            else if (numbering != null && numbering.isInBurst(partitionId, clock.nanoTime()))
               backOff(leftMs());
-            } else listener.onReply(refused);
+            else listener.onReply(refused);
           }
           // The same bytes would be as malformed elsewhere.
           case MALFORMED -> refuse(explained(refused));

@@ -24,6 +24,11 @@ final class InFlight {
   private final int partitionId;
   private final InFlightLimit limit;
   private final AtomicInteger count = new AtomicInteger();
+
+  /// Evaluations have the same limit, but their own count: they are slow, and must not use up the
+  /// places of other commands.
+  private final AtomicInteger evaluations = new AtomicInteger();
+
   private final AtomicLong bytes = new AtomicLong();
 
   InFlight(int partitionId, InFlightLimit limit) {
@@ -32,7 +37,11 @@ final class InFlight {
   }
 
   int count() {
-    return count.get();
+    return count.get() + evaluations.get();
+  }
+
+  private AtomicInteger countOf(Pending pending) {
+    return pending.isEvaluation() ? evaluations : count;
   }
 
   /// Counts a command, unless there are too many.
@@ -43,7 +52,7 @@ final class InFlight {
     int most = mostWith(pending.command());
     long mostBytes = MOST_LARGEST * (long) largestBytes;
     long heldBytes = bytes.addAndGet(cost(pending));
-    if (count.incrementAndGet() > most && pending.limited()) {
+    if (countOf(pending).incrementAndGet() > most && pending.limited()) {
       release(pending);
       return "Expected at most %d in-flight commands on partition %d, but the limit is reached: try again later"
           .formatted(most, partitionId);
@@ -72,13 +81,13 @@ final class InFlight {
 
   /// Counts a command, however many there are.
   void add(Pending pending) {
-    count.incrementAndGet();
+    countOf(pending).incrementAndGet();
     bytes.addAndGet(cost(pending));
   }
 
   /// A command has been refused.
   void release(Pending pending) {
-    count.decrementAndGet();
+    countOf(pending).decrementAndGet();
     bytes.addAndGet(-cost(pending));
   }
 
@@ -87,7 +96,8 @@ final class InFlight {
   void ran(List<Pending> commands, long nowNanos) {
     int before = count.get();
     for (Pending pending : commands) {
-      if (pending.limited()) limit.ran(nowNanos - pending.arrivedNanos(), before, nowNanos);
+      if (pending.limited() && !pending.isEvaluation())
+        limit.ran(nowNanos - pending.arrivedNanos(), before, nowNanos);
     }
     commands.forEach(this::release);
   }

@@ -26,9 +26,13 @@ public record Pending(
     return session == null;
   }
 
+  boolean isEvaluation() {
+    return command.kind().isEvaluation();
+  }
+
   /// Models have to be read. What the partition itself has to do may go on and on.
   boolean mayTakeLong() {
-    return isOwn() || command.itself() instanceof DeploymentCommand;
+    return isOwn() || isEvaluation() || command.itself() instanceof DeploymentCommand;
   }
 
   /// The same without the name of who has asked for it.

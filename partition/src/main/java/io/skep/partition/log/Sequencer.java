@@ -19,6 +19,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
@@ -31,6 +32,9 @@ import java.util.function.LongSupplier;
 /// than one entry is on its way only if what waits would fill another. Whoever brings a command
 /// does the work, once it has brought what came with it (see [Arrivals]), unless somebody is at it
 /// already.
+///
+/// A client's evaluation gets an entry of its own, and such entries alternate with those of the
+/// other commands. A command that waits until its timeout is refused: see [OverdueCommands].
 public final class Sequencer {
   /// How many entries are on their way at a time, if they are full. More would only fill queues
   /// further down, and keep a leader without quorum from noticing.
@@ -59,12 +63,22 @@ public final class Sequencer {
   private final BooleanSupplier hasTime;
   private final LongSupplier outcomes;
   private final ClusterLogicVersion logic;
+  private final OverdueCommands overdue;
   private final int heapMegabytes;
   private final SplittableRandom seeds;
   private final Queue<Pending> waiting = new ConcurrentLinkedQueue<>();
   private final AtomicLong waitingBytes = new AtomicLong();
   private final AtomicInteger waitingCount = new AtomicInteger();
   private final Runnable drain = this::drain;
+  private final Runnable checkTimeouts = this::checkTimeouts;
+
+  /// Clients' evaluations. They are not among the waiting commands, nor in their count and bytes.
+  private final Queue<Pending> evaluations = new ConcurrentLinkedQueue<>();
+
+  private final AtomicBoolean isCheckDue = new AtomicBoolean();
+
+  /// Whether the last entry was an evaluation. Only for the thread that drains.
+  private boolean wasEvaluation;
 
   /// What this broker has to do and there is no room for.
   private final Queue<Pending> parked = new ConcurrentLinkedQueue<>();
@@ -139,6 +153,7 @@ public final class Sequencer {
       BooleanSupplier hasTime,
       LongSupplier outcomes,
       ClusterLogicVersion logic,
+      OverdueCommands overdue,
       long heapBytes) {
     this.partitionId = partitionId;
     this.codec = codec;
@@ -148,6 +163,7 @@ public final class Sequencer {
     this.hasTime = hasTime;
     this.outcomes = outcomes;
     this.logic = logic;
+    this.overdue = overdue;
     this.heapMegabytes = Math.clamp(heapBytes >> 20, 1, HeapLimits.MAX_HEAP_MEGABYTES);
     this.seeds = new SplittableRandom(clock.nanoTime() ^ clock.nowMs() << 20);
   }
@@ -265,17 +281,56 @@ public final class Sequencer {
   }
 
   private void enqueue(Pending pending) {
-    waitingBytes.addAndGet(bytes(pending));
-    waitingCount.incrementAndGet();
-    waiting.add(pending);
+    if (pending.isEvaluation()) {
+      evaluations.add(pending);
+    } else {
+      waitingBytes.addAndGet(bytes(pending));
+      waitingCount.incrementAndGet();
+      waiting.add(pending);
+    }
+    overdue.watch(pending, checkTimeouts);
   }
 
   private Pending dequeue() {
     Pending next = waiting.poll();
-    if (next == null) return null;
-    waitingBytes.addAndGet(-bytes(next));
-    waitingCount.decrementAndGet();
+    if (next != null) uncount(next);
     return next;
+  }
+
+  private void uncount(Pending pending) {
+    waitingBytes.addAndGet(-bytes(pending));
+    waitingCount.decrementAndGet();
+  }
+
+  /// While an entry takes long, nothing else would look at the commands behind it.
+  private void checkTimeouts() {
+    isCheckDue.set(true);
+    drain();
+  }
+
+  private void dropAllOverdue(Queue<Pending> queue) {
+    for (Iterator<Pending> all = queue.iterator(); all.hasNext(); ) {
+      Pending pending = all.next();
+      if (overdue.isOverdue(pending)) {
+        all.remove();
+        drop(pending);
+      } else {
+        overdue.watch(pending, checkTimeouts);
+      }
+    }
+  }
+
+  /// Drops the overdue commands at the head of a queue, and returns the next one or `null`.
+  private Pending peekInTime(Queue<Pending> queue) {
+    Pending next;
+    while ((next = queue.peek()) != null && overdue.isOverdue(next)) drop(queue.remove());
+    return next;
+  }
+
+  private void drop(Pending pending) {
+    if (!pending.isEvaluation()) uncount(pending);
+    inFlight.release(pending);
+    overdue.refuse(pending);
   }
 
   private int bytes(Pending pending) {
@@ -328,6 +383,10 @@ public final class Sequencer {
         return;
       }
       if (!parked.isEmpty()) unpark();
+      if (isCheckDue.get() && isCheckDue.getAndSet(false)) {
+        dropAllOverdue(waiting);
+        dropAllOverdue(evaluations);
+      }
       if (held || !mayPropose(entriesInFlight.get())) return;
       List<Pending> commands = now.first == null ? take() : takeFirst(now);
       if (commands == null) return;
@@ -363,8 +422,20 @@ public final class Sequencer {
   }
 
   private List<Pending> take() {
+    List<Pending> commands = wasEvaluation ? null : takeEvaluation();
+    if (commands == null) commands = takeWaiting();
+    if (commands == null && entriesInFlight.get() == 0) commands = takeEvaluation();
+    if (commands != null) wasEvaluation = commands.getFirst().isEvaluation();
+    return commands;
+  }
+
+  private List<Pending> takeEvaluation() {
+    return peekInTime(evaluations) == null ? null : List.of(evaluations.remove());
+  }
+
+  private List<Pending> takeWaiting() {
+    if (peekInTime(waiting) == null) return null;
     Pending next = dequeue();
-    if (next == null) return null;
     var commands = new ArrayList<Pending>();
     int most = Math.min(TARGET_BYTES, log.maxEntryBytes());
     int bytes = 0;
@@ -372,7 +443,7 @@ public final class Sequencer {
       commands.add(next);
       bytes += bytes(next);
       if (commands.size() == MAX_COMMANDS) return commands;
-      next = waiting.peek();
+      next = peekInTime(waiting);
       // A single large command goes alone: together they might be too large for the log.
       if (next == null || bytes + bytes(next) > most) return commands;
       dequeue();
@@ -435,7 +506,8 @@ public final class Sequencer {
   }
 
   private void refuseWaiting() {
-    for (Pending pending; (pending = dequeue()) != null; ) {
+    for (Pending pending;
+        (pending = dequeue()) != null || (pending = evaluations.poll()) != null; ) {
       inFlight.release(pending);
       refuseNotLeader(pending);
     }

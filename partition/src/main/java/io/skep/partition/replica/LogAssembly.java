@@ -4,6 +4,7 @@ import io.skep.partition.leader.LeaderCommands;
 import io.skep.partition.log.ClusterLogicVersion;
 import io.skep.partition.log.InFlightLimit;
 import io.skep.partition.log.OutcomeGuard;
+import io.skep.partition.log.OverdueCommands;
 import io.skep.partition.log.PartitionClock;
 import io.skep.partition.log.Sequencer;
 import io.skep.partition.log.Withheld;
@@ -39,6 +40,7 @@ final class LogAssembly {
             time::allowsEntries,
             () -> progress.outcomes.take(),
             logic,
+            new OverdueCommands(id, env.clock(), env.scheduler(), env.metrics()),
             heap);
     commands =
         new LeaderCommands(

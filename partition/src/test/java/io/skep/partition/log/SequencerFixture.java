@@ -9,6 +9,7 @@ import io.skep.port.out.BrokerClient.JobsAvailable;
 import io.skep.port.out.Checkpoint;
 import io.skep.port.out.FakeMembership;
 import io.skep.port.out.LogCodec;
+import io.skep.port.out.NoMetrics;
 import io.skep.port.out.PartitionLog;
 import io.skep.port.out.Replica;
 import io.skep.port.out.SimulatedTime;
@@ -27,6 +28,14 @@ final class SequencerFixture {
   final SimulatedLog log = new SimulatedLog();
   boolean hasRoom = true;
   boolean hasTime = true;
+  int overdue;
+  private final NoMetrics metrics =
+      new NoMetrics() {
+        @Override
+        public void overdue(int partitionId) {
+          overdue++;
+        }
+      };
   final Sequencer sequencer =
       new Sequencer(
           1,
@@ -37,6 +46,7 @@ final class SequencerFixture {
           () -> hasTime,
           () -> 0,
           new ClusterLogicVersion(membership, codec),
+          new OverdueCommands(1, time, time, metrics),
           1L << 30);
   final List<LogCodec.Entry> applied = new ArrayList<>();
   final SimulatedLog.Member member = log.join(0, new AnsweringReplica(), 0);
@@ -73,6 +83,17 @@ final class SequencerFixture {
   private Asker submit(Command command, byte[] encoded, JobsAvailable session) {
     var asker = new Asker();
     sequencer.submit(new Pending(command, encoded, session, asker, !command.kind().endsWork(), 0));
+    return asker;
+  }
+
+  /// As a gateway sends it.
+  Asker submitWithTimeout(Command command, long timeoutMs) {
+    var asker = new Asker();
+    asker.leftMs = timeoutMs;
+    byte[] encoded = codec.encode(command, COMMAND_BYTES);
+    boolean isLimited = !command.kind().endsWork();
+    sequencer.submit(
+        new Pending(command, encoded, new FakeSession(), asker, isLimited, time.nanoTime()));
     return asker;
   }
 

@@ -8,7 +8,9 @@ import io.skep.domain.engine.process.incident.IncidentCommand.ResolveIncident;
 import io.skep.port.in.LimitSettings;
 import io.skep.port.out.Clock;
 import io.skep.port.out.FakeMembership;
+import io.skep.port.out.NoMetrics;
 import io.skep.port.out.PartitionLog;
+import io.skep.port.out.SimulatedTime;
 import java.util.ArrayList;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -34,6 +36,7 @@ class SequencerStressTest {
           () -> true,
           () -> 0,
           new ClusterLogicVersion(new FakeMembership(1, 1), codec),
+          new OverdueCommands(1, new StillClock(), new SimulatedTime(), new NoMetrics() {}),
           1L << 30);
   private final ThreadedLog log = new ThreadedLog();
   private final AtomicBoolean done = new AtomicBoolean();

@@ -41,6 +41,9 @@ public interface PartitionMetrics {
   /// A command was refused for lack of room.
   void dropped(int partitionId);
 
+  /// A command was refused because it had waited until its timeout. It also counts as [#dropped].
+  void overdue(int partitionId);
+
   /// A command was run.
   ///
   /// @param latencyNanos from its arrival to its answer

@@ -16,6 +16,9 @@ public interface NoMetrics extends PartitionMetrics, GatewayMetrics {
   default void dropped(int partitionId) {}
 
   @Override
+  default void overdue(int partitionId) {}
+
+  @Override
   default void answered(int partitionId, long latencyNanos) {}
 
   @Override

@@ -42,6 +42,7 @@ final class OnePartition {
 
   final Counter received;
   final Counter dropped;
+  final Counter overdue;
   final Histogram.Series latency;
   final Counter processed;
   final Counter written;
@@ -67,6 +68,12 @@ final class OnePartition {
     var tags = Tags.of("partition", id);
     received = registry.counter("zeebe_received_request_count", tags);
     dropped = registry.counter("zeebe_dropped_request_count", tags);
+    overdue =
+        Counter.builder("skep_partition_overdue_commands")
+            .description(
+                "Commands that did not run because they waited until their timeout. They also count as backpressure")
+            .tags(tags)
+            .register(registry);
     latency = histograms.latency().with("partition", id);
     processed = records(registry, tags, "processed");
     written = records(registry, tags, "written");

@@ -38,6 +38,11 @@ public final class PartitionMeters implements PartitionMetrics {
   }
 
   @Override
+  public void overdue(int partitionId) {
+    of(partitionId).overdue.increment();
+  }
+
+  @Override
   public void answered(int partitionId, long latencyNanos) {
     of(partitionId).latency.record(latencyNanos);
   }

@@ -47,9 +47,22 @@ public final class CommandRoom implements HeapBudget {
       return null;
     }
     var isHeld = new AtomicBoolean(true);
-    return reply -> {
-      if (isHeld.getAndSet(false)) giveBack(bytes);
-      listener.onReply(reply);
+    return new Reply.Listener() {
+      @Override
+      public void onReply(Reply reply) {
+        if (isHeld.getAndSet(false)) giveBack(bytes);
+        listener.onReply(reply);
+      }
+
+      @Override
+      public boolean isWaiting() {
+        return listener.isWaiting();
+      }
+
+      @Override
+      public long leftMs() {
+        return listener.leftMs();
+      }
     };
   }
 

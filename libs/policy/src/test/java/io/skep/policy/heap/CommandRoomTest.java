@@ -1,6 +1,7 @@
 package io.skep.policy.heap;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
@@ -29,6 +30,33 @@ class CommandRoomTest {
     first.onReply(new Reply.Answered(new Answer.Done(1)));
     assertEquals(2, replies.size());
     assertNotNull(room.admit(100 * MB, client));
+  }
+
+  @Test
+  void shouldShowTimeoutOfLargeCommand() {
+    // given
+    var timedOut =
+        new Reply.Listener() {
+          @Override
+          public void onReply(Reply reply) {}
+
+          @Override
+          public boolean isWaiting() {
+            return false;
+          }
+
+          @Override
+          public long leftMs() {
+            return -5;
+          }
+        };
+
+    // when
+    Reply.Listener admitted = room.admit(MB, timedOut);
+
+    // then
+    assertEquals(-5, admitted.leftMs());
+    assertFalse(admitted.isWaiting());
   }
 
   @Test

@@ -31,7 +31,8 @@ public sealed interface ConditionCommand extends Command {
                         f.allowingOverwrite().filter(c.variables),
                         c.processDefinitionKey,
                         c.tenantId))
-            .size(Adds.INSTANCES, c -> Footprint.of(c.variables()));
+            .size(Adds.INSTANCES, c -> Footprint.of(c.variables()))
+            .evaluating();
 
     @Override
     public CommandKind kind() {

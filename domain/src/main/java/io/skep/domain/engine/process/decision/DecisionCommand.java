@@ -40,7 +40,8 @@ public sealed interface DecisionCommand extends Command {
                         f.allowingOverwrite().filter(c.variables),
                         c.tenantId))
             .size(Adds.NOTHING, c -> Footprint.of(c.variables()))
-            .byPeople();
+            .byPeople()
+            .evaluating();
 
     @Override
     public CommandKind kind() {

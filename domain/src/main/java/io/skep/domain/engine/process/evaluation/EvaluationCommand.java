@@ -39,7 +39,8 @@ public sealed interface EvaluationCommand extends Command {
             .runsWhileSuspended()
             .size(
                 Adds.NOTHING,
-                c -> Footprint.of(c.variables()) + Footprint.ofExpression(c.expression()));
+                c -> Footprint.of(c.variables()) + Footprint.ofExpression(c.expression()))
+            .evaluating();
     private static final CommandKind SCOPED = KIND.needing(Feature.SECRETS);
 
     @Override
