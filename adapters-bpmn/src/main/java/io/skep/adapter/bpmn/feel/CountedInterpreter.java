@@ -155,7 +155,7 @@ public final class CountedInterpreter extends FeelInterpreter {
   }
 
   /// In a scope of its own class the library does all the work, which tests compare with ours.
-  private Val byShortcut(Exp expression, EvalContext context) {
+  Val byShortcut(Exp expression, EvalContext context) {
     return context instanceof NestedScope
         ? shortcuts.evaluate(expression, context)
         : super.eval(expression, context);
@@ -322,7 +322,7 @@ public final class CountedInterpreter extends FeelInterpreter {
   }
 
   /// The input of the current unary test, or an error if there is none.
-  private static Val input(EvalContext context) {
+  static Val input(EvalContext context) {
     var tests = FeelEngine.UnaryTests$.MODULE$;
     return context.variable(
         context.variable(tests.inputVariable()) instanceof ValString name
@@ -344,7 +344,7 @@ public final class CountedInterpreter extends FeelInterpreter {
 
   private Val test(Exp test, EvalContext context) {
     budget.spend(inputSteps);
-    return super.eval(test, context);
+    return byShortcut(test, context);
   }
 
   /// An operand, of which the library may look at all: to compare it, or to show it in a warning.

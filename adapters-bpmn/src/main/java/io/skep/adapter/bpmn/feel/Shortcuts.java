@@ -9,13 +9,17 @@ import org.camunda.feel.syntaxtree.Disjunction;
 import org.camunda.feel.syntaxtree.Exp;
 import org.camunda.feel.syntaxtree.If;
 import org.camunda.feel.syntaxtree.PathExpression;
+import org.camunda.feel.syntaxtree.UnaryTestExpression;
 import org.camunda.feel.syntaxtree.Val;
 import org.camunda.feel.syntaxtree.ValBoolean;
 import org.camunda.feel.syntaxtree.ValContext;
 import org.camunda.feel.syntaxtree.ValError;
+import org.camunda.feel.syntaxtree.ValFatalError;
 import org.camunda.feel.syntaxtree.ValFunction;
 import org.camunda.feel.syntaxtree.ValList;
 import org.camunda.feel.syntaxtree.ValNull$;
+import org.camunda.feel.syntaxtree.ValNumber;
+import org.camunda.feel.syntaxtree.ValString;
 import org.jspecify.annotations.NullMarked;
 import scala.Option;
 import scala.Tuple2;
@@ -38,6 +42,7 @@ record Shortcuts(CountedInterpreter interpreter) {
     if (expression instanceof If choice) return choice(choice, context);
     if (expression instanceof PathExpression path) return path(path, context);
     if (expression instanceof ConstContext entries) return entries(entries, context);
+    if (expression instanceof UnaryTestExpression test) return test(test, context);
     return interpreter.byLibrary(expression, context);
   }
 
@@ -84,13 +89,33 @@ record Shortcuts(CountedInterpreter interpreter) {
     if (of instanceof ValContext entries) {
       Option<Object> member = entries.context().variableProvider().getVariable(name);
       // The warning would list all names of the context.
-      if (member.isEmpty()
-          && context.failureCollector() instanceof Warnings warnings
-          && warnings.isFull()) return ValNull$.MODULE$;
+      if (member.isEmpty() && discardsWarnings(context)) return ValNull$.MODULE$;
       Val value = member.isEmpty() ? null : context.valueMapper().toVal(member.get());
       if (value != null && !(value instanceof ValError)) return value;
     }
     return interpreter.byLibrary(new PathExpression(new Paid(of), name), context);
+  }
+
+  /// `input in list`. If the input is no item, the library writes the whole list into a warning.
+  private Val test(UnaryTestExpression test, EvalContext context) {
+    Val input = discardsWarnings(context) ? CountedInterpreter.input(context) : ValNull$.MODULE$;
+    if (!isNumberOrString(input)) return interpreter.byLibrary(test, context);
+    Val value = interpreter.eval(test.exp(), context);
+    if (value instanceof ValList list && list.itemsAsSeq().forall(Shortcuts::isNumberOrString))
+      return new ValBoolean(list.itemsAsSeq().contains(input));
+    if (!(value instanceof ValFatalError))
+      return interpreter.byLibrary(new UnaryTestExpression(new Paid(value)), context);
+    // The library defines `?` only after an evaluation without it has failed.
+    Val result = interpreter.eval(test.exp(), context.add(new Tuple2<>("?", input)));
+    return result instanceof ValBoolean ? result : ValNull$.MODULE$;
+  }
+
+  private static boolean isNumberOrString(Val value) {
+    return value instanceof ValNumber || value instanceof ValString;
+  }
+
+  private static boolean discardsWarnings(EvalContext context) {
+    return context.failureCollector() instanceof Warnings warnings && warnings.isFull();
   }
 
   /// The library copies all earlier entries for each one that it adds.

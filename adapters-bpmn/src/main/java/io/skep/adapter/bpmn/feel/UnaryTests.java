@@ -57,7 +57,7 @@ record UnaryTests(CountedInterpreter interpreter, Budget budget, Val input, Eval
     boolean mayHaveContext = input instanceof ValContext || input instanceof ValList;
     if (mayHaveContext && value instanceof ValList list && ListFunctions.contains(list, input))
       return new ValBoolean(true);
-    return interpreter.byLibrary(new UnaryTestExpression(new Known(value)), context);
+    return interpreter.byShortcut(new UnaryTestExpression(new Known(value)), context);
   }
 
   private boolean matchesItem(Exp item) {

@@ -111,6 +111,9 @@ final class SameAsLibraryTest {
     "N",
     "(N in (N, N))",
     "(N in [1..2])",
+    "(N in (L))",
+    "(N in (? > N))",
+    "(N in [1, \"b\", 2.0])",
     "(some a in L satisfies C)",
     "not(C)",
     "assert(true, C)",
@@ -152,7 +155,8 @@ final class SameAsLibraryTest {
     "for a in odd, id in [1, \"b\"] return odd[id = a.id]",
     "for a in rows, x in [rows, odd, odd, odd] return x[name > a.name]",
     "for x in 1..4, a in odd return odd[N = N]",
-    "[for x in 1..101 return missing, for a in L return E]"
+    "[for x in 1..101 return missing, for a in L return E]",
+    "[for x in 1..101 return missing, for a in odd return [rows[C], a.id in (E)]]"
   };
 
   private static final String[] VALUES = {
