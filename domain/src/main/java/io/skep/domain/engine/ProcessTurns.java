@@ -49,8 +49,7 @@ final class ProcessTurns {
     List<Long> definitions = queued.definitions();
     definitions.sort(Comparator.comparingInt(key -> busy.indexOf(loadOf(key).name())));
     for (long definition : definitions)
-      for (long key; isAllowed() && mayRun(definition) && (key = queued.oldest(definition)) != 0; )
-        continueInstance(key, seed);
+      for (long key; isAllowed() && (key = nextOf(definition)) != 0; ) continueInstance(key, seed);
   }
 
   /// The oldest instance runs until it waits, so that it can be evicted before the next one grows.
@@ -59,8 +58,8 @@ final class ProcessTurns {
     if (!runner.continueQueue(key, seed ^ runner.position())) turnsLeft = 0;
   }
 
-  private boolean mayRun(long definitionKey) {
-    return !loadOf(definitionKey).isExhausted() && StepQueues.mayRun(definitionKey, state);
+  private long nextOf(long definitionKey) {
+    return loadOf(definitionKey).isExhausted() ? 0 : StepQueues.next(definitionKey, state);
   }
 
   /// Runs what is due in the order of its time, except that the timers of busy processes come last.
@@ -101,10 +100,7 @@ final class ProcessTurns {
       Timer timer = state.timers().get(due.key());
       if (timer == null) return true;
       if (!mayFire(definitionOf(timer), timer.repeats())) return false;
-      // A timer must not interrupt work whose completion only waits for its turn.
-      ElementInstance process = state.elements().get(timer.place().processInstanceKey());
-      if (process.queuedSteps() != null && mayRun(process.definition().key()))
-        runner.continueQueue(process.key(), seed ^ runner.position());
+      if (!continueStepsAt(timer, seed)) return false;
       if (!state.due().hasTimer(due.atMs(), due.key())) return true;
     } else if (due.kind() == DueIndex.Kind.START) {
       StartTimer timer = state.startTimers().get(due.key());
@@ -112,6 +108,19 @@ final class ProcessTurns {
     }
     turnsLeft--;
     background.trigger(due, seed);
+    return true;
+  }
+
+  /// A timer must not interrupt work whose completion only waits for its turn.
+  ///
+  /// @return `false` if such steps have to wait for a later command
+  private boolean continueStepsAt(Timer timer, long seed) {
+    for (long key : StepQueues.runnableAt(timer.elementInstanceKey(), state)) {
+      ElementInstance process = state.elements().get(key);
+      if (process == null || !StepQueues.mayRun(process, state)) continue;
+      if (!isAllowed() || loadOf(process.definition().key()).isExhausted()) return false;
+      runner.continueQueue(key, seed ^ runner.position());
+    }
     return true;
   }
 

@@ -202,16 +202,21 @@ final class TurnRunner {
     turn.endStep();
     StepGate gate = StepGate.ifNeeded(turn);
     int done = 0;
+    int queued = 0;
     Command next = turn.nextFollowUp();
     for (; next != null && done < maxFollowUps && !turn.isLong(); next = turn.nextFollowUp()) {
+      if (gate != null && gate.queues(next)) {
+        queued++;
+        continue;
+      }
       done++;
-      if (gate != null && gate.queues(next)) continue;
       if (efforts != null) efforts.begin(next);
       if (turn.isIsolating()) decideApart(next);
       else Deciders.decide(next, turn);
       if (efforts != null) efforts.end();
       turn.endStep();
     }
+    if (gate != null) gate.store();
     if (turn.expressionSteps() > 0) state.loads().checkBudgets();
     if (next == null) {
       if (efforts != null) efforts.settle(List.of());
@@ -221,7 +226,7 @@ final class TurnRunner {
     rest.add(next);
     rest.addAll(turn.leaveFollowUps());
     List<Command> goOn = efforts == null ? rest : efforts.settle(rest);
-    int returned = goOn.size() == rest.size() ? Math.max(0, taken - done) : 0;
+    int returned = goOn.size() == rest.size() ? Math.max(0, taken - done - queued) : 0;
     if (turn.has(Feature.PROCESS_QUEUES)) StepQueues.postpone(goOn, returned, fromKey, turn);
     else if (!goOn.isEmpty()) turn.append(new FollowUpsLeft(-1, goOn));
     return false;

@@ -247,6 +247,7 @@ final class Cues {
   private boolean isStill(ElementInstance at, long asking) {
     if (!at.isActive() || at.isInterrupted() || at.endedBy() >= 0) return false;
     if (!at.hasOnlyCountedTokens() || (at.isSuspended() && !at.heldSteps().isEmpty())) return false;
+    if (get(at.processInstanceKey()).queuedSteps() != null) return false;
     if (cueOfRepair(at) != null && at.key() != asking) return false;
     boolean asks = false;
     for (Part part : parts(at)) {

@@ -104,7 +104,7 @@ class IndexEntriesTest {
         format 2
         MESSAGE 5bb91815
         MESSAGE_SUBSCRIPTION c349886b
-        INSTANCE 7ad78d3e
+        INSTANCE a41c2f3e
         DEFINITION 24068ff7
         RESOURCE 4b4e525a
         CLAIM 9deb373f

@@ -5,6 +5,7 @@ import static io.skep.domain.engine.EngineFixture.json;
 import static io.skep.domain.engine.EngineFixture.withLease;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.skep.domain.engine.admin.setting.SettingCommand.SetProcessPaused;
 import io.skep.domain.engine.operation.dryrun.DryRun;
 import io.skep.domain.engine.operation.dryrun.Effects;
 import io.skep.domain.engine.process.condition.ConditionCommand.EvaluateConditional;
@@ -40,6 +41,10 @@ import io.skep.domain.engine.process.job.RetryPolicy;
 import io.skep.domain.engine.process.job.type.JobTypeCommand.SetRetryPolicy;
 import io.skep.domain.engine.process.message.MessageCommand.PublishMessage;
 import io.skep.domain.engine.process.message.ProcessSubscription;
+import io.skep.domain.engine.process.queue.Hold;
+import io.skep.domain.engine.process.queue.ProcessName;
+import io.skep.domain.engine.process.queue.QueueCommand.HoldProcesses;
+import io.skep.domain.engine.process.queue.QueueCommand.TakeTurns;
 import io.skep.domain.engine.process.signal.SignalCommand.BroadcastSignal;
 import io.skep.domain.engine.process.timer.TimerChange;
 import io.skep.domain.engine.process.timer.TimerCommand.FireTimer;
@@ -89,6 +94,29 @@ public final class RandomClient {
   /// From now on it modifies and migrates instances, too.
   public void changesInstances() {
     changes = true;
+  }
+
+  /// Holds, pauses or releases a process, or lets it run last.
+  void restrain() {
+    var name = new ProcessName(TENANT, processes.get(random.nextInt(processes.size())));
+    partition.process(
+        switch (random.nextInt(5)) {
+          case 0 -> new HoldProcesses(List.of());
+          case 2 ->
+              partition == partitions.get(1)
+                  ? new SetProcessPaused(name, random.nextBoolean())
+                  : new TriggerDue();
+          case 1 -> new TakeTurns(random.nextBoolean(), List.of(name));
+          default ->
+              new HoldProcesses(List.of(new Hold(name, random.nextInt(12), partition.nowMs())));
+        });
+  }
+
+  void endRestraints() {
+    partition.process(new HoldProcesses(List.of()));
+    if (partition != partitions.get(1)) return;
+    for (String id : processes)
+      partition.process(new SetProcessPaused(new ProcessName(TENANT, id), false));
   }
 
   /// Tries a change first: that leaves nothing behind, and tells what the change itself then does.

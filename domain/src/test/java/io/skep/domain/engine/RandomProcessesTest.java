@@ -25,10 +25,15 @@ class RandomProcessesTest {
 
   @Test
   void shouldKeepItsPromisesWhateverHappens() {
-    Seeds.of(SEEDS, RandomProcessesTest::run);
+    Seeds.of(SEEDS, random -> run(random, false));
   }
 
-  private static void run(SplittableRandom random) {
+  @Test
+  void shouldLoseNothingWhileProcessesAreHeldOrPaused() {
+    Seeds.of(SEEDS / 5, random -> run(random, true));
+  }
+
+  private static void run(SplittableRandom random, boolean restrains) {
     // given
     var partitions =
         new Partitions(random.nextInt(3) == 0 ? 2 + random.nextInt(2) : 1, fingerprints(random));
@@ -45,8 +50,11 @@ class RandomProcessesTest {
     // when
     for (int step = 0; step < STEPS * partitions.count(); step++) {
       clients.get(random.nextInt(clients.size())).step();
+      if (restrains && random.nextInt(5) == 0)
+        clients.get(random.nextInt(clients.size())).restrain();
       if (partitions.count() > 1) carryMail(partitions, random);
     }
+    if (restrains) clients.forEach(RandomClient::endRestraints);
     if (partitions.isLossless()) workOff(partitions, clients);
     else cancelAll(partitions, clients);
 

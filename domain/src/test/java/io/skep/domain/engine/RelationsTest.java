@@ -59,6 +59,20 @@ class RelationsTest {
   }
 
   @Test
+  void shouldHaveTheSameOutcomeWithHolds() {
+    holds(
+        EnumSet.of(Interference.HOLDS),
+        EnumSet.of(LISTENERS, SHORT_TURNS, SUSPENSION, MIGRATION, Interference.TRANSFER));
+  }
+
+  @Test
+  void shouldHaveTheSameOutcomeWithPauses() {
+    holds(
+        EnumSet.of(Interference.PAUSES),
+        EnumSet.of(LISTENERS, SHORT_TURNS, SUSPENSION, MIGRATION, RESTART, Interference.HOLDS));
+  }
+
+  @Test
   void shouldHaveTheSameOutcomeWithLeasesAndPriorities() {
     holds(
         EnumSet.of(Interference.LEASES),

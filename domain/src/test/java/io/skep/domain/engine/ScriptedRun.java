@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.skep.domain.engine.Answer.InstanceImported;
 import io.skep.domain.engine.Cues.Action;
 import io.skep.domain.engine.Rejection.Reason;
+import io.skep.domain.engine.admin.setting.SettingCommand.SetProcessPaused;
 import io.skep.domain.engine.kernel.outbox.Mailbox;
 import io.skep.domain.engine.kernel.outbox.OutboxCommand.AcknowledgeMessages;
 import io.skep.domain.engine.kernel.outbox.OutboxCommand.ReceiveMessages;
@@ -42,6 +43,12 @@ import io.skep.domain.engine.process.job.JobCommand.YieldJobs;
 import io.skep.domain.engine.process.job.JobState;
 import io.skep.domain.engine.process.message.Message;
 import io.skep.domain.engine.process.message.MessageCommand.PublishMessage;
+import io.skep.domain.engine.process.queue.Hold;
+import io.skep.domain.engine.process.queue.Pause;
+import io.skep.domain.engine.process.queue.Pauses;
+import io.skep.domain.engine.process.queue.ProcessName;
+import io.skep.domain.engine.process.queue.QueueCommand.HoldProcesses;
+import io.skep.domain.engine.process.queue.Restraints;
 import io.skep.domain.engine.process.trace.EndedSpan;
 import io.skep.domain.engine.process.variable.VariableEvent;
 import java.nio.charset.StandardCharsets;
@@ -80,6 +87,10 @@ final class ScriptedRun {
     LEASES,
     /// The instance is traced: each element instance ends one span of one tree.
     TRACES,
+    /// Processes are held at a few elements, until nothing else can be done.
+    HOLDS,
+    /// Whole processes are paused for a while.
+    PAUSES,
     /// Turns end after a few steps, so that the others come between the steps of one command.
     SHORT_TURNS
   }
@@ -187,6 +198,12 @@ final class ScriptedRun {
       action.commands().forEach(command -> process(withLease(command)));
       return;
     }
+    if (Restraints.exist(engine.state())) {
+      process(new HoldProcesses(List.of()));
+      for (Pause pause : Pauses.of(engine.state()).all())
+        process(new SetProcessPaused(pause.process(), false));
+      return;
+    }
     List<ElementInstance> suspended =
         instances().stream().filter(ElementInstance::isSuspended).toList();
     if (suspended.isEmpty()) throw failure("the instance stands still: " + living(), null);
@@ -197,6 +214,10 @@ final class ScriptedRun {
     if (has(Interference.RESTART) && random.nextInt(3) == 0) restart();
     if (has(Interference.TRANSFER) && random.nextInt(2 + transfers) == 0) transfer();
     if (has(Interference.LEASES) && random.nextBoolean()) lease();
+    if (has(Interference.HOLDS) && random.nextInt(4) == 0 && !instances().isEmpty())
+      hold(processOf(oneOf(instances())));
+    if (has(Interference.PAUSES) && random.nextInt(4) == 0 && !instances().isEmpty())
+      process(new SetProcessPaused(processOf(oneOf(instances())), random.nextBoolean()));
     if (has(Interference.MIGRATION) && random.nextBoolean() && !instances().isEmpty())
       migrate(oneOf(instances()));
     if (!has(Interference.SUSPENSION) || random.nextInt(3) > 0 || instances().isEmpty()) return;
@@ -204,6 +225,14 @@ final class ScriptedRun {
     if (instance.isSuspended()) process(new ResumeProcessInstance(instance.key()));
     else if (instance.state() != ElementState.TERMINATING && suspensions++ < MAX_SUSPENSIONS)
       process(new SuspendProcessInstance(instance.key()));
+  }
+
+  private static ProcessName processOf(ElementInstance instance) {
+    return new ProcessName(TENANT, instance.definition().bpmnProcessId());
+  }
+
+  private void hold(ProcessName name) {
+    process(new HoldProcesses(List.of(new Hold(name, random.nextInt(8), EngineFixture.START_MS))));
   }
 
   private void lease() {

@@ -66,6 +66,7 @@ public final class StateInvariants {
     new ElementInvariants(state.elements(), isAtRest).check();
     if (lossless) Standstill.reasons(state);
     new StateInvariants(state).checkRows();
+    QueueInvariants.check(state);
   }
 
   private void checkRows() {

@@ -154,7 +154,7 @@ final class MigratedSteps {
     if (!steps.isChanged()) return;
     turn.append(new StepsDequeued(holder.key()));
     if (!steps.after().isEmpty())
-      turn.append(new StepsQueued(holder.key(), List.copyOf(steps.after())));
+      turn.append(new StepsQueued(holder.key(), List.copyOf(steps.after()), false));
   }
 
   private void stopAgain(ElementInstance holder, Rewritten steps) {

@@ -80,6 +80,9 @@ final class Attachments implements Cloneable {
   /// The steps that wait for the next turn of a process instance, `null` if there are none.
   HeldSteps queued;
 
+  /// Whether a hold or a pause has stopped all of the queued steps.
+  boolean isQueueRestrained;
+
   /// What an outermost process instance has done since it last waited, `null` if it waits or that
   /// fitted into a turn.
   StepUsage effort;

@@ -291,7 +291,8 @@ public sealed interface ElementEvent extends Event {
   /// Steps wait for the next turn of a process instance, behind those that already do.
   ///
   /// @param key of the process instance
-  record StepsQueued(long key, List<Command> steps) implements Internal {}
+  /// @param areRestrained whether they wait for the end of a hold or a pause, not just for a turn
+  record StepsQueued(long key, List<Command> steps, boolean areRestrained) implements Internal {}
 
   /// The queued steps of a process instance come next.
   record StepsDequeued(long key) implements Internal {}

@@ -91,6 +91,8 @@ public final class ElementInstance extends Row implements Stored {
     if (rolloutId != attachments.rolloutId) attach().rolloutId = rolloutId;
     byte[] queued = fields.bytes(132, queuedSteps() == null ? null : queuedSteps().toBytes());
     if (queued != null && queuedSteps() == null) attach().queued = HeldSteps.of(queued);
+    if (fields.laterInteger(135, isQueueRestrained() ? 1 : 0) == 1 && !isQueueRestrained())
+      attach().isQueueRestrained = true;
   }
 
   /// What else it has, for reading.
@@ -448,6 +450,11 @@ public final class ElementInstance extends Row implements Stored {
   /// The steps that wait for the next turn of a process instance, `null` if there are none.
   public HeldSteps queuedSteps() {
     return attachments.queued;
+  }
+
+  /// Whether a hold or a pause has stopped all of the [#queuedSteps].
+  public boolean isQueueRestrained() {
+    return attachments.isQueueRestrained;
   }
 
   /// The key of the incident that keeps the [#stoppedSteps], 0 if there is none.

@@ -260,8 +260,10 @@ public final class ElementInstanceTable implements IndexedTable {
         root.stopped = stopped;
         root.stoppedBy = incidentKey;
       }
-      case ElementEvent.StepsQueued(long key, List<Command> steps) -> {
+      case ElementEvent.StepsQueued(long key, List<Command> steps, boolean areRestrained) -> {
         ElementInstance process = rows.edit(key);
+        process.attach().isQueueRestrained =
+            areRestrained && (process.queuedSteps() == null || process.isQueueRestrained());
         HeldSteps all = process.queuedSteps() == null ? HeldSteps.NONE : process.queuedSteps();
         for (Command step : steps) all = all.and(step, storesValuesOnce.getAsBoolean());
         process.attach().queued = all;
@@ -271,6 +273,7 @@ public final class ElementInstanceTable implements IndexedTable {
         ElementInstance process = rows.edit(key);
         leaveQueue(process);
         process.attach().queued = null;
+        process.attach().isQueueRestrained = false;
       }
       case StepsReleased(long key) -> {
         Attachments root = rows.edit(key).attach();
@@ -294,11 +297,15 @@ public final class ElementInstanceTable implements IndexedTable {
       }
       case ProcessCalled(long key, long calledKey, int depth) -> {
         rows.edit(key).attach().calledKey = calledKey;
+        countWaits(rows.get(key), 1);
         Attachments called = rows.edit(calledKey).attach();
         called.callerKey = key;
         called.callDepth = depth;
       }
-      case CalledProcessEnded(long key) -> rows.edit(key).attach().calledKey = 0;
+      case CalledProcessEnded(long key) -> {
+        rows.edit(key).attach().calledKey = 0;
+        countWaits(rows.get(key), -1);
+      }
       case Escalated _, FollowUpsLeft _, FollowUpsTaken _, SignalStartsCounted _ -> {}
     }
   }
@@ -320,6 +327,7 @@ public final class ElementInstanceTable implements IndexedTable {
   private void count(ElementInstance instance, int by) {
     boolean isProcess = instance.scopeKey() == 0;
     loads.count(instance.definition().deployed(), isProcess, by);
+    if (waitsOf(instance) > 0) countWaits(instance, by * waitsOf(instance));
     if (isProcess) {
       counts.add(instance.definition().key(), by);
       return;
@@ -328,13 +336,23 @@ public final class ElementInstanceTable implements IndexedTable {
     journal.note(counting, by, instance.owner());
   }
 
+  /// See [io.skep.domain.engine.process.queue.ProcessLoad#waits].
+  private static int waitsOf(ElementInstance instance) {
+    return instance.partCount() + (instance.calledKey() == 0 ? 0 : 1);
+  }
+
+  private void countWaits(ElementInstance instance, int by) {
+    if (instance.scopeKey() != 0) loads.countWaits(instance.definition().deployed(), by);
+  }
+
   private void grow(Aggregate owner, int by) {
     owner.addElements(by);
     if (owner.elements() > largestInMemory()) largest = owner;
   }
 
   private void joinQueue(ElementInstance process) {
-    if (process.queuedSteps() != null) queued.add(queueOf(process), process.key());
+    if (process.queuedSteps() != null)
+      queued.add(queueOf(process), process.key(), process.isQueueRestrained());
   }
 
   private void leaveQueue(ElementInstance process) {
@@ -392,12 +410,15 @@ public final class ElementInstanceTable implements IndexedTable {
   Aggregate gain(long key, PartKind kind, long partKey) {
     ElementInstance holder = rows.edit(key);
     holder.addPart(kind, partKey);
+    countWaits(holder, 1);
     return holder.owner();
   }
 
   /// An element instance has a part less.
   void lose(long key, long partKey) {
-    rows.edit(key).removePart(partKey);
+    ElementInstance holder = rows.edit(key);
+    holder.removePart(partKey);
+    countWaits(holder, -1);
   }
 
   private void enterScope(ElementInstance child, Cause cause) {
@@ -472,10 +493,22 @@ public final class ElementInstanceTable implements IndexedTable {
   public void writeIndexEntry(long processInstanceKey, StateWriter out) {
     ElementInstance root = rows.get(processInstanceKey);
     out.writeLong(root.definition().key()).writeBoolean(root.isSuspended());
-    out.writeInt(root.owner().elements()).writeBoolean(root.queuedSteps() != null);
-    if (root.queuedSteps() != null) out.writeLong(queueOf(root));
+    out.writeInt(root.owner().elements()).writeInt(waitsIn(root));
+    out.writeBoolean(root.queuedSteps() != null);
+    if (root.queuedSteps() != null)
+      out.writeLong(queueOf(root)).writeBoolean(root.isQueueRestrained());
     detailed.writeIndexEntry(root, out);
     writeIndexedParts(root, processInstanceKey, out);
+  }
+
+  private int waitsIn(ElementInstance scope) {
+    int count = 0;
+    for (long key = scope.firstChild; key != 0; ) {
+      ElementInstance child = rows.get(key);
+      count += waitsOf(child) + waitsIn(child);
+      key = child.nextSibling;
+    }
+    return count;
   }
 
   private void writeIndexedParts(ElementInstance scope, long processInstanceKey, StateWriter out) {
@@ -493,8 +526,8 @@ public final class ElementInstanceTable implements IndexedTable {
     long definitionKey = in.readLong();
     counts.restore(definitionKey);
     if (in.readBoolean()) suspended.add(processInstanceKey);
-    loads.restore(definitionKey, in.readInt());
-    if (in.readBoolean()) queued.add(in.readLong(), processInstanceKey);
+    loads.restore(definitionKey, in.readInt(), in.readInt());
+    if (in.readBoolean()) queued.add(in.readLong(), processInstanceKey, in.readBoolean());
     detailed.restoreIndexEntry(processInstanceKey, in);
     while (!in.atEnd())
       parts(Numbered.of(in.readByte(), PartKind.ALL))

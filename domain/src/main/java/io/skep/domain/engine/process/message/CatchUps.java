@@ -139,7 +139,7 @@ public final class CatchUps {
     }
     long queueKey = StepQueues.pendingIn(root, turn);
     if (queueKey != 0) {
-      turn.append(new StepsQueued(queueKey, List.of(step)));
+      turn.append(new StepsQueued(queueKey, List.of(step), /* areRestrained= */ true));
       return;
     }
     if (turn.hasFollowUp(other -> isStepIn(root, other, turn))) {

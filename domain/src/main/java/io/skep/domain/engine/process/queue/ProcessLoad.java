@@ -6,6 +6,7 @@ public final class ProcessLoad {
   private final ProcessName name;
   long instances;
   long elements;
+  long waits;
   long records;
   long expressionSteps;
   long variableBytes;
@@ -29,6 +30,11 @@ public final class ProcessLoad {
   /// The number of active element instances within those instances.
   public long elements() {
     return elements;
+  }
+
+  /// The number of jobs, user tasks, subscriptions, incidents and calls that those elements have.
+  public long waits() {
+    return waits;
   }
 
   /// The number of commands and events of its steps in this entry.

@@ -27,8 +27,9 @@ public final class ProcessLoads {
   private final List<ProcessLoad> touched = new ArrayList<>();
   private final Journal.Undoable ofInstances = (by, load) -> ((ProcessLoad) load).instances -= by;
   private final Journal.Undoable ofElements = (by, load) -> ((ProcessLoad) load).elements -= by;
+  private final Journal.Undoable ofWaits = (by, load) -> ((ProcessLoad) load).waits -= by;
 
-  /// Instances and elements by definition key, until [#restored].
+  /// Instances, elements and waits by definition key, until [#restored].
   private final Long2ObjectHashMap<long[]> restoring = new Long2ObjectHashMap<>();
 
   private boolean hasExhausted;
@@ -79,11 +80,19 @@ public final class ProcessLoads {
     journal.note(isProcess ? ofInstances : ofElements, by, load);
   }
 
+  /// Changes [ProcessLoad#waits].
+  public void countWaits(DeployedProcess version, int by) {
+    ProcessLoad load = of(version);
+    load.waits += by;
+    journal.note(ofWaits, by, load);
+  }
+
   /// Counts a restored instance. Call [#restored] after the last one.
-  public void restore(long definitionKey, long elements) {
-    long[] counts = restoring.computeIfAbsent(definitionKey, (long _) -> new long[2]);
+  public void restore(long definitionKey, long elements, long waits) {
+    long[] counts = restoring.computeIfAbsent(definitionKey, (long _) -> new long[3]);
     counts[0]++;
     counts[1] += elements;
+    counts[2] += waits;
   }
 
   /// Assigns the restored counts to their processes, whose definitions may have come later.
@@ -93,6 +102,7 @@ public final class ProcessLoads {
           ProcessLoad load = of(definitions.apply(key));
           load.instances += counts[0];
           load.elements += counts[1];
+          load.waits += counts[2];
         });
     restoring.clear();
   }

@@ -20,7 +20,7 @@ public final class Restraints {
   /// Whether a process may not enter elements, because it is paused or at the limit of its hold.
   static boolean isBlocked(ProcessLoad load, State state) {
     Hold hold = Holds.of(state).find(load.name());
-    return (hold != null && load.elements() >= hold.maxElements()) || isPaused(load.name(), state);
+    return (hold != null && hold.isReachedBy(load)) || isPaused(load.name(), state);
   }
 
   /// Whether a due timer of a version may fire. A timer that fires once does so under a hold, since

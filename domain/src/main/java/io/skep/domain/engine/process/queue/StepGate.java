@@ -2,7 +2,6 @@ package io.skep.domain.engine.process.queue;
 
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Feature;
-import io.skep.domain.engine.State;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.element.ElementCommand.CompleteElement;
 import io.skep.domain.engine.process.element.ElementCommand.ContinueLoop;
@@ -11,11 +10,11 @@ import io.skep.domain.engine.process.element.ElementEvent.StepsQueued;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.ElementState;
 import io.skep.domain.engine.process.element.ElementStep;
-import io.skep.domain.engine.process.element.adhoc.AdHocCommand.ContinueAdHoc;
 import io.skep.domain.engine.process.message.CatchUpCommand.ContinueCatchUp;
-import java.util.HashSet;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// Queues the steps of one turn whose process is paused, held, or has used up its budget.
@@ -26,8 +25,11 @@ public final class StepGate {
   private final Turn turn;
   private final long lastKeyBefore;
 
-  /// The instances with a queued step in this turn. Their later steps must not overtake it.
-  private final Set<Long> waiting = new HashSet<>();
+  /// The instances with a step that has to wait in this turn, by their keys.
+  private final Map<Long, Waiting> waiting = new LinkedHashMap<>();
+
+  /// @param steps those that are not stored yet
+  private record Waiting(List<Command> steps, boolean areRestrained) {}
 
   private StepGate(Turn turn) {
     this.turn = turn;
@@ -40,30 +42,44 @@ public final class StepGate {
     return isNeeded && turn.has(Feature.PROCESS_QUEUES) ? new StepGate(turn) : null;
   }
 
-  /// Whether a step must not run now. In that case, it has been queued.
+  /// Whether a step must not run now. In that case, [#store] queues it.
   public boolean queues(Command step) {
+    // A catch-up has to find the steps that it waits for.
+    if (step instanceof ContinueCatchUp) store();
     ElementInstance at = StepQueues.elementOf(step, turn);
     if (at == null || (step instanceof TerminateElement && at.scopeKey() == 0)) return false;
     long key = at.processInstanceKey();
     if (turn.state().elements().get(key).state() == ElementState.TERMINATING) return false;
-    if (!waiting.contains(key) && !mustWait(step, at)) return false;
-    waiting.add(key);
-    turn.append(new StepsQueued(key, List.of(step)));
+    ProcessLoad load = turn.state().loads().of(at.definition().key());
+    if (!mustWait(step, at, load, waiting.containsKey(key))) return false;
+    waiting
+        .computeIfAbsent(key, _ -> new Waiting(new ArrayList<>(), !load.isExhausted()))
+        .steps()
+        .add(step);
     return true;
   }
 
-  private boolean mustWait(Command step, ElementInstance at) {
-    State state = turn.state();
-    ProcessLoad load = state.loads().of(at.definition().key());
-    if (step instanceof TerminateElement) return false;
-    if (load.isExhausted()) return true;
-    if (step instanceof ElementStep.Entering
-        || step instanceof ContinueLoop
-        || step instanceof ContinueAdHoc) return Restraints.isBlocked(load, state);
+  /// @param isBehindOthers whether an earlier step of the instance waits. Under a hold or a pause,
+  ///   steps that end elements overtake it, because they make room
+  private boolean mustWait(
+      Command step, ElementInstance at, ProcessLoad load, boolean isBehindOthers) {
+    if (load.isExhausted()) return isBehindOthers || !(step instanceof TerminateElement);
+    if (step instanceof ElementStep.Entering || step instanceof ContinueLoop)
+      return isBehindOthers || Restraints.isBlocked(load, turn.state());
     // A sequential loop enters its next iteration without a step, and a catch-up fires timers.
     boolean advances =
         step instanceof ContinueCatchUp
             || (step instanceof CompleteElement && at.key() > lastKeyBefore);
-    return advances && Restraints.isPaused(load.name(), state);
+    return advances && Restraints.isPaused(load.name(), turn.state());
+  }
+
+  /// Queues the steps that have to wait. Call it after the turn's last step.
+  public void store() {
+    waiting.forEach(
+        (key, own) -> {
+          if (!own.steps().isEmpty() && turn.state().elements().get(key) != null)
+            turn.append(new StepsQueued(key, List.copyOf(own.steps()), own.areRestrained()));
+          own.steps().clear();
+        });
   }
 }

@@ -12,6 +12,7 @@ import io.skep.domain.engine.process.element.ElementState;
 import io.skep.domain.engine.process.element.ElementStep;
 import io.skep.domain.engine.process.element.limits.StepOwners;
 import io.skep.domain.engine.process.message.CatchUpCommand.ContinueCatchUp;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -40,7 +41,7 @@ public final class StepQueues {
   /// @param returned how many of the first steps came from the queue of `fromKey`, and go back
   public static void postpone(List<Command> steps, int returned, long fromKey, Turn turn) {
     if (returned > 0 && turn.state().elements().get(fromKey) != null)
-      turn.append(new StepsQueued(fromKey, List.copyOf(steps.subList(0, returned))));
+      turn.append(new StepsQueued(fromKey, List.copyOf(steps.subList(0, returned)), false));
     var shared = new ArrayList<Command>();
     var byHolder = new LinkedHashMap<Long, List<Command>>();
     var holders = new HashMap<Long, Long>();
@@ -51,7 +52,7 @@ public final class StepQueues {
         byHolder.computeIfAbsent(holder, _ -> new ArrayList<>()).add(step);
       } else if (!(step instanceof ElementStep)) shared.add(step);
     }
-    byHolder.forEach((key, own) -> turn.append(new StepsQueued(key, own)));
+    byHolder.forEach((key, own) -> turn.append(new StepsQueued(key, own, false)));
     if (!shared.isEmpty()) turn.append(new FollowUpsLeft(-1, shared));
   }
 
@@ -64,19 +65,17 @@ public final class StepQueues {
     return key == 0 ? null : turn.state().elements().get(key);
   }
 
-  /// An instance keeps its own steps if some already wait there, or if its root instance is
-  /// blocked.
+  /// An instance keeps its own steps if some already wait there, unless its root instance is being
+  /// canceled.
   private static long holderOf(long processInstanceKey, Map<Long, Long> known, State state) {
     return known.computeIfAbsent(
         processInstanceKey,
         key -> {
           ElementInstance own = state.elements().get(key);
-          if (own.queuedSteps() != null) return key;
           ElementInstance root = rootOf(own, state.elements());
-          boolean isBlocked =
-              root.state() != ElementState.TERMINATING
-                  && Restraints.isBlocked(state.loads().of(root.definition().key()), state);
-          return isBlocked ? key : root.key();
+          return own.queuedSteps() == null || root.state() == ElementState.TERMINATING
+              ? root.key()
+              : key;
         });
   }
 
@@ -108,11 +107,44 @@ public final class StepQueues {
     QueuedInstances queued = state.elements().queued();
     if (queued.isEmpty()) return false;
     if (!Restraints.exist(state) || queued.oldest(QueuedInstances.CANCELED) != 0) return true;
-    return queued.definitions().stream().anyMatch(key -> mayRun(key, state));
+    return queued.definitions().stream().anyMatch(key -> next(key, state) != 0);
   }
 
-  /// Whether the queue of a definition may run.
-  public static boolean mayRun(long definitionKey, State state) {
-    return !Restraints.isBlocked(state.loads().of(definitionKey), state);
+  /// The key of the instance of a definition whose steps run next, 0 if none may run. Steps that
+  /// were postponed for the length of a turn still pass the [StepGate] under a hold or a pause,
+  /// because they may end elements or belong to a called process.
+  public static long next(long definitionKey, State state) {
+    QueuedInstances queued = state.elements().queued();
+    if (!Restraints.isBlocked(state.loads().of(definitionKey), state))
+      return queued.oldest(definitionKey);
+    return Holds.of(state).isSafeMode() ? 0 : queued.oldestUnrestrained(definitionKey);
+  }
+
+  /// Whether a process instance has queued steps that wait only for their turn.
+  public static boolean mayRun(ElementInstance process, State state) {
+    if (process.queuedSteps() == null) return false;
+    return process.state() == ElementState.TERMINATING
+        || !Restraints.isBlocked(state.loads().of(process.definition().key()), state)
+        || !(process.isQueueRestrained() || Holds.of(state).isSafeMode());
+  }
+
+  /// The keys of an element's process instance, and of the instances called within the element, if
+  /// their steps [may run][#mayRun].
+  public static List<Long> runnableAt(long elementInstanceKey, State state) {
+    ElementInstanceTable elements = state.elements();
+    if (elements.queued().isEmpty()) return List.of();
+    var keys = new ArrayList<Long>();
+    ElementInstance element = elements.get(elementInstanceKey);
+    if (element.scopeKey() != 0 && mayRun(elements.get(element.processInstanceKey()), state))
+      keys.add(element.processInstanceKey());
+    var left = new ArrayDeque<>(List.of(element));
+    while (!left.isEmpty()) {
+      ElementInstance at = left.removeLast();
+      if (mayRun(at, state)) keys.add(at.key());
+      if (at.calledKey() != 0) left.add(elements.get(at.calledKey()));
+      for (long key = at.firstChild(); key != 0; key = left.getLast().nextSibling())
+        left.add(elements.get(key));
+    }
+    return keys;
   }
 }

@@ -6,6 +6,7 @@ import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.element.ElementEvent.EffortCounted;
 import io.skep.domain.engine.process.element.ElementInstance;
+import io.skep.domain.engine.process.queue.StepQueues;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -68,7 +69,7 @@ public final class StepBudget {
     List<Command> goOn = left;
     for (Map.Entry<Long, StepUsage> entry : efforts.entrySet()) {
       ElementInstance instance = turn.state().elements().get(entry.getKey());
-      if (!resting.contains(instance.key()) || instance.queuedSteps() != null)
+      if (!resting.contains(instance.key()) || StepQueues.mayRun(instance, turn.state()))
         goOn = judge(instance, entry.getValue(), goOn);
       else if (instance.effort() != null) turn.append(new EffortCounted(instance.key(), null));
     }
