@@ -4327,7 +4327,7 @@ components:
         deploymentKey: {$ref: '#/components/schemas/Key'}
         tenantId: {type: string}
         deployments: {type: array, items: {$ref: '#/components/schemas/Deployed'}}
-        warnings: {type: array, description: 'Unknown FEEL functions and wrong parameters; ignored settings; uncaught errors and escalations; forms, processes and decisions that are not deployed; connectors that no runtime handles; webhooks that cannot work; and places where the model rules of a version change a result or give a wrong value. Absent if there are no warnings.', items: {$ref: '#/components/schemas/DeploymentWarning'}}
+        warnings: {type: array, description: 'Unknown FEEL functions and wrong parameters; ignored settings; uncaught errors and escalations; non-interrupting boundary events that lead back into their activity; forms, processes and decisions that are not deployed; connectors that no runtime handles; webhooks that cannot work; and places where the model rules of a version change a result or give a wrong value. Absent if there are no warnings.', items: {$ref: '#/components/schemas/DeploymentWarning'}}
         unchangedKeys: {type: array, description: 'The keys in `deployments` that got no new version, because their file is unchanged. Absent if there are none.', items: {$ref: '#/components/schemas/Key'}}
         isStaged: {type: boolean, description: 'Present only if the request was `staged`. False if nothing was staged, because the files equal the default versions.'}
     DeploymentWarning:

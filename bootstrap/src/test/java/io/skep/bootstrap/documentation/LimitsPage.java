@@ -9,6 +9,7 @@ import io.skep.domain.cluster.PartitionDistribution;
 import io.skep.domain.cluster.layout.StepLimits;
 import io.skep.domain.engine.HeapLimits;
 import io.skep.domain.engine.admin.savedview.ViewLimits;
+import io.skep.domain.engine.process.element.limits.ElementLimit;
 import io.skep.domain.engine.process.element.limits.Runaways;
 import io.skep.domain.limit.DeploymentLimits;
 import io.skep.domain.limit.Limit;
@@ -78,8 +79,8 @@ final class LimitsPage {
       evaluations larger than 0.5 MB, it runs them one at a time. At `1g` and above, the limits are not divided among
       partitions, so you need more memory if instances approach the limits on many partitions at once.
 
-      | `SKEP_MEMORY` | Partitions on the broker | MB of values in one evaluation, and of new variables between wait states | New element instances and tokens between wait states | MB of variables in one process instance |
-      |---|---|---|---|---|
+      | `SKEP_MEMORY` | Partitions on the broker | MB of values in one evaluation, and of new variables between wait states | New element instances and tokens between wait states | Active elements of one process instance | MB of variables in one process instance |
+      |---|---|---|---|---|---|
       HEAPS
       The size of a variable is its name, its value and 64 bytes of overhead. A request that would grow an instance beyond
       its limit is rejected with 409 or FAILED_PRECONDITION. A request that does not grow the instance is always accepted.
@@ -149,12 +150,13 @@ final class LimitsPage {
       for (int held : isShared ? new int[] {1, 3, 8} : new int[] {1}) {
         var limits = new HeapLimits((int) (PartitionHeap.of(heap, held) >> 20));
         rows.append(
-            "| `%dm` | %s | %d | %s | %d |\n"
+            "| `%dm` | %s | %d | %s | %s | %d |\n"
                 .formatted(
                     memory,
                     isShared ? held : "any",
                     limits.workMegabytes(),
                     number(limits.scaled(Runaways.MAX_ELEMENTS)),
+                    number(ElementLimit.of(limits)),
                     limits.instanceBytes() >> 20));
       }
     }
@@ -303,6 +305,11 @@ final class LimitsPage {
     fixed("steps between wait states", "domain", "Runaways.MAX_STEPS", INCIDENT);
     byHeap("new element instances and tokens between wait states", Runaways.MAX_ELEMENTS);
     byHeap("MB of new variables between wait states", HeapLimits.UNKNOWN.workMegabytes());
+    row(
+        "active elements of one process instance",
+        number(ElementLimit.MAX_ELEMENTS) + " at most",
+        INCIDENT,
+        "[depends on the heap](#limits-that-follow-the-heap)");
     row(
         "variables of one process instance",
         "an eighth of the heap at most",

@@ -539,6 +539,10 @@ public enum Feature {
 
   /// An operator can pause all work of a process.
   PROCESS_PAUSES(18),
+
+  /// A process instance with too many active elements gets an incident, even if it has waited while
+  /// it grew.
+  ELEMENT_LIMIT(18),
   ;
 
   /// What decides whether a feature applies.

@@ -18,7 +18,7 @@ import io.skep.domain.engine.kernel.store.IndexedTable;
 final class IndexEntries {
   /// Raise this when the bytes of any entry or the values of fingerprints change. Stored entries of
   /// another version are not used.
-  private static final int FORMAT = 2;
+  private static final int FORMAT = 3;
 
   /// Includes the logic version, because a new release may read other things from a deployed file.
   static final int VERSION = Engine.LOGIC_VERSION << 16 | FORMAT;

@@ -280,6 +280,10 @@ public final class State {
 
   private void applyByConcept(Event event) {
     switch (event) {
+      case ElementEvent.AllowanceChanged e -> {
+        timers.apply(e);
+        elements.apply(e);
+      }
       case ElementEvent e -> {
         elements.apply(e);
         variables.apply(e);

@@ -25,6 +25,9 @@ public sealed interface ModelReference {
   record ToHandler(String bpmnProcessId, String elementId, boolean isError)
       implements ModelReference {}
 
+  /// A non-interrupting boundary event, whose path runs beside its activity.
+  record ToSidePath(String bpmnProcessId, String elementId) implements ModelReference {}
+
   /// What a model can say, but the engine does not do as written.
   enum Trap {
     /// A standard loop marker.

@@ -101,7 +101,7 @@ class IndexEntriesTest {
     checksums.forEach((kind, crc) -> found.append("\n%s %x".formatted(kind, crc.getValue())));
     assertEquals(
         """
-        format 2
+        format 3
         MESSAGE 5bb91815
         MESSAGE_SUBSCRIPTION c349886b
         INSTANCE a41c2f3e

@@ -165,6 +165,9 @@ public final class StateInvariants {
       switch (part) {
         case Job job -> check(job);
         case Timer _ when isSuspended(instance) -> {}
+        case Timer timer
+            when timer.repeats()
+                && state.elements().get(instance.processInstanceKey()).isAtElementLimit() -> {}
         case Timer timer -> due.add(due(timer.start().dueAtMs(), Kind.TIMER, timer.key()));
         default -> {}
       }

@@ -86,7 +86,7 @@ public final class ReferenceScan extends DefaultHandler {
       String id = attributes.getValue("", "id");
       if (id != null && isOwner(name, attributes, !owners.isEmpty()))
         owners.addLast(new Owner(id, name, depth, new ArrayList<>(), new HashSet<>()));
-      if (!owners.isEmpty()) readPart(name, owners.getLast());
+      if (!owners.isEmpty()) readPart(name, attributes, owners.getLast());
       isInExpression = EXPRESSIONS.contains(name);
       text.setLength(0);
     } else if (namespace.equals(Extensions.NAMESPACE) && !owners.isEmpty()) {
@@ -94,11 +94,14 @@ public final class ReferenceScan extends DefaultHandler {
     }
   }
 
-  private void readPart(String name, Owner owner) {
+  private void readPart(String name, Attributes attributes, Owner owner) {
     boolean isError = name.equals("errorEventDefinition");
     if ((isError || name.equals("escalationEventDefinition"))
         && owner.tag.matches("endEvent|intermediateThrowEvent"))
       found.add(new ModelReference.ToHandler(owners.getFirst().id, owner.id, isError));
+    String cancels = attributes.getValue("", "cancelActivity");
+    if (name.equals("boundaryEvent") && ("false".equals(cancels) || "0".equals(cancels)))
+      found.add(new ModelReference.ToSidePath(owners.getFirst().id, owner.id));
     if (name.equals("standardLoopCharacteristics")) addTrap(Trap.LOOP_MARKER);
   }
 

@@ -7,6 +7,8 @@ import static io.skep.devtools.check.Findings.summary;
 import static io.skep.devtools.check.Sketch.TIMER;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.analysis.sandbox.Sandbox;
 import io.skep.devtools.ToolShell;
@@ -64,6 +66,21 @@ class TrapsTest {
         "header");
     assertFinds(activity("serviceTask", JOB_TYPE + output + headers.formatted("k", ""), ""));
     assertFinds(activity("intermediateThrowEvent", output, ""));
+  }
+
+  @Test
+  void shouldReportANonInterruptingEventThatLeadsBackIntoItsActivity() {
+    String found = "multiplied-activity b";
+    assertTrue(withEvent("s>t>e, b>t2>t", false).contains(found));
+    assertTrue(withEvent("s>x>t>e, b>t2>x", false).contains(found));
+    assertEquals(List.of(), withEvent("s>t>e, b>t2>t", true));
+    assertEquals(List.of(), withEvent("s>t>e, b>t2>e2", false));
+    assertFalse(withEvent("s>t>o>x>e!, x>t?again, b>t2>o", false).contains(found));
+  }
+
+  private static List<String> withEvent(String flows, boolean interrupts) {
+    return summary(
+        check(new Sketch().boundary("b", "t", interrupts, Sketch.TIMER).flows(flows).file("main")));
   }
 
   @Test

@@ -51,7 +51,7 @@ final class FlowGraph {
                 !(model.element(index) instanceof BoundaryEvent event) || event.interrupting());
   }
 
-  private static List<Integer> successorsOf(Element element) {
+  static List<Integer> successorsOf(Element element) {
     var next = new ArrayList<Integer>(element.node().boundaryEvents());
     for (Flow flow : element.node().outgoing()) next.add(flow.target());
     if (element instanceof LinkThrowEvent link) next.add(link.target());

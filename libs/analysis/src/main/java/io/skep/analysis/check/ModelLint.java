@@ -6,6 +6,7 @@ import io.skep.domain.expression.ModelReference;
 import io.skep.domain.expression.ModelReference.Kind;
 import io.skep.domain.expression.ModelReference.ToDeployed;
 import io.skep.domain.expression.ModelReference.ToHandler;
+import io.skep.domain.expression.ModelReference.ToSidePath;
 import io.skep.domain.expression.ModelReference.ToTrap;
 import io.skep.domain.expression.ModelReference.ToUnknownFunction;
 import io.skep.domain.expression.ModelReference.ToVariable;
@@ -41,7 +42,7 @@ public final class ModelLint {
   ///
   /// @param files that the engine accepts
   /// @param models the processes of these files. Called at most once, and only if one of them has
-  ///   an event that throws an error or escalation
+  ///   an event that throws an error or escalation, or a non-interrupting boundary event
   /// @param limit the maximum number of warnings
   public static List<Finding> of(
       List<Resource> files,
@@ -50,7 +51,13 @@ public final class ModelLint {
       Catalog catalog,
       int limit) {
     var findings = new ArrayList<Finding>();
-    var errors = new UncaughtErrors(models);
+    var read = new ArrayList<ProcessModel>();
+    Supplier<List<ProcessModel>> once =
+        () -> {
+          if (read.isEmpty()) read.addAll(models.get());
+          return read;
+        };
+    var errors = new UncaughtErrors(once);
     for (Resource file : files) {
       var source = new SourceFile(file, reader);
       List<ModelReference> references = reader.references(file).stream().distinct().toList();
@@ -63,6 +70,7 @@ public final class ModelLint {
               case ToTrap trap -> explain(trap.trap());
               case ToDeployed target -> missing(target, catalog);
               case ToHandler thrower -> errors.describe(thrower);
+              case ToSidePath event -> SidePaths.describe(event, once.get());
               case ToVariable variable -> typos.get(variable);
             };
         if (message == null) continue;
@@ -121,6 +129,7 @@ public final class ModelLint {
             case SECRET, LONG_INTEGER, CAMUNDA_VARIABLE -> Rule.LOST_VALUE;
             case DATE_VARIABLE -> Rule.UNCONVERTED_DATE;
           };
+      case ToSidePath _ -> Rule.MULTIPLIED_ACTIVITY;
       case ToVariable _ -> Rule.MISSPELLED_VARIABLE;
       case ToDeployed target ->
           switch (target.kind()) {

@@ -13,6 +13,7 @@ public enum Rule {
   MISSPELLED_VARIABLE("The name of a variable looks like a typo of another name."),
   DEADLOCK("A gateway can wait forever for a token."),
   DUPLICATE_TOKEN("Concurrent paths bring several tokens to an element."),
+  MULTIPLIED_ACTIVITY("A non-interrupting boundary event leads back into its own activity."),
   UNREACHABLE_ELEMENT("No token can reach an element."),
   NO_END("An instance can get into a state from which no end is reachable."),
   CONDITION_GAP("For some value, no condition of a gateway without a default flow holds."),

@@ -22,17 +22,16 @@ import org.jspecify.annotations.Nullable;
 /// Finds errors that are caught neither in their process nor by one of its callers in the same
 /// deployment. That is normal for an escalation, unless it skips an event with its code.
 final class UncaughtErrors {
-  private final Supplier<List<ProcessModel>> reader;
-  private @Nullable List<ProcessModel> models;
+  private final Supplier<List<ProcessModel>> models;
 
-  UncaughtErrors(Supplier<List<ProcessModel>> reader) {
-    this.reader = reader;
+  UncaughtErrors(Supplier<List<ProcessModel>> models) {
+    this.models = models;
   }
 
   /// Returns the warning, or `null` if the code can be caught or an expression computes it.
   @Nullable String describe(ToHandler thrower) {
     var kind = thrower.isError() ? ErrorDefinition.class : EscalationDefinition.class;
-    for (ProcessModel model : models()) {
+    for (ProcessModel model : models.get()) {
       Element event =
           model.bpmnProcessId().equals(thrower.bpmnProcessId())
               ? model.find(thrower.elementId())
@@ -66,7 +65,7 @@ final class UncaughtErrors {
     var open = new ArrayDeque<>(seen);
     while (!open.isEmpty()) {
       String called = open.remove();
-      for (ProcessModel caller : models()) {
+      for (ProcessModel caller : models.get()) {
         for (Element element : caller.elements()) {
           if (!(element instanceof CallActivity call) || !mayCall(call, called)) continue;
           caught.addAll(CaughtCodes.from(call, caller, kind).codes());
@@ -78,10 +77,5 @@ final class UncaughtErrors {
 
   private static boolean mayCall(CallActivity call, String processId) {
     return !(call.processId() instanceof StaticText id) || id.text().equals(processId);
-  }
-
-  private List<ProcessModel> models() {
-    if (models == null) models = reader.get();
-    return models;
   }
 }

@@ -5,6 +5,7 @@ import io.skep.domain.encoding.Numbered;
 import io.skep.domain.encoding.RecordForm;
 import io.skep.domain.encoding.StateReader;
 import io.skep.domain.engine.kernel.trace.OpenSpan;
+import io.skep.domain.engine.process.element.limits.ElementAllowance;
 import io.skep.domain.engine.process.element.limits.StepUsage;
 import io.skep.domain.engine.process.element.model.Flow;
 import io.skep.domain.engine.process.instance.note.Note;
@@ -15,7 +16,7 @@ import java.util.List;
 /// What few element instances have, so that the others need no room for it. Belongs to one of them
 /// and is copied with it.
 final class Attachments implements Cloneable {
-  private static final long[] NO_KEYS = {};
+  static final long[] NO_KEYS = {};
   private static final PartKind[] NO_KINDS = {};
 
   private static final RecordForm<InstanceDetails> DETAILS = RecordForm.of(InstanceDetails.class);
@@ -82,6 +83,9 @@ final class Attachments implements Cloneable {
 
   /// Whether a hold or a pause has stopped all of the queued steps.
   boolean isQueueRestrained;
+
+  /// How far a process instance may grow; `null` unless it has been large.
+  ElementAllowance allowance;
 
   /// What an outermost process instance has done since it last waited, `null` if it waits or that
   /// fitted into a turn.

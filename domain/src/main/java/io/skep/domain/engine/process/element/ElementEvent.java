@@ -4,6 +4,7 @@ import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Event;
 import io.skep.domain.engine.kernel.trace.InstanceTrace;
 import io.skep.domain.engine.kernel.trace.SpanNote;
+import io.skep.domain.engine.process.element.limits.ElementAllowance;
 import io.skep.domain.engine.process.element.limits.StepUsage;
 import io.skep.domain.engine.process.element.model.Flow;
 import io.skep.domain.engine.process.job.secret.SecretPlaces;
@@ -287,6 +288,12 @@ public sealed interface ElementEvent extends Event {
   ///
   /// @param key of the outermost process instance
   record StepsReleased(long key) implements Internal {}
+
+  /// A process instance has become large, has reached its limit of active elements, or may grow
+  /// again.
+  ///
+  /// @param key of the process instance
+  record AllowanceChanged(long key, ElementAllowance allowance) implements Internal {}
 
   /// Steps wait for the next turn of a process instance, behind those that already do.
   ///

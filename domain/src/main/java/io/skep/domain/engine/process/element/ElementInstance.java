@@ -11,6 +11,7 @@ import io.skep.domain.engine.kernel.trace.InstanceTrace;
 import io.skep.domain.engine.kernel.trace.OpenSpan;
 import io.skep.domain.engine.process.deployment.ProcessDefinition;
 import io.skep.domain.engine.process.element.adhoc.AdHocActivation;
+import io.skep.domain.engine.process.element.limits.ElementAllowance;
 import io.skep.domain.engine.process.element.limits.StepUsage;
 import io.skep.domain.engine.process.element.model.Element;
 import io.skep.domain.engine.process.element.model.Flow;
@@ -91,6 +92,10 @@ public final class ElementInstance extends Row implements Stored {
     if (rolloutId != attachments.rolloutId) attach().rolloutId = rolloutId;
     byte[] queued = fields.bytes(132, queuedSteps() == null ? null : queuedSteps().toBytes());
     if (queued != null && queuedSteps() == null) attach().queued = HeldSteps.of(queued);
+    long[] allowed =
+        fields.numbers(133, allowance() == null ? Attachments.NO_KEYS : allowance().numbers());
+    if (allowed.length > 0 && allowance() == null)
+      attach().allowance = ElementAllowance.of(allowed);
     if (fields.laterInteger(135, isQueueRestrained() ? 1 : 0) == 1 && !isQueueRestrained())
       attach().isQueueRestrained = true;
   }
@@ -455,6 +460,16 @@ public final class ElementInstance extends Row implements Stored {
   /// Whether a hold or a pause has stopped all of the [#queuedSteps].
   public boolean isQueueRestrained() {
     return attachments.isQueueRestrained;
+  }
+
+  /// How far a process instance may grow; `null` unless it has been large.
+  public ElementAllowance allowance() {
+    return attachments.allowance;
+  }
+
+  /// Whether the limit of active elements has stopped this process instance.
+  public boolean isAtElementLimit() {
+    return attachments.allowance != null && attachments.allowance.isExhausted();
   }
 
   /// The key of the incident that keeps the [#stoppedSteps], 0 if there is none.

@@ -275,6 +275,8 @@ public final class ElementInstanceTable implements IndexedTable {
         process.attach().queued = null;
         process.attach().isQueueRestrained = false;
       }
+      case ElementEvent.AllowanceChanged(long key, var allowance) ->
+          rows.edit(key).attach().allowance = allowance;
       case StepsReleased(long key) -> {
         Attachments root = rows.edit(key).attach();
         root.stopped = null;

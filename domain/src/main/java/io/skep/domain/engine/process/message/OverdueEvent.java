@@ -102,6 +102,7 @@ record OverdueEvent(
     }
     if (part != PartKind.TIMER) return null;
     Timer timer = turn.state().timers().get(key);
+    if (turn.state().timers().isStopped(timer)) return null;
     if (!Timers.isOverdue(timer, turn) || WithheldDeadlines.isDeadline(timer, catchUp, turn))
       return null;
     boolean waitsForWork = WithheldDates.waitsForWork(timer, catchUp, turn);

@@ -5,7 +5,9 @@ import io.skep.domain.encoding.StateWriter;
 import io.skep.domain.engine.kernel.due.DueIndex;
 import io.skep.domain.engine.kernel.due.DueIndex.Kind;
 import io.skep.domain.engine.kernel.store.Aggregate;
+import io.skep.domain.engine.process.element.ElementEvent.AllowanceChanged;
 import io.skep.domain.engine.process.element.ElementEvent.ElementMigrated;
+import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.ElementInstanceTable;
 import io.skep.domain.engine.process.element.PartIndex;
 import io.skep.domain.engine.process.element.PartKind;
@@ -13,6 +15,7 @@ import io.skep.domain.engine.process.element.PartTable;
 import io.skep.domain.engine.process.element.Place;
 import io.skep.domain.engine.process.element.SuspendedInstances;
 import io.skep.domain.engine.process.timer.TimerEvent.*;
+import java.util.function.Consumer;
 
 /// All timers of the partition by key. Only [io.skep.domain.engine.State#apply] calls apply.
 public final class TimerTable implements PartIndex<Timer> {
@@ -49,14 +52,19 @@ public final class TimerTable implements PartIndex<Timer> {
         becomesDue(timer);
       }
       case TimerTriggered(long key, _, _, _) -> remove(key);
-      case TimerSuspended(long key, _, _, _) -> unschedule(rows.get(key));
+      case TimerSuspended(long key, _, _, _) -> {
+        if (!isStopped(rows.get(key))) unschedule(rows.get(key));
+      }
       case TimerResumed(long key, _, _, _) -> becomesDue(rows.get(key));
       case TimerCanceled(long key, _, _, _) -> remove(key);
     }
   }
 
   private void becomesDue(Timer timer) {
-    if (isSuspended(timer)) return;
+    if (!isSuspended(timer) && !isStopped(timer)) schedule(timer);
+  }
+
+  private void schedule(Timer timer) {
     due.addTimer(
         timer.start().dueAtMs(), Kind.TIMER, timer.key(), definitionOf(timer), timer.repeats());
   }
@@ -80,7 +88,29 @@ public final class TimerTable implements PartIndex<Timer> {
 
   private void remove(long key) {
     Timer timer = rows.end(key);
-    if (!isSuspended(timer)) unschedule(timer);
+    if (!isSuspended(timer) && !isStopped(timer)) unschedule(timer);
+  }
+
+  /// Whether a timer is a cycle of an instance at its limit of active elements. Such a timer is not
+  /// in the due index.
+  public boolean isStopped(Timer timer) {
+    return timer.repeats() && elements.get(timer.place().processInstanceKey()).isAtElementLimit();
+  }
+
+  /// Stops or restarts the cycles of a process instance. Call it before the instance changes.
+  public void apply(AllowanceChanged event) {
+    ElementInstance process = elements.get(event.key());
+    boolean stops = event.allowance().isExhausted();
+    if (stops != process.isAtElementLimit() && !process.isSuspended())
+      forEachCycle(process, stops ? this::unschedule : this::schedule);
+  }
+
+  private void forEachCycle(ElementInstance at, Consumer<Timer> action) {
+    for (int i = 0; i < at.partCount(); i++)
+      if (at.partKind(i) == PartKind.TIMER && rows.get(at.partKey(i)).repeats())
+        action.accept(rows.get(at.partKey(i)));
+    for (long key = at.firstChild(); key != 0; key = elements.get(key).nextSibling())
+      forEachCycle(elements.get(key), action);
   }
 
   private boolean isSuspended(Timer timer) {
@@ -90,6 +120,7 @@ public final class TimerTable implements PartIndex<Timer> {
   @Override
   public void writeIndexEntry(Timer timer, StateWriter out) {
     out.writeLong(timer.start().dueAtMs()).writeBoolean(timer.repeats());
+    if (timer.repeats()) out.writeBoolean(isStopped(timer));
   }
 
   @Override
@@ -97,7 +128,8 @@ public final class TimerTable implements PartIndex<Timer> {
       long key, long processInstanceKey, long definitionKey, StateReader in) {
     long dueAtMs = in.readLong();
     boolean repeats = in.readBoolean();
-    if (!suspended.has(processInstanceKey))
+    boolean isStopped = repeats && in.readBoolean();
+    if (!isStopped && !suspended.has(processInstanceKey))
       due.addTimer(dueAtMs, Kind.TIMER, key, definitionKey, repeats);
   }
 

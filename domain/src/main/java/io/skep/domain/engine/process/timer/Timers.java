@@ -119,7 +119,7 @@ public final class Timers {
   /// During a catch-up a due timer waits for its turn, and the catch-up triggers it.
   private static void triggerOrPark(long key, Turn turn) {
     Timer timer = turn.state().timers().get(key);
-    if (timer == null) return;
+    if (timer == null || turn.state().timers().isStopped(timer)) return;
     CatchUpStarts.onTimer(timer, turn);
     if (turn.state().elements().get(timer.place().processInstanceKey()).catchUp() == null)
       trigger(key, turn);
@@ -130,6 +130,7 @@ public final class Timers {
   ///
   /// @param untilMs epoch milliseconds; [Long#MAX_VALUE] if a catch-up will trigger it
   public static void park(Timer timer, long untilMs, Turn turn) {
+    if (turn.state().timers().isStopped(timer)) return;
     var due = new DueIndex.Due(scheduledAtMs(timer, turn), DueIndex.Kind.TIMER, timer.key());
     turn.append(new DueEvent.DuePostponed(-1, due, untilMs));
   }

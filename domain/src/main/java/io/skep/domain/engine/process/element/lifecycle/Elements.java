@@ -20,6 +20,7 @@ import io.skep.domain.engine.process.element.event.BoundaryEvent;
 import io.skep.domain.engine.process.element.event.Subscriptions;
 import io.skep.domain.engine.process.element.event.definition.CompensationDefinition;
 import io.skep.domain.engine.process.element.gateway.InclusiveGateway;
+import io.skep.domain.engine.process.element.limits.ElementLimit;
 import io.skep.domain.engine.process.element.limits.Runaways;
 import io.skep.domain.engine.process.element.model.Container;
 import io.skep.domain.engine.process.element.model.Element;
@@ -55,12 +56,13 @@ public final class Elements {
     switch (command) {
       case ActivateElement(long scopeKey, int element, int flow) -> {
         ElementInstance scope = turn.state().elements().get(scopeKey);
-        if (scope == null || !scope.isActive()) return;
+        if (scope == null || !scope.isActive() || ElementLimit.stops(command, scope, turn)) return;
         activate(scope, element, flow, turn);
         if (!scope.definition().model().inclusiveJoins().isEmpty()
             || scope.element() instanceof AdHocActivation) InclusiveJoin.lookAgain(scopeKey, turn);
       }
       case EnterEvent(long scopeKey, int event, JsonObject variables) -> {
+        if (ElementLimit.stops(command, turn.state().elements().get(scopeKey), turn)) return;
         Occurrences.enter(scopeKey, event, variables, turn);
         InclusiveJoin.lookAgain(scopeKey, turn);
       }
@@ -76,7 +78,10 @@ public final class Elements {
       case ResumeElement(long key) -> resume(key, /* hasInputs */ false, turn);
       case ContinueListeners(long key, JsonObject variables) ->
           ExecutionListeners.goOn(key, variables, turn);
-      case ContinueLoop(long key) -> MultiInstances.goOn(key, turn);
+      case ContinueLoop(long key) -> {
+        if (!ElementLimit.stops(command, turn.state().elements().get(key), turn))
+          MultiInstances.goOn(key, turn);
+      }
       // The engine itself takes up what was left.
       case ContinueFollowUps _ -> {}
     }

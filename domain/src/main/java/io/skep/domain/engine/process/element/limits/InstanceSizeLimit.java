@@ -55,7 +55,8 @@ public final class InstanceSizeLimit {
     return refusesNew(activate.elementInstanceKey(), ofActivities(activate.activities()), turn);
   }
 
-  /// Raises an incident if the variables of a message or a signal do not fit.
+  /// Raises an incident if the variables of a message or a signal do not fit. An instance that the
+  /// [ElementLimit] has stopped has its incident, and declines every event that can repeat.
   ///
   /// @param subscription the subscription that the message or signal has reached
   /// @param isOnce whether the event occurs only once; otherwise each occurrence may add a scope
@@ -63,16 +64,21 @@ public final class InstanceSizeLimit {
   public static boolean declines(
       Part subscription, boolean isOnce, JsonObject variables, Turn turn) {
     ElementInstance holder = turn.state().elements().get(subscription.elementInstanceKey());
+    ElementInstance process = turn.state().elements().get(holder.processInstanceKey());
+    boolean isMessage = subscription instanceof ProcessSubscription;
+    if (!isOnce && process.isAtElementLimit()) {
+      List<Command> reopen = List.of(new ReopenSubscription(subscription.key()));
+      if (isMessage) turn.append(new StepsStopped(process.key(), process.stoppedBy(), reopen));
+      return true;
+    }
     if (surelyFits(holder, variables, turn)) return false;
     long growth =
         isOnce ? growth(holder, variables, false, turn) : VariableTable.bytesOf(variables);
     String excess = excess(holder, growth, turn);
     if (excess == null) return false;
-    boolean isMessage = subscription instanceof ProcessSubscription;
     // A buffered message can be delivered again. Storing a signal would need the missing space.
     List<Command> retry =
         isMessage ? List.of(new ReopenSubscription(subscription.key())) : List.of();
-    ElementInstance process = turn.state().elements().get(holder.processInstanceKey());
     long incidentKey = process.stoppedBy();
     if (incidentKey == 0 || turn.state().incidents().get(incidentKey) == null) {
       String message =

@@ -1,0 +1,108 @@
+package io.skep.domain.engine.process.element.limits;
+
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.HeapLimits;
+import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.process.element.ElementEvent.AllowanceChanged;
+import io.skep.domain.engine.process.element.ElementEvent.StepsStopped;
+import io.skep.domain.engine.process.element.ElementInstance;
+import io.skep.domain.engine.process.incident.IncidentType;
+import io.skep.domain.engine.process.incident.Incidents;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Limits the active elements of a process instance, however often it waits while it grows. An
+/// instance is loaded and stored in one piece, so it has to fit into the heap. Called instances are
+/// separate pieces, and each has its own limit.
+///
+/// An instance at the limit gets an incident, and stores the steps that would enter elements, as
+/// for [Runaways]. Events that can repeat would add such steps without bound, so its timer cycles
+/// do not fire, and it declines non-interrupting messages and signals.
+public final class ElementLimit {
+  /// The highest limit, however large the heap is.
+  public static final int MAX_ELEMENTS = 1_000_000;
+
+  /// A smaller instance stores no [ElementAllowance].
+  private static final int WATCHED_ELEMENTS = 1_000;
+
+  /// [Runaways] measures a loop only now and then, so it lets it grow by up to this many elements,
+  /// scaled to the heap, and by those of a few turns.
+  private static final int LOOP_ELEMENTS = Runaways.MAX_ELEMENTS + 20_000;
+
+  private static final int TURN_ELEMENTS = 2_000;
+
+  private static final int ELEMENTS_PER_MEGABYTE = 512;
+
+  private ElementLimit() {}
+
+  /// The number of active elements at which an instance first gets an incident.
+  public static int of(HeapLimits limits) {
+    if (!limits.isKnown()) return MAX_ELEMENTS;
+    int byHeap = (limits.heapMegabytes() - HeapLimits.IDLE_MEGABYTES) * ELEMENTS_PER_MEGABYTE;
+    return Math.clamp(byHeap, limits.scaled(LOOP_ELEMENTS) + TURN_ELEMENTS, MAX_ELEMENTS);
+  }
+
+  /// Stops a step that enters an element if its process instance is at the limit.
+  ///
+  /// @param scope in which the element is entered; `null` if it has ended
+  /// @return whether the step must not run now. In that case, it has been stored
+  public static boolean stops(Command step, @Nullable ElementInstance scope, Turn turn) {
+    if (scope == null || scope.owner().elements() < WATCHED_ELEMENTS) return false;
+    if (!turn.has(Feature.ELEMENT_LIMIT) || !scope.isActive() || scope.isInterrupted())
+      return false;
+    ElementInstance process = turn.state().elements().get(scope.processInstanceKey());
+    if (process.isTerminating()) return false;
+    int elements = process.owner().elements();
+    ElementAllowance allowance = adjusted(process.allowance(), elements, of(turn.limits()));
+    boolean isReached = elements >= allowance.baseline() + allowance.limit();
+    if (isReached) allowance = new ElementAllowance(allowance.baseline(), allowance.limit(), true);
+    if (!allowance.equals(process.allowance()))
+      turn.append(new AllowanceChanged(process.key(), allowance));
+    if (!isReached) return false;
+
+    long incidentKey = process.stoppedBy();
+    if (turn.state().incidents().get(incidentKey) == null) {
+      String message = describe(allowance, StepOwners.targetOf(step, scope).id(), process, turn);
+      Incidents.raise(process, IncidentType.UNKNOWN, message, turn);
+      incidentKey = turn.lastKey();
+    }
+    turn.append(new StepsStopped(process.key(), incidentKey, List.of(step)));
+    return true;
+  }
+
+  /// An instance may add the whole limit to a size that it has reached without one: in an earlier
+  /// release, before an import, or under a leader with a larger heap.
+  private static ElementAllowance adjusted(
+      @Nullable ElementAllowance known, int elements, int limit) {
+    if (known == null)
+      return new ElementAllowance(elements < 2 * WATCHED_ELEMENTS ? 0 : elements, limit, false);
+    if (known.limit() == limit || known.isExhausted()) return known;
+    boolean isBeyond = limit < known.limit() && elements >= known.baseline() + limit;
+    return new ElementAllowance(isBeyond ? elements : known.baseline(), limit, false);
+  }
+
+  private static String describe(
+      ElementAllowance allowance, String elementId, ElementInstance process, Turn turn) {
+    return "Expected at most %d active elements in the process instance, but it needs more, and was stopped at '%s' of process '%s'. Its timer cycles wait, and it takes no non-interrupting message or signal. If it grows by mistake, for example because a reminder leads back into its task, cancel or migrate it. Resolve the incident to allow %d more.%s"
+        .formatted(
+            allowance.baseline() + allowance.limit(),
+            elementId,
+            process.definition().bpmnProcessId(),
+            allowance.limit(),
+            of(turn.limits()) < MAX_ELEMENTS
+                ? " With more SKEP_MEMORY an instance may grow larger."
+                : "");
+  }
+
+  /// Grants the whole limit again if an incident that has just ended kept the steps of a large
+  /// process instance. That includes the incident of a runaway, which promises as much again.
+  ///
+  /// @param holder the element instance that had the incident
+  public static void renew(ElementInstance holder, long incidentKey, Turn turn) {
+    if (holder.allowance() == null || holder.stoppedBy() != incidentKey || holder.isTerminating())
+      return;
+    var renewed = new ElementAllowance(holder.owner().elements(), of(turn.limits()), false);
+    turn.append(new AllowanceChanged(holder.key(), renewed));
+  }
+}
