@@ -16,6 +16,7 @@ import io.skep.domain.engine.Each;
 import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.EngineFixture;
 import io.skep.domain.engine.Event;
+import io.skep.domain.engine.Events;
 import io.skep.domain.engine.FakeResources;
 import io.skep.domain.engine.ModelBuilder;
 import io.skep.domain.engine.Outcome;
@@ -26,6 +27,7 @@ import io.skep.domain.engine.process.element.model.ProcessModel;
 import io.skep.domain.engine.process.instance.InstanceCommand.CancelProcessInstance;
 import io.skep.domain.engine.process.job.JobCommand.CompleteJob;
 import io.skep.domain.engine.process.job.JobEvent.JobCreated;
+import io.skep.domain.engine.process.signal.SignalCommand.BroadcastSignal;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.search.Page;
 import io.skep.domain.search.Search;
@@ -177,6 +179,42 @@ class LargeValueSizeTest {
 
     process(new HistoryCommand.CloseHistorySegment(nowMs + 1));
     assertSmallerThan(2_500_000 + emptySegmentBytes());
+    assertEquals(0, count("shared_text"));
+  }
+
+  @Test
+  void shouldStoreTheValueOfASignalOnceWhileAnyReceiverHasIt() throws Exception {
+    // given
+    deploy(
+        ModelBuilder.process("listen")
+            .start("start")
+            .waitFor("wait", Events.signal("prices"))
+            .task("work"));
+    for (int i = 0; i < 100; i++) process(EngineFixture.createCommand("listen", "{}"));
+    String prices = "{\"prices\":\"%s\"}".formatted("9".repeat(50_000));
+
+    // when
+    process(new BroadcastSignal("prices", EngineFixture.json(prices), EngineFixture.TENANT));
+
+    // then
+    assertEquals(100, jobs.size());
+    assertSmallerThan(1_000_000);
+
+    // when: all receivers but one end
+    long kept = engine.state().jobs().get(jobs.remove()).origin().place().processInstanceKey();
+    while (!jobs.isEmpty()) complete(JsonObject.empty());
+    process(new HistoryCommand.CloseHistorySegment(nowMs + 1));
+    addedBytes();
+
+    // then
+    assertEquals(1, count("shared_text WHERE length(content) > 50000"));
+
+    // when
+    process(new CancelProcessInstance(kept));
+    process(new HistoryCommand.CloseHistorySegment(nowMs + 1));
+    addedBytes();
+
+    // then
     assertEquals(0, count("shared_text"));
   }
 

@@ -543,6 +543,9 @@ public enum Feature {
   /// A process instance with too many active elements gets an incident, even if it has waited while
   /// it grew.
   ELEMENT_LIMIT(18),
+
+  /// A large value of a signal is stored once for all receivers on a partition.
+  SIGNAL_VALUES_STORED_ONCE(18),
   ;
 
   /// What decides whether a feature applies.

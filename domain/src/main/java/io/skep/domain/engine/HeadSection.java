@@ -13,6 +13,7 @@ import io.skep.domain.engine.kernel.setting.ClusterSetting;
 import io.skep.domain.engine.operation.batch.BatchTable;
 import io.skep.domain.engine.process.deployment.rollout.RolloutCounts;
 import io.skep.domain.engine.process.queue.Holds;
+import io.skep.domain.engine.process.variable.SignalDigests;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -127,6 +128,12 @@ record HeadSection(
                 (s, out) -> out.writeLong(s.variables().values().lastKey()),
                 (s, in) -> s.variables().values().restoreLastKey(in.readLong()))
             .onlyIf(s -> s.variables().values().lastKey() > 0),
+        immutable(
+                "signal-values",
+                s -> s.variables().values().ofSignals(),
+                SignalDigests::write,
+                (s, in) -> s.variables().values().restore(SignalDigests.read(in)))
+            .onlyIf(s -> !s.variables().values().ofSignals().isEmpty()),
         immutable(
                 "saved-views",
                 s -> s.savedViews().all(),

@@ -343,7 +343,12 @@ public final class State {
         startLocks.apply(e);
       }
       case ProcessSubscriptionEvent e -> processSubscriptions.apply(e);
-      case SignalEvent e -> signalSubscriptions.apply(e);
+      case SignalEvent e -> {
+        signalSubscriptions.apply(e);
+        if (e instanceof SignalEvent.SignalBroadcast signal
+            && Feature.SIGNAL_VALUES_STORED_ONCE.isIn(logicVersion))
+          variables.values().expect(signal.variables());
+      }
       case OutboxEvent e -> mailboxes.apply(e);
       case ClockEvent.ClockMoved e -> settings.set(Clocks.SETTING, e.setting());
       case ScrubChanged e -> scrubs.apply(e);

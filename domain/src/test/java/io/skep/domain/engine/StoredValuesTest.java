@@ -95,6 +95,68 @@ class StoredValuesTest {
     assertEquals(1, copiesOnDisk(A));
   }
 
+  /// Starts three instances that wait for a signal, and deploys a process that it starts.
+  private List<Long> startListeners() {
+    partition.deploy(ModelBuilder.process("started").startOnSignal("go", "prices").task("work"));
+    partition.deploy(
+        ModelBuilder.process("listen")
+            .start("start")
+            .waitFor("wait", Events.signal("prices"))
+            .task("work"));
+    return List.of(
+        partition.create("listen"), partition.create("listen"), partition.create("listen"));
+  }
+
+  @Test
+  void shouldStoreTheValueOfASignalOnceWhileAnyReceiverHasIt() {
+    // given
+    List<Long> listeners = startListeners();
+
+    // when: the delivery is interrupted by a restart
+    partition.limitFollowUps(1);
+    partition.broadcast("prices", document("list", A));
+    partition.restart();
+    partition.settle();
+
+    // then
+    assertEquals(1, copiesOnDisk(A));
+    for (long key : listeners) assertEquals(document("list", A), partition.variables(key));
+    assertTrue(
+        Transfers.export(partition.state(), listeners.getFirst())
+            .instance()
+            .toString()
+            .contains(A));
+
+    // when
+    partition.cancel(listeners.get(0));
+    partition.setVariables(listeners.get(1), document("list", B));
+    partition.settle();
+
+    // then
+    assertEquals(document("list", A), partition.variables(listeners.get(2)));
+
+    // when
+    partition.cancel(listeners.get(2));
+    partition.cancel(partition.element("started").key());
+    partition.settle();
+
+    // then
+    assertEquals(0, copiesOnDisk(A));
+  }
+
+  @Test
+  void shouldStoreTheValueOfASignalForEachReceiverWhileABrokerRunsAnEarlierRelease() {
+    // given
+    partition.follow(17);
+    startListeners();
+
+    // when
+    partition.broadcast("prices", document("list", A));
+
+    // then
+    assertEquals(4, copiesOnDisk(A));
+  }
+
   @Test
   void shouldChangeOnlyTheVariableThatIsSet() {
     // given

@@ -31,6 +31,10 @@ public final class LargeValues {
   private static final int VARIABLE_KEY =
       Table.of(Entity.VARIABLE_VALUE).column(VariableValueFields.VARIABLE_KEY);
 
+  /// A text of this length is stored once for all root instances, such as a signal's receivers. It
+  /// fills a page anyway, so the place of its key hardly matters.
+  private static final int ANY_ROOT_CHARS = 4_096;
+
   private final Connection connection;
   private final SharedTexts texts;
   private final DifferenceChains chains;
@@ -118,7 +122,8 @@ public final class LargeValues {
     long instanceKey = number(column.entity(), row.id(), INSTANCE, batch);
     long rootKey = number(Entity.PROCESS_INSTANCE, instanceKey, ROOT, batch);
     String hash = hashes.computeIfAbsent(text, SharedTexts::hash);
-    String key = SharedTexts.key(rootKey == 0 ? instanceKey : rootKey, hash);
+    long ownerKey = rootKey == 0 ? instanceKey : rootKey;
+    String key = SharedTexts.key(text.length() < ANY_ROOT_CHARS ? ownerKey : 0, hash);
     // A variable that a survey has not reached has no row, so nothing would ever delete its text.
     if (instanceKey == 0 && !row.isNew()) return key.getBytes(US_ASCII);
     // The next row may need a former value as its base.

@@ -22,7 +22,8 @@ import java.util.TreeSet;
 /// as a cell has its key. Indexes of the cells decide that, so there is no count to keep right.
 ///
 /// A key is ASCII: `~`, the key of the root instance in 16 hexadecimal digits, and a hash of the
-/// text. The root comes first so that the writes of one family are close together.
+/// text. The root comes first so that the writes of one family are close together. It is 0 for a
+/// long text in the live file, which all instances share.
 public record SharedTexts(Connection connection) {
   public static final String TABLE = "shared_text";
 

@@ -16,8 +16,11 @@ import org.jspecify.annotations.Nullable;
 
 /// Stores each large variable value once for a root instance and all instances that it has called.
 /// A value is an aggregate. It is found by its hash, and ends with the last variable that refers to
-/// it. See ADR 92.
+/// it. A value of a signal is stored once for all root instances. See ADR 92.
 public final class ValueTable implements IndexedTable {
+  /// In place of the key of a root instance, for a value of a signal.
+  private static final long ANY_ROOT = 0;
+
   private final Journal journal;
   private final Aggregates aggregates;
   private final Fingerprints fingerprints;
@@ -28,6 +31,8 @@ public final class ValueTable implements IndexedTable {
   /// Values count their keys from 1, below the keys of every partition. Storing a value therefore
   /// changes no key that a client sees.
   private long lastKey;
+
+  private SignalDigests ofSignals = SignalDigests.NONE;
 
   private static final class ValueRow extends Row {
     final long rootKey;
@@ -98,6 +103,35 @@ public final class ValueTable implements IndexedTable {
     rows.insert(key, aggregates.begin(Aggregate.Kind.VALUE, key), row);
     byHash.add(row.hash, key);
     return new ValueReference(this, key, value.length);
+  }
+
+  /// Remembers the large values of a signal for [#referToSignalValue].
+  public void expect(JsonObject variables) {
+    for (int i = 0; i < variables.size(); i++) {
+      if (variables.length(i) < JsonObject.LARGE_BYTES) continue;
+      journal.note((_, before) -> ofSignals = (SignalDigests) before, 0, ofSignals);
+      ofSignals = ofSignals.and(digests.of(variables, i));
+    }
+  }
+
+  /// Adds a reference to the value of a member if a signal has carried it, and stores the value if
+  /// no receiver has it yet.
+  ///
+  /// @return `null` if it is no value of a signal
+  @Nullable ValueReference referToSignalValue(JsonObject document, int member) {
+    if (ofSignals.isEmpty()) return null;
+    ValueReference known = referTo(ANY_ROOT, document, member);
+    if (known != null || !ofSignals.has(digests.of(document, member))) return known;
+    return add(ANY_ROOT, document, member, 1);
+  }
+
+  public SignalDigests ofSignals() {
+    return ofSignals;
+  }
+
+  /// Continues with the digests of a snapshot.
+  public void restore(SignalDigests stored) {
+    ofSignals = stored;
   }
 
   /// Removes a reference, and the value if that was its last.

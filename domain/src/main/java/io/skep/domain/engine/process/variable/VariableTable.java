@@ -195,6 +195,8 @@ public final class VariableTable {
     ValueReference known = values.referTo(rootKey, document, member);
     if (known != null) return known;
     int equal = indexOfValue(rows.get(rootKey), document, member);
+    ValueReference ofSignal = equal < 0 ? values.referToSignalValue(document, member) : null;
+    if (ofSignal != null) return ofSignal;
     if (equal < 0 && variable.scopeKey() == rootKey) return null;
     ValueReference added = values.add(rootKey, document, member, equal < 0 ? 1 : 2);
     if (equal >= 0) rows.edit(rootKey).set(equal, added);

@@ -84,7 +84,7 @@ public final class ElementLimit {
 
   private static String describe(
       ElementAllowance allowance, String elementId, ElementInstance process, Turn turn) {
-    return "Expected at most %d active elements in the process instance, but it needs more, and was stopped at '%s' of process '%s'. Its timer cycles wait, and it takes no non-interrupting message or signal. If it grows by mistake, for example because a reminder leads back into its task, cancel or migrate it. Resolve the incident to allow %d more.%s"
+    return "Expected at most %d active elements in the process instance, but it needs more, and was stopped at '%s' of process '%s'. Its timer cycles wait, and it takes no non-interrupting message or signal. If it grows by mistake, for example because a reminder leads back into its task, cancel or migrate it. If the brokers have the memory, resolve the incident to allow %d more.%s"
         .formatted(
             allowance.baseline() + allowance.limit(),
             elementId,
