@@ -37,6 +37,7 @@
     <module>adapters-backup</module>
     <module>adapters-documents</module>
     <module>adapters-secrets</module>
+    <module>adapters-history</module>
     <module>adapters-config</module>
     <module>adapters-raft</module>
     <module>adapters-http</module>
@@ -45,7 +46,6 @@
     <module>adapters-access</module>
     <module>adapters-rest</module>
     <module>adapters-connectors</module>
-    <module>adapters-history</module>
     <module>clients/api</module>
     <module>clients/converter</module>
     <module>clients/mover</module>

@@ -190,6 +190,41 @@ tests:
             exp_annotations:
               summary: "45 more open incidents than 15 minutes ago"
 
+  - name: one worker stops and returns, another keeps up with a backlog, and a third type is paused
+    interval: 1m
+    input_series:
+      - series: 'skep_jobs_unserved_seconds{instance="a",partition="1",tenant="eu",type="stopped"}'
+        values: "0+60x8 stale"
+      - series: 'skep_jobs_unserved_seconds{instance="b",partition="2",tenant="eu",type="stopped"}'
+        values: "_x5 0+60x3 stale"
+      - series: 'skep_jobs_unserved_seconds{instance="a",partition="1",tenant="us",type="stopped"}'
+        values: "4x10"
+      - series: 'skep_jobs_unserved_seconds{instance="a",partition="1",tenant="eu",type="paused"}'
+        values: "0+60x3 0x6"
+    alert_rule_test:
+      - {eval_time: 5m, alertname: SkepJobsNotActivated, exp_alerts: []}
+      - eval_time: 6m
+        alertname: SkepJobsNotActivated
+        exp_alerts:
+          - exp_labels: {severity: warning, tenant: eu, type: stopped}
+            exp_annotations:
+              summary: "Jobs of type stopped are waiting, and no worker has activated one for 6m 0s"
+      - {eval_time: 9m, alertname: SkepJobsNotActivated, exp_alerts: []}
+
+  - name: the running instances of a process outgrow the history
+    interval: 1m
+    input_series:
+      - series: 'skep_history_large_instances_bytes{instance="a",partition="1",process="poll",tenant="eu"}'
+        values: "_x2 1073741824x3"
+    alert_rule_test:
+      - {eval_time: 1m, alertname: SkepHistoryLargeInstances, exp_alerts: []}
+      - eval_time: 3m
+        alertname: SkepHistoryLargeInstances
+        exp_alerts:
+          - exp_labels: {severity: warning, partition: "1", process: poll, tenant: eu}
+            exp_annotations:
+              summary: "Running instances of process poll take about 1GiB in the history of partition 1, which exceeds its size limit"
+
   - name: the backlog of a limit grows, another shrinks, and a third has no worker
     interval: 1m
     input_series:

@@ -190,6 +190,15 @@ groups:
         annotations:
           summary: "The p99 command latency is {{ $value | humanizeDuration }} in partition {{ $labels.partition }}"
 
+      # Meaning: Jobs of a type have waited on a partition for five minutes, and no worker has activated one (`skep_jobs_unserved_seconds`). User tasks
+      #   and jobs that a pause or a limit holds back do not count.
+      # Action: Run `skep worker list`. Start the type's workers, or add workers if all are busy. For a planned outage, run `skep job pause`.
+      - alert: SkepJobsNotActivated
+        expr: max by (job, namespace, cluster, tenant, type) (skep_jobs_unserved_seconds) > 300
+        labels: {severity: warning}
+        annotations:
+          summary: "Jobs of type {{ $labels.type }} are waiting, and no worker has activated one for {{ $value | humanizeDuration }}"
+
       # Meaning: A [job limit](../docs/develop/job-limits.md) holds back jobs, and their number has not shrunk for 45 minutes.
       # Action: Run `skep worker list-limits`. Raise the limit, or look for workers that keep jobs until they time out.
       # A limit that is reached is normal, as long as the backlog shrinks.
@@ -230,9 +239,10 @@ groups:
 
       # ---- History
 
-      # Meaning: A replica could not write its [history](../docs/reference/history-storage.md#replicas) for a minute (`skep_history_failing`). It
-      #   keeps its log meanwhile.
-      # Action: `/health` names the cause. Free disk space. No restart is needed.
+      # Meaning: A replica could not write its [history](../docs/reference/history-storage.md#replicas) for a minute (`skep_history_failing`). Its
+      #   disk is full, reports errors or hangs. A writer that is only busy does not count. The replica keeps its log meanwhile.
+      # Action: `/health` names the cause. Free space if the disk is full; otherwise see [A failing or hanging
+      #   disk](../docs/operate/disaster-recovery.md#a-failing-or-hanging-disk).
       - alert: SkepHistoryNotWritten
         expr: skep_history_failing == 1
         for: 1m
@@ -241,7 +251,8 @@ groups:
           summary: "{{ $labels.instance }} cannot write the history of partition {{ $labels.partition }}: see /health for the cause"
 
       # Meaning: A replica has lacked part of its history for five minutes, and serves no searches (`skep_history_incomplete`).
-      # Action: `/health` names the broker that it waits for. Start that broker, or remove it from the cluster.
+      # Action: If `/health` names a broker that it waits for, start that broker, or remove it from the cluster. If the writer is busy, it catches up by
+      #   itself; if that recurs, add CPU or [partitions](../docs/operate/sizing.md).
       - alert: SkepHistoryIncomplete
         expr: skep_history_incomplete == 1
         for: 5m
@@ -267,6 +278,15 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Partition {{ $labels.partition }} on {{ $labels.instance }} deletes ended instances before keepFor is over: the log names the limit"
+
+      # Meaning: A history exceeds its size limit, and [large running instances](../docs/operate/history.md#large-instances) of one process take more
+      #   than a tenth of that limit. They displace no ended instances, but they can fill the disk.
+      # Action: The leader's log names the largest instance. Cancel it and delete it, and change the model so that its loop ends.
+      - alert: SkepHistoryLargeInstances
+        expr: max by (job, namespace, cluster, partition, tenant, process) (skep_history_large_instances_bytes) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "Running instances of process {{ $labels.process }} take about {{ $value | humanize1024 }}B in the history of partition {{ $labels.partition }}, which exceeds its size limit"
 
       # Meaning: [Archiving to PostgreSQL](../docs/operate/history.md#archiving-to-postgresql) has failed for ten minutes, so the broker's disk is
       #   filling. PostgreSQL is unavailable, has an encoding other than UTF8, or rejects moved instances, deletions by `postgres.keepFor`, or a

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// @param postgres the archive for rows that expire locally; `null` if they are deleted
 /// @param audit how much of the audit log is kept
 /// @param segmentBytes the approximate size of a closed segment; [#NO_SEGMENTS] disables segments
+/// @param followsControlledClock whether moves of the controlled clock make items older
 public record HistorySettings(
     boolean enabled,
     @Nullable Path directory,
@@ -24,7 +25,8 @@ public record HistorySettings(
     SizeLimit keepSize,
     @Nullable PostgresSettings postgres,
     AuditLimits audit,
-    long segmentBytes) {
+    long segmentBytes,
+    boolean followsControlledClock) {
 
   /// A size that no history reaches.
   public static final long NO_SEGMENTS = Long.MAX_VALUE;
@@ -37,6 +39,20 @@ public record HistorySettings(
   /// @param keepFor how long entries are kept if PostgreSQL is not configured
   /// @param keepEntries how many entries of each volume a partition's files keep
   public record AuditLimits(Duration keepFor, long keepEntries) {}
+
+  /// Creates settings that ignore the controlled clock.
+  public HistorySettings(
+      boolean enabled,
+      @Nullable Path directory,
+      Duration keepFor,
+      long keepInstances,
+      SizeLimit keepSize,
+      @Nullable PostgresSettings postgres,
+      AuditLimits audit,
+      long segmentBytes) {
+    this(
+        enabled, directory, keepFor, keepInstances, keepSize, postgres, audit, segmentBytes, false);
+  }
 
   /// Without segments.
   public HistorySettings(

@@ -34,6 +34,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
+import java.util.function.LongUnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -84,6 +85,7 @@ final class LocalRetention implements HistoryRetention, RetentionShortfalls {
   private final LocalHistory history;
   private final HistoryDisk.Gauge gauge;
   private final EarlyRemovals early;
+  private final Map<Integer, SizeExemptions> exemptions = new ConcurrentHashMap<>();
 
   /// Its threads end when they are idle.
   private final Executor threads =
@@ -149,24 +151,43 @@ final class LocalRetention implements HistoryRetention, RetentionShortfalls {
   }
 
   @Override
+  public List<LargeInstances> largeInstances(int partitionId) {
+    return exemptions(partitionId).reported();
+  }
+
+  private SizeExemptions exemptions(int partitionId) {
+    return exemptions.computeIfAbsent(
+        partitionId, id -> new SizeExemptions(id, System::nanoTime, LOG::warn));
+  }
+
+  @Override
   public int partitionCount() {
     return history.partitionCount();
   }
 
+  @Override
+  public CompletionStage<Due> due(int partitionId, long position, long nowMs) {
+    return due(partitionId, position, nowMs, periodMs -> nowMs - periodMs);
+  }
+
   /// Runs one check at a time, even across leader changes, so deletions and moves stay in order.
   @Override
-  public synchronized CompletionStage<Due> due(int partitionId, long position, long nowMs) {
+  public synchronized CompletionStage<Due> due(
+      int partitionId, long position, long nowMs, LongUnaryOperator byControlledClock) {
+    LongUnaryOperator cutoff =
+        settings.followsControlledClock() ? byControlledClock : periodMs -> nowMs - periodMs;
     if (!settings.enabled()) return CompletableFuture.completedFuture(NOTHING);
     CompletableFuture<Due> last = looks.get(partitionId);
     if (last != null && !last.isDone()) return last;
     CompletableFuture<Due> next =
         CompletableFuture.completedFuture(null)
-            .thenComposeAsync(_ -> look(partitionId, position, nowMs), threads);
+            .thenComposeAsync(_ -> look(partitionId, position, nowMs, cutoff), threads);
     looks.put(partitionId, next);
     return next;
   }
 
-  private CompletableFuture<Due> look(int partitionId, long position, long nowMs) {
+  private CompletableFuture<Due> look(
+      int partitionId, long position, long nowMs, LongUnaryOperator cutoff) {
     Database database = history.database(partitionId);
     if (!database.exists()) return CompletableFuture.completedFuture(NOTHING);
     try (var _ = database.segments().hold();
@@ -175,7 +196,7 @@ final class LocalRetention implements HistoryRetention, RetentionShortfalls {
       long written = new ExpiredRows(connection).position();
       if (written < position) return CompletableFuture.completedFuture(LATER);
       if (written == 0) return CompletableFuture.completedFuture(NOTHING);
-      return look(partitionId, connection, written, nowMs);
+      return look(partitionId, connection, written, nowMs, cutoff);
     } catch (SQLException | IOException e) {
       throw new HistoryException(
           "Expected to read '%s' to find expired data, but: %s".formatted(database, e.getMessage()),
@@ -184,23 +205,26 @@ final class LocalRetention implements HistoryRetention, RetentionShortfalls {
   }
 
   private CompletableFuture<Due> look(
-      int partitionId, Connection connection, long written, long nowMs)
+      int partitionId, Connection connection, long written, long nowMs, LongUnaryOperator cutoff)
       throws SQLException, IOException {
-    long startNanos = System.nanoTime();
     var files = new Segments(connection, history.database(partitionId).segments());
     var rows = new ExpiredRows(files);
     PostgresHistory postgres = history.postgres();
     boolean isMoved = postgres != null;
     int limit = isMoved ? MOVED_AT_ONCE : DROPPED_AT_ONCE;
     int instanceLimit = !isMoved && rows.areRowsAtMost(limit) ? PACKED_AT_ONCE : limit;
-    long beforeMs = nowMs - settings.keepFor().toMillis();
+    long beforeMs = cutoff.applyAsLong(settings.keepFor().toMillis());
     boolean isPacking = isPacking(files);
-    Overflow overflow = isPacking ? Overflow.NONE : byDisk(partitionId, files, !isMoved, limit);
+    long exempt = isPacking || isMoved ? 0 : exemptBytes(partitionId, files);
+    // The measurement has its own pause, and must not delay the next check.
+    long startNanos = System.nanoTime();
+    Overflow overflow =
+        isPacking ? Overflow.NONE : byDisk(partitionId, files, exempt, !isMoved, limit);
     Surplus surplus =
         overflow
             .surplus
             .orLarger(byCount(partitionId, rows, written, !isMoved))
-            .orLarger(isPacking ? Surplus.NONE : bySize(files, !isMoved));
+            .orLarger(isPacking ? Surplus.NONE : bySize(files, exempt, !isMoved));
     int mostInstances = Math.clamp(rows.instancesIn(BYTES_AT_ONCE), LEAST_AT_ONCE, instanceLimit);
     Found instances =
         rows.instances(
@@ -213,10 +237,10 @@ final class LocalRetention implements HistoryRetention, RetentionShortfalls {
     Found alone = rows.withMessages(decisions, aloneBeforeMs, limit);
     // Archived instances stay searchable.
     Found reported = instances.rows().isEmpty() ? alone : instances;
-    if (!isMoved && !reported.rows().isEmpty())
+    if (!isMoved && !reported.rows().isEmpty() && reported.rows().getLast().endMs() >= beforeMs)
       early.note(partitionId, nowMs - reported.rows().getLast().endMs(), surplus.cause);
-    Found batches = rows.batches(nowMs - settings.keepAnywhereMs());
-    AuditEntries audit = audit(partitionId, rows, written, nowMs, limit);
+    Found batches = rows.batches(cutoff.applyAsLong(settings.keepAnywhereMs()));
+    AuditEntries audit = audit(partitionId, rows, written, cutoff, limit);
     List<Removal> removals = isMoved ? Removals.read(connection, limit) : List.of();
     // A cut that matches no row still triggers the replacement of an overdue segment.
     Expiry.Cut cut =
@@ -276,11 +300,31 @@ final class LocalRetention implements HistoryRetention, RetentionShortfalls {
     return gauge.measure(history.directory(), history.database(partitionId).paths());
   }
 
+  /// The bytes of large instances that do not count toward the size limits.
+  private long exemptBytes(int partitionId, Segments files) throws SQLException, IOException {
+    SizeLimit size = settings.keepSize();
+    if (size.equals(SizeLimit.NONE)) return 0;
+    var rows = new ExpiredRows(files);
+    long used = rows.usedBytes();
+    long limit =
+        size.followsDisk()
+            ? size.shareOf(disk(partitionId), InheritedHistory.of(files).bytes())
+            : Long.MAX_VALUE;
+    if (used > size.maxBytes()
+        && (!size.followsDisk() || rows.surplus(size.sparedInstances(), false) > 0))
+      limit = Math.min(limit, size.maxBytes());
+    if (used > limit) return exemptions(partitionId).bytes(files.live(), limit);
+    exemptions(partitionId).clear();
+    return 0;
+  }
+
   /// Computes two cutoff times that would each free enough space: one for instances, and one for
   /// standalone decisions and messages. The earlier applies to both, so the oldest data goes first.
   ///
-  /// While the disk is above its reserve, inherited data is removed only as its release would have.
-  private Overflow byDisk(int partitionId, Segments files, boolean withRoots, int limit)
+  /// While the disk is above its reserve, inherited data is removed only as its release would have,
+  /// and the exempt bytes do not count.
+  private Overflow byDisk(
+      int partitionId, Segments files, long exempt, boolean withRoots, int limit)
       throws SQLException, IOException {
     SizeLimit size = settings.keepSize();
     if (!size.followsDisk()) return Overflow.NONE;
@@ -288,13 +332,14 @@ final class LocalRetention implements HistoryRetention, RetentionShortfalls {
     HistoryDisk disk = disk(partitionId);
     InheritedHistory inherited = InheritedHistory.of(files);
     long share = size.shareOf(disk, inherited.bytes());
-    if (rows.usedBytes() <= share) return Overflow.NONE;
+    long used = rows.usedBytes() - (size.isAboveReserve(disk) ? exempt : 0);
+    if (used <= share) return Overflow.NONE;
     boolean keepsInherited = size.isAboveReserve(disk) && inherited.remainsIn(rows, withRoots);
     if (keepsInherited) {
       warnOfInherited(partitionId, files, share);
       share = Math.max(share, SizeLimit.withGrowth(inherited.bytes()));
     }
-    long excess = rows.usedBytes() - share;
+    long excess = used - share;
     if (excess <= 0) return Overflow.NONE;
     long atOnce = Math.clamp(disk.freeBytes() / FREE_PER_DROPPED / disk.files(), 1, BYTES_AT_ONCE);
     int most = Math.clamp(rows.instancesIn(atOnce), 1, limit);
@@ -343,13 +388,13 @@ final class LocalRetention implements HistoryRetention, RetentionShortfalls {
   }
 
   /// Estimates the surplus from the average size of an instance. The next check corrects it.
-  private Surplus bySize(Segments files, boolean withRoots) throws SQLException {
+  private Surplus bySize(Segments files, long exempt, boolean withRoots) throws SQLException {
     var rows = new ExpiredRows(files);
     SizeLimit limit = settings.keepSize();
     if (limit.equals(SizeLimit.NONE) || rows.surplus(limit.sparedInstances(), false) <= 0)
       return Surplus.NONE;
     long maxBytes = limit.maxBytes();
-    long excess = rows.usedBytes() - maxBytes;
+    long excess = rows.usedBytes() - exempt - maxBytes;
     if (excess > 0 && InheritedHistory.of(files).remainsIn(rows, withRoots))
       excess -= UPGRADE_BYTES;
     if (excess <= 0) return Surplus.NONE;
@@ -360,7 +405,8 @@ final class LocalRetention implements HistoryRetention, RetentionShortfalls {
   }
 
   /// Each entry uses a position, so entries are counted only once they could exceed the limit.
-  private AuditEntries audit(int partitionId, ExpiredRows rows, long written, long nowMs, int limit)
+  private AuditEntries audit(
+      int partitionId, ExpiredRows rows, long written, LongUnaryOperator cutoff, int limit)
       throws SQLException {
     long most = settings.audit().keepEntries();
     boolean hasRoom = written <= auditRoomUpTo.getOrDefault(partitionId, 0L);
@@ -371,7 +417,8 @@ final class LocalRetention implements HistoryRetention, RetentionShortfalls {
       auditRoomUpTo.put(partitionId, written + Math.min(room, DROPPED_AT_ONCE));
     }
     Duration keepFor = history.postgres() == null ? settings.audit().keepFor() : settings.keepFor();
-    return rows.audit(nowMs - keepFor.toMillis(), hasRoom ? Long.MAX_VALUE : most, limit);
+    return rows.audit(
+        cutoff.applyAsLong(keepFor.toMillis()), hasRoom ? Long.MAX_VALUE : most, limit);
   }
 
   @Override

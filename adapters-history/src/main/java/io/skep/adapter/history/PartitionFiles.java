@@ -152,7 +152,7 @@ final class PartitionFiles {
 
   private void stop(@Nullable PartitionIndex last) throws IOException {
     if (last != null) stopping = last;
-    if (stopping != null && !stopping.stop()) throw new IOException("the disk does not answer");
+    if (stopping != null) stopping.stop();
     stopping = null;
   }
 
@@ -278,6 +278,8 @@ final class PartitionFiles {
   }
 
   private HistoryException unavailable(String verb, Exception cause) {
+    if (cause instanceof WriterWait.BusyException)
+      return HistoryException.behind(cause.getMessage());
     if (cause instanceof RuntimeException && !(cause.getCause() instanceof SQLException))
       LOG.error("Expected to {} the history of partition {}", verb, partitionId, cause);
     return HistoryException.unavailable(

@@ -13,6 +13,7 @@ import io.skep.port.out.history.Cancellation;
 import io.skep.port.out.history.HistoryException;
 import io.skep.port.out.history.HistoryFeed.Backfill;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -195,14 +196,12 @@ final class PartitionIndex {
     pressings.incrementAndGet();
   }
 
-  /// Blocks the partition while the disk cannot keep up. If the disk hangs, the index fails and the
-  /// partition continues.
+  /// Blocks the partition while the disk cannot keep up. If the writer hangs or is busy for long,
+  /// the index fails and the partition continues.
   void awaitRoom() throws InterruptedException {
-    if (!hasFailed && !queue.awaitRoom(PATIENCE_MS)) fail(hanging(PATIENCE_MS));
-  }
-
-  private static IOException hanging(long ms) {
-    return new IOException("the disk has accepted no writes for %d seconds".formatted(ms / 1_000));
+    if (hasFailed || !queue.isFull()) return;
+    var wait = new WriterWait(thread);
+    if (!queue.awaitRoom(PATIENCE_MS)) fail(wait.timedOut(PATIENCE_MS));
   }
 
   /// See [io.skep.port.out.history.HistoryFeed#copy].
@@ -316,11 +315,13 @@ final class PartitionIndex {
 
   /// See [io.skep.port.out.history.HistoryFeed#secure].
   boolean secure(long position) {
+    CompletableFuture<Void> secured = when(position, true);
+    var wait = new WriterWait(thread);
     try {
-      queue.awaitWriter(when(position, true), SECURE_MS);
+      queue.awaitWriter(secured, SECURE_MS);
       return true;
     } catch (TimeoutException e) {
-      fail(hanging(SECURE_MS));
+      fail(wait.timedOut(SECURE_MS));
     } catch (ExecutionException e) {
       // The cause was reported when the index ended.
     } catch (InterruptedException e) {
@@ -481,14 +482,17 @@ final class PartitionIndex {
     queue.clear();
     queue.hurry();
     failed.accept(cause);
-    refuse("it cannot be written: " + cause.getMessage(), cause);
+    String prefix = cause instanceof WriterWait.BusyException ? "" : "it cannot be written: ";
+    refuse(prefix + cause.getMessage(), cause);
   }
 
   /// Fails all current and future waiters.
   private void refuse(String reason, @Nullable Exception cause) {
-    var refusal =
-        HistoryException.unavailable(
-            "Expected the history of partition %d, but %s".formatted(partitionId, reason), cause);
+    String message = "Expected the history of partition %d, but %s".formatted(partitionId, reason);
+    HistoryException refusal =
+        cause instanceof WriterWait.BusyException
+            ? HistoryException.behind(message)
+            : HistoryException.unavailable(message, cause);
     List<Waiting> all;
     synchronized (this) {
       if (failure == null) failure = refusal;
@@ -502,17 +506,19 @@ final class PartitionIndex {
 
   /// Writes the pending changes, and closes the database. May be called repeatedly.
   ///
-  /// @return whether the writer thread has ended within the timeout
-  boolean stop() {
+  /// @throws IOException if the writer thread has not ended within the timeout
+  void stop() throws IOException {
     synchronized (this) {
       isClosing = true;
     }
     queue.hurry();
+    Thread writer = thread;
+    var wait = new WriterWait(writer);
     try {
-      return thread == null || thread.join(STOP);
+      if (writer != null && !writer.join(STOP)) throw wait.timedOut(STOP.toMillis());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return false;
+      throw new InterruptedIOException("the wait for its writer was interrupted");
     } finally {
       refuse("it is being closed", null);
       searchers.close();

@@ -90,7 +90,7 @@ final class TurnQueue {
     return waiting.size() >= ENOUGH || waitingBytes >= mostBytes / 2;
   }
 
-  private boolean isFull() {
+  synchronized boolean isFull() {
     return waiting.size() >= MOST || waitingBytes >= (isLastLarge ? mostBytes : 2 * mostBytes);
   }
 

@@ -13,6 +13,7 @@ import io.skep.domain.search.Search;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Hit;
+import io.skep.port.in.query.RetentionShortfalls.LargeInstances;
 import io.skep.port.out.SystemTime;
 import io.skep.port.out.history.HistoryException;
 import io.skep.port.out.history.HistoryFeed.Backfill;
@@ -149,6 +150,21 @@ final class HistoryFixture implements AutoCloseable {
   Expiry dueAt(long nowMs) {
     all(Entity.PROCESS_DEFINITION);
     return retention.due(PARTITION, 0, nowMs).toCompletableFuture().join().expiry();
+  }
+
+  /// What a leader finds now, if the controlled clock has moved forward by some time.
+  Expiry dueAfterMove(Duration move) {
+    all(Entity.PROCESS_DEFINITION);
+    long nowMs = engine.nowMs();
+    return retention
+        .due(PARTITION, 0, nowMs, periodMs -> nowMs + move.toMillis() - periodMs)
+        .toCompletableFuture()
+        .join()
+        .expiry();
+  }
+
+  List<LargeInstances> largeInstances() {
+    return retention.largeInstances(PARTITION);
   }
 
   long shortfallMs() {

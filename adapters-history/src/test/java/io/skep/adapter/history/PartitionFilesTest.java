@@ -36,6 +36,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -304,6 +305,60 @@ class PartitionFilesTest {
                 return timeMs;
               }
             });
+  }
+
+  @Test
+  void shouldDistinguishABusyWriterFromOneThatHangs() {
+    // given: the writer of partition 2 computes, and that of partition 3 is blocked
+    LocalHistory history = fixture.history();
+    var released = new CompletableFuture<Boolean>();
+    occupy(
+        2,
+        () -> {
+          while (!released.isDone()) Thread.onSpinWait();
+        });
+    occupy(3, released::join);
+
+    // when
+    HistoryException busy;
+    HistoryException hanging;
+    try {
+      CompletionStage<Stored> ofBusy = history.inspect(2);
+      hanging = failureOf(history.inspect(3));
+      busy = failureOf(ofBusy);
+    } finally {
+      released.complete(true);
+    }
+
+    // then
+    assertTrue(busy.isBehind() && !busy.getMessage().contains("disk"), busy::getMessage);
+    assertFalse(hanging.isBehind());
+    assertTrue(
+        hanging.getMessage().contains("the disk has accepted no writes"), hanging::getMessage);
+    assertEquals(5, await(history.inspect(2)).position());
+  }
+
+  /// Makes the writer of a new partition run a task, and waits until it has begun.
+  private void occupy(int partitionId, Runnable task) {
+    var begun = new CompletableFuture<Boolean>();
+    fixture.history().resume(partitionId, 5, _ -> {});
+    fixture
+        .history()
+        .startAfter(
+            partitionId,
+            5,
+            _ -> {
+              begun.complete(true);
+              task.run();
+              return false;
+            });
+    begun.join();
+  }
+
+  private static HistoryException failureOf(CompletionStage<Stored> stage) {
+    return assertInstanceOf(
+        HistoryException.class,
+        assertThrows(CompletionException.class, () -> await(stage)).getCause());
   }
 
   @Test

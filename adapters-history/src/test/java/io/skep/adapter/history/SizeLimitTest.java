@@ -314,6 +314,24 @@ class SizeLimitTest {
   }
 
   @Test
+  void shouldExpireByTheControlledClockOnlyIfConfigured() {
+    try (var fixture = filled(Long.MAX_VALUE, SizeLimit.NONE)) {
+      assertTrue(fixture.dueAfterMove(KEEP_FOR.plusDays(1)).isEmpty());
+
+      var audit = new HistorySettings.AuditLimits(KEEP_FOR, 1_000);
+      fixture.restart(
+          new HistorySettings(
+              true, directory, KEEP_FOR, ENDED, SizeLimit.NONE, null, audit, GB, true));
+      fixture.engine.publish("news", "restarted", "{}");
+
+      assertTrue(fixture.dueAfterMove(KEEP_FOR.minusDays(1)).isEmpty());
+      assertEquals(
+          keys.subList(0, ENDED), fixture.dueAfterMove(KEEP_FOR.plusDays(1)).instances().ids());
+      assertEquals(0, fixture.shortfallMs());
+    }
+  }
+
+  @Test
   void shouldReportTheLimitOfInstancesToo() {
     try (var fixture = filled(2, SizeLimit.NONE)) {
       assertEquals(keys.subList(ENDED - 2, keys.size()), kept(fixture));

@@ -13,6 +13,8 @@ import io.skep.domain.protocol.QueryResult.HistoryStatus;
 import io.skep.domain.search.HistoryState;
 import io.skep.port.in.NodeStatus.DiskReport;
 import io.skep.port.in.NodeStatus.PartitionReport;
+import io.skep.port.in.query.RetentionShortfalls.LargeInstances;
+import io.skep.port.out.PartitionMetrics.JobBacklog;
 import io.skep.port.out.PartitionMetrics.LimitUsage;
 import io.skep.port.out.PartitionMetrics.RolloutState;
 import java.nio.file.Files;
@@ -151,6 +153,8 @@ class DashboardNamesTest {
     partitions.incident(1, "created");
     partitions.inFlight(1, 1, 1);
     partitions.role(1, 3);
+    partitions.jobBacklogs(1, List.of(new JobBacklog("<default>", "payment", 2, 0)));
+    monitoring.large = List.of(new LargeInstances("<default>", "poll", 1));
     partitions.jobLimits(1, List.of(new LimitUsage("<default>", "payment", 1, 2, true)));
     partitions.rollouts(List.of(new RolloutState("<default>", "order", 2, 0.05, false)));
     monitoring.gateway.started("CompleteJob");

@@ -9,6 +9,7 @@ import io.skep.domain.search.HistoryGap;
 import io.skep.domain.search.HistoryState;
 import io.skep.port.in.NodeStatus.PartitionReport;
 import io.skep.port.in.query.HistoryMoves.MoveReport;
+import io.skep.port.in.query.RetentionShortfalls.LargeInstances;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -60,6 +61,17 @@ class HistoryMetersTest {
 
     assertHas("/metrics", "skep_history_retention_shortfall_seconds{partition=\"1\"} 90.0");
     assertEquals(200, fixture.read("/health").statusCode());
+  }
+
+  @Test
+  void shouldNameAProcessWithLargeInstances() throws Exception {
+    report(HistoryState.READY, "");
+
+    fixture.large = List.of(new LargeInstances("eu", "poll", 5_000));
+
+    assertHas(
+        "/metrics",
+        "skep_history_large_instances_bytes{partition=\"1\",process=\"poll\",tenant=\"eu\"} 5000.0");
   }
 
   @Test

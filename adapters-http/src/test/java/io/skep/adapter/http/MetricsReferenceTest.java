@@ -15,7 +15,9 @@ import io.skep.domain.protocol.QueryResult.HistoryStatus;
 import io.skep.domain.search.HistoryState;
 import io.skep.port.in.NodeStatus.DiskReport;
 import io.skep.port.in.NodeStatus.PartitionReport;
+import io.skep.port.in.query.RetentionShortfalls.LargeInstances;
 import io.skep.port.out.ConnectorMetrics.Outcome;
+import io.skep.port.out.PartitionMetrics.JobBacklog;
 import io.skep.port.out.PartitionMetrics.LimitUsage;
 import io.skep.port.out.PartitionMetrics.RolloutState;
 import io.skep.port.out.SpanSink;
@@ -54,6 +56,10 @@ class MetricsReferenceTest {
       A partition's counters exist, at 0, from the partition's start. A counter by job type appears with the first job of that
       type, and a counter by method or status with the first such call. Some names break Prometheus conventions, because Zeebe
       dashboards expect them.
+
+      `zeebe_job_events_total` shows up to 200 job types for each partition, and `zeebe_long_polling_queued_current` for each
+      gateway. When a further type needs a series, the types that have been idle for five minutes lose theirs. If none is
+      idle, or if its name has more than 256 characters, the type is counted as `other`.
       """;
 
   /// A metric belongs to the first section whose regular expression matches the start of its name.
@@ -66,6 +72,10 @@ class MetricsReferenceTest {
               "zeebe_health|atomix_|disk_|skep_(member|replica|broken|disk|outbox|instances|transfer)",
               ""),
           new Section("Clients", "grpc_|zeebe_(gateway|long_polling)|skep_tenant", ""),
+          new Section(
+              "Waiting jobs",
+              "skep_jobs_",
+              "Each partition's leader reports the 200 types with the most waiting jobs, and combines the rest as `other`. A type without waiting\njobs has no series. The values are up to five seconds old.\n\n"),
           new Section(
               "Job limits",
               "skep_job_limit",
@@ -152,6 +162,8 @@ class MetricsReferenceTest {
       node.partitions.job(1, "created", "payment");
       node.partitions.element(1, "activated", "PROCESS");
       node.partitions.jobLimits(1, List.of(new LimitUsage("<default>", "payment", 1, 2, true)));
+      node.partitions.jobBacklogs(1, List.of(new JobBacklog("<default>", "payment", 2, 0)));
+      node.large = List.of(new LargeInstances("<default>", "poll", 1));
       node.partitions.rollouts(List.of(new RolloutState("<default>", "order", 2, 0.05, false)));
       node.gateway.ended("CompleteJob", "NOT_FOUND", 1);
       node.gateway.waiting("payment", 1);

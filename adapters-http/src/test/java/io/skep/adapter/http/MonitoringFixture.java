@@ -26,6 +26,7 @@ import io.skep.port.in.admin.ClusterPlan;
 import io.skep.port.in.admin.ClusterRecovery;
 import io.skep.port.in.admin.PartitionTimes;
 import io.skep.port.in.query.HistoryMoves.MoveReport;
+import io.skep.port.in.query.RetentionShortfalls;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -58,6 +59,7 @@ final class MonitoringFixture implements AutoCloseable {
   final FakePurge purge = new FakePurge();
   final FakeExporting exporting = new FakeExporting();
   volatile long shortfallMs;
+  volatile List<RetentionShortfalls.LargeInstances> large = List.of();
   List<MoveReport> moves = List.of(new MoveReport(1, 0, ""));
   PartitionTimes times = _ -> CompletableFuture.completedStage(List.of());
   Topology topology = Topology.unknown();
@@ -121,7 +123,7 @@ final class MonitoringFixture implements AutoCloseable {
             new ExporterPages(Optional.of(exporting)),
             new BackupPages(Optional.of(backups), Optional.of(scheduled)),
             new HistoryMeters(
-                registry, Optional.of(() -> moves), Optional.of(_ -> shortfallMs), status),
+                registry, Optional.of(() -> moves), Optional.of(new Shortfalls()), status),
             new ErasureMeters(registry, status),
             new SpanMeters(registry, Optional.empty()),
             new TimePages(Optional.of(partitionId -> times.reset(partitionId))),
@@ -276,6 +278,18 @@ final class MonitoringFixture implements AutoCloseable {
     @Override
     public List<DiskReport> disks() {
       return disks;
+    }
+  }
+
+  private final class Shortfalls implements RetentionShortfalls {
+    @Override
+    public long shortfallMs(int partitionId) {
+      return shortfallMs;
+    }
+
+    @Override
+    public List<LargeInstances> largeInstances(int partitionId) {
+      return large;
     }
   }
 }

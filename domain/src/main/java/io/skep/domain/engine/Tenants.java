@@ -39,4 +39,11 @@ public final class Tenants {
     int end = name.isEmpty() || name.charAt(0) != MARK ? -1 : name.indexOf(MARK, 1);
     return end < 0 ? DEFAULT : name.substring(1, end);
   }
+
+  /// Returns the name that was given to [#qualify].
+  public static String unqualify(String name) {
+    return name.isEmpty() || name.charAt(0) != MARK
+        ? name
+        : name.substring(name.indexOf(MARK, 1) + 1);
+  }
 }

@@ -12,7 +12,8 @@ public enum HistoryState implements Numbered {
   READY(3),
   /// The history is missing a part, and asks the other replicas for it.
   INCOMPLETE(4),
-  /// The history is missing a part, and receives a copy or replays the log.
+  /// The history is missing a part, and receives a copy, replays the log, or waits for its busy
+  /// writer.
   RECOVERING(5),
   /// No replica has the missing part, so running instances are read from the state. Searches wait.
   REBUILDING(6),

@@ -47,6 +47,7 @@ public final class HistoryExpiryTrigger implements LeaderDuty {
   private final BooleanSupplier isReady;
 
   private final LongSupplier nowMs;
+  private final ClockMoves moves;
 
   /// `null` while another broker leads.
   private volatile @Nullable Lead lead;
@@ -61,6 +62,7 @@ public final class HistoryExpiryTrigger implements LeaderDuty {
       DueTrigger.Proposer proposer,
       LongSupplier position,
       LongSupplier nowMs,
+      ClockMoves moves,
       BooleanSupplier isReady) {
     this.isReady = isReady;
     this.partitionId = partitionId;
@@ -70,6 +72,7 @@ public final class HistoryExpiryTrigger implements LeaderDuty {
     this.proposer = proposer;
     this.position = position;
     this.nowMs = nowMs;
+    this.moves = moves;
   }
 
   @Override
@@ -130,9 +133,10 @@ public final class HistoryExpiryTrigger implements LeaderDuty {
         return;
       }
       boolean mayClose = !isClosing;
+      long atMs = nowMs.getAsLong();
       var _ =
           retention
-              .due(partitionId, expiredAt.get(), nowMs.getAsLong())
+              .due(partitionId, expiredAt.get(), atMs, moves.cutoffAt(atMs))
               .whenComplete((due, failure) -> found(due, failure, mayClose));
     }
 

@@ -46,6 +46,13 @@ final class HistoryLogMessages {
     else operatorLog.error(message, cause);
   }
 
+  void behind(Throwable cause) {
+    if (isNew(String.valueOf(cause.getMessage())))
+      operatorLog.warn(
+          "Partition %d serves no searches on this broker because its history is behind: %s"
+              .formatted(partitionId, cause.getMessage()));
+  }
+
   void waiting(String problem) {
     long now = clock.nanoTime();
     if (!isWaiting) waitingSinceNanos = now;

@@ -242,8 +242,13 @@ final class HistoryRecovery {
   }
 
   private void fail(Throwable cause) {
-    notices.failed(cause);
-    become(FAILING, cause.getMessage());
+    if (cause instanceof HistoryException failure && failure.isBehind()) {
+      notices.behind(cause);
+      become(RECOVERING, cause.getMessage());
+    } else {
+      notices.failed(cause);
+      become(FAILING, cause.getMessage());
+    }
     retry(LONGEST_RETRY_MS);
   }
 

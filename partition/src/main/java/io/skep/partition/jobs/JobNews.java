@@ -26,7 +26,7 @@ public final class JobNews {
   private final JobWaiters waiters;
   private final JobStreams streams;
   private final LimitTurns limitTurns;
-  private final JobLimitReporter limitReporter;
+  private final JobReporter jobReporter;
 
   public JobNews(
       EngineTurns turns,
@@ -34,13 +34,13 @@ public final class JobNews {
       JobWaiters waiters,
       JobStreams streams,
       LimitTurns limitTurns,
-      JobLimitReporter limitReporter) {
+      JobReporter jobReporter) {
     this.turns = turns;
     this.observer = observer;
     this.waiters = waiters;
     this.streams = streams;
     this.limitTurns = limitTurns;
-    this.limitReporter = limitReporter;
+    this.jobReporter = jobReporter;
   }
 
   private State state() {
@@ -59,7 +59,7 @@ public final class JobNews {
   public void turned(Outcome outcome, List<Runnable> later) {
     Set<String> limited = state().quotas().queues();
     streams.limit(limited);
-    limitReporter.changed(state());
+    jobReporter.turned(outcome.events(), state());
     Offers offers = streams.open() == 0 ? Offers.NONE : streams.offer(outcome, state());
     for (String queue : outcome.availableJobTypes()) {
       if (Leases.isLeased(queue) && jobs().hasActivatable(queue)) waiters.noteJobs(queue);

@@ -207,6 +207,7 @@ final class EntryApplier {
     history.publisher.turn(outcome, stamp.logicVersion());
     turns.large().turn(command, outcome.events());
     history.changes.turn(outcome);
+    history.clockMoves.turn(turns.engine());
     leader.directory.ran(before, directory.current(), outcome.events(), withheld);
     leader.inbound.ran(turns.engine().state(), withheld);
     // Only the leader counts, so that sums over all brokers include each event once.

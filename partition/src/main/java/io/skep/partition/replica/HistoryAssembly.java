@@ -1,6 +1,7 @@
 package io.skep.partition.replica;
 
 import io.skep.partition.history.ChangeFeed;
+import io.skep.partition.history.ClockMoves;
 import io.skep.partition.history.HistoryCopyServer;
 import io.skep.partition.history.HistoryExpiryTrigger;
 import io.skep.partition.history.HistoryPublisher;
@@ -17,6 +18,7 @@ final class HistoryAssembly {
   final ReplicaHistory own;
   final ReplicaStatus status;
   final HistoryPublisher publisher;
+  final ClockMoves clockMoves = new ClockMoves();
   final HistoryExpiryTrigger expiries;
   final HistoryCopyServer copies;
   final ChangeFeed changes;
@@ -59,6 +61,7 @@ final class HistoryAssembly {
             log.commands::propose,
             position,
             log.time::retentionMs,
+            clockMoves,
             () -> own.isReady() || !env.feed().isOpen());
     copies =
         new HistoryCopyServer(clock, scheduler, env.transfers(), env.feed(), log.sequencer, own);

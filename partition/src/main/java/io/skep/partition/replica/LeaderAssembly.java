@@ -8,8 +8,8 @@ import io.skep.partition.backup.ShippingParts;
 import io.skep.partition.directory.DirectoryServer;
 import io.skep.partition.document.ReplicaDocuments;
 import io.skep.partition.inbound.InboundServer;
-import io.skep.partition.jobs.JobLimitReporter;
 import io.skep.partition.jobs.JobNews;
+import io.skep.partition.jobs.JobReporter;
 import io.skep.partition.jobs.JobRequests;
 import io.skep.partition.jobs.JobStreams;
 import io.skep.partition.jobs.JobWaiters;
@@ -113,7 +113,7 @@ final class LeaderAssembly {
     jobs = new JobRequests(id, clock, env.metrics(), sequencer, waiters, streams);
     padding = new LogPadding(scheduler, proposer, () -> log.progress.log);
     spans = new SpanPublisher(env.spans().orElse(null), log.commands, log.withheld);
-    var limitReporter = new JobLimitReporter(id, turns, clock, scheduler, env.metrics());
+    var jobReporter = new JobReporter(id, turns, clock, scheduler, env.metrics());
     rollouts = new RolloutReporter(id, env.metrics());
     directory = new DirectoryServer(sequencer);
     var duties =
@@ -128,10 +128,11 @@ final class LeaderAssembly {
                 holder,
                 pace,
                 dueTrigger,
+                history.clockMoves,
                 history.expiries,
                 deferred,
                 jobs,
-                limitReporter,
+                jobReporter,
                 rollouts,
                 history.changes));
     if (shipper != null) duties.add(shipper);
@@ -147,7 +148,7 @@ final class LeaderAssembly {
             waiters,
             streams,
             new LimitTurns(scheduler, waiters, streams),
-            limitReporter);
+            jobReporter);
     recentAnswers =
         RecentAnswers.forReplica(env.heap().maxBytes(), env.settings().replicasPerBroker());
     answers =

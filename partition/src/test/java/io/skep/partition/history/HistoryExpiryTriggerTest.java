@@ -116,6 +116,7 @@ class HistoryExpiryTriggerTest {
               (command, _) -> unanswered.add(command),
               new AtomicLong()::incrementAndGet,
               () -> 0,
+              new ClockMoves(),
               () -> true)
           .start(null);
   }

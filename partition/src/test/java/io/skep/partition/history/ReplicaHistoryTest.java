@@ -199,6 +199,33 @@ class ReplicaHistoryTest {
   }
 
   @Test
+  void shouldNotReportABusyWriterAsFailing() {
+    // given
+    var alone = new Alone();
+    alone.run(1, 3, 10);
+
+    // when
+    feed.overload();
+    alone.run(4, 9, 10);
+    world.time.pass(120_000);
+
+    // then
+    assertEquals(RECOVERING, alone.history.state());
+    assertEquals("its writer is busy", alone.history.status().problem());
+    assertEquals(1, world.errors.size());
+    assertTrue(world.errors.toString().contains("its history is behind"), world.errors::toString);
+    assertTrue(alone.line.holdsLog());
+
+    // when
+    feed.isBusy = false;
+    world.time.pass(5_000);
+
+    // then
+    assertEquals(READY, alone.history.state());
+    assertEquals(positions(1, 9), feed.written);
+  }
+
+  @Test
   void shouldWriteEachTurnOnceWhenDiskSpaceIsAvailableAgain() {
     // given
     var alone = new Alone();

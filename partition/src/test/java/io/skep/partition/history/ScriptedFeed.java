@@ -25,6 +25,7 @@ final class ScriptedFeed implements HistoryFeed {
   final List<String> lostSegments = new ArrayList<>();
   long position;
   boolean isFull;
+  boolean isBusy;
   private Consumer<HistoryException> failed;
   private long incoming;
 
@@ -36,6 +37,16 @@ final class ScriptedFeed implements HistoryFeed {
   void fill() {
     isFull = true;
     failed.accept(full());
+  }
+
+  /// The writer falls behind.
+  void overload() {
+    isBusy = true;
+    failed.accept(busy());
+  }
+
+  private static HistoryException busy() {
+    return HistoryException.behind("its writer is busy");
   }
 
   private static HistoryException full() {
@@ -54,6 +65,7 @@ final class ScriptedFeed implements HistoryFeed {
 
   @Override
   public CompletionStage<Stored> inspect(int partitionId) {
+    if (isBusy) return CompletableFuture.failedStage(busy());
     return CompletableFuture.completedStage(
         new Stored(position, List.copyOf(gaps), List.of(), List.copyOf(lostSegments)));
   }

@@ -28,6 +28,7 @@ import io.skep.port.out.SimulatedTime;
 import io.skep.port.out.SpanSink;
 import io.skep.port.out.history.History;
 import io.skep.port.out.history.HistoryFeed;
+import io.skep.port.out.history.HistoryRetention;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -63,6 +64,8 @@ public final class BrokerWorld {
 
   /// What brokers keep of what happened, to be set before they start.
   public Optional<History> history = Optional.empty();
+
+  public Optional<HistoryRetention> retention = Optional.empty();
 
   /// Where the brokers that trace send spans, by node id; to be set before they start.
   public final Map<Integer, SpanSink> spans = new TreeMap<>();
@@ -163,7 +166,7 @@ public final class BrokerWorld {
         Optional.empty(),
         Optional.empty(),
         Set.of(),
-        Optional.empty(),
+        retention,
         Optional.ofNullable(spans.get(nodeId)),
         Optional.empty());
   }

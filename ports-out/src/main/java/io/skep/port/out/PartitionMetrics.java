@@ -28,6 +28,13 @@ public interface PartitionMetrics {
   /// @param isReached whether a worker waits because of the limit, for the type or for a key
   record LimitUsage(String tenantId, String type, long active, long waiting, boolean isReached) {}
 
+  /// The jobs of one type that wait for a worker on one partition.
+  ///
+  /// @param waiting 1 or more
+  /// @param unservedMs for how long jobs have been available without any being activated; -1 if no
+  ///   worker is expected to activate them now
+  record JobBacklog(String tenantId, String type, long waiting, long unservedMs) {}
+
   /// The rollout of one process.
   ///
   /// @param share of the new instances that meet its condition, from 0 to 1; 0 if it is stopped
@@ -89,6 +96,9 @@ public interface PartitionMetrics {
 
   /// Replaces the usage of all limits; empty if this replica does not lead.
   void jobLimits(int partitionId, List<LimitUsage> limits);
+
+  /// Replaces the backlogs of all job types; empty if this replica does not lead.
+  void jobBacklogs(int partitionId, List<JobBacklog> backlogs);
 
   /// Replaces all rollouts; empty if this broker no longer leads partition 1.
   void rollouts(List<RolloutState> rollouts);

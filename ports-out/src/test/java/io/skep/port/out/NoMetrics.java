@@ -58,6 +58,9 @@ public interface NoMetrics extends PartitionMetrics, GatewayMetrics {
   default void jobLimits(int partitionId, List<LimitUsage> limits) {}
 
   @Override
+  default void jobBacklogs(int partitionId, List<JobBacklog> backlogs) {}
+
+  @Override
   default void rollouts(List<RolloutState> rollouts) {}
 
   @Override

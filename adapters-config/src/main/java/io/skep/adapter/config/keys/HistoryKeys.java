@@ -35,6 +35,13 @@ public final class HistoryKeys {
           "30d",
           "How long finished process instances and their related data remain searchable");
 
+  static final Key<Boolean> FOLLOW_CONTROLLED_CLOCK =
+      Key.of(
+          "skep.broker.history.followControlledClock",
+          ValueType.bool(),
+          "false",
+          "Whether moving the controlled clock forward expires history. For tests only. See"
+              + " [Rehearsing retention](../operate/history.md#rehearsing-retention)");
   static final Key<Integer> KEEP_INSTANCES =
       Key.optional(
           "skep.broker.history.keepInstances",
@@ -118,6 +125,7 @@ public final class HistoryKeys {
           ENABLED,
           FROM_START,
           KEEP_FOR,
+          FOLLOW_CONTROLLED_CLOCK,
           KEEP_INSTANCES,
           KEEP_SIZE,
           SEGMENT_SIZE,
@@ -168,7 +176,8 @@ public final class HistoryKeys {
         new HistorySettings.AuditLimits(
             configuration.of(KEEP_AUDIT_FOR), configuration.of(KEEP_AUDIT_ENTRIES)),
         // Nothing copies the files of a broker that runs in memory.
-        directory == null ? HistorySettings.NO_SEGMENTS : configuration.of(SEGMENT_SIZE));
+        directory == null ? HistorySettings.NO_SEGMENTS : configuration.of(SEGMENT_SIZE),
+        configuration.of(FOLLOW_CONTROLLED_CLOCK));
   }
 
   private static long reservedBytes(Configuration configuration) {

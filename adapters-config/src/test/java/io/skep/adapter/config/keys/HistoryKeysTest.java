@@ -1,6 +1,7 @@
 package io.skep.adapter.config.keys;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -30,6 +31,15 @@ class HistoryKeysTest {
     assertLimits("keepSize: 1GB", none, SizeLimit.of(1L << 30));
     assertLimits("keepSize: 1GB, keepInstances: 5", 5, SizeLimit.of(1L << 30));
     assertLimits("postgres: {url: '%s'}".formatted(URL), 1_000_000, SizeLimit.ofDisk(2L << 30));
+  }
+
+  @Test
+  void shouldFollowTheControlledClockOnlyIfAskedTo() {
+    var controlled = new Given(directory).yaml("zeebe.clock.controlled: true");
+    assertFalse(BrokerConfig.of(controlled.broker()).history().followsControlledClock());
+
+    var asked = new Given(directory).yaml("skep.broker.history.followControlledClock: true");
+    assertTrue(BrokerConfig.of(asked.broker()).history().followsControlledClock());
   }
 
   private void assertLimits(String keys, long instances, SizeLimit size) {

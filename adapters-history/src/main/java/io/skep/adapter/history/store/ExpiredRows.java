@@ -195,6 +195,11 @@ public final class ExpiredRows {
         + visible().stream().mapToLong(Segment::visibleBytes).sum();
   }
 
+  /// The part of [#usedBytes] that is neither in blocks nor in segments.
+  public long unpackedBytes() throws SQLException {
+    return new ExpiredRows(connection).usedBytes() - number("SELECT total(bytes) FROM block");
+  }
+
   private boolean areCounted() throws SQLException {
     try (Statement statement = connection.createStatement()) {
       return InstanceCounts.areKept(statement);

@@ -2,12 +2,13 @@ package io.skep.adapter.http.meter;
 
 import java.util.HexFormat;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
-/// Meters by the value of a label that comes from outside, such as a job's type. Each meter is made
-/// once and found by one look-up from then on. After so many values all further ones share a meter:
-/// a label without bound fills the memory of this process and of whoever scrapes it. So do very
-/// long values, which share it as well.
+/// Meters by the value of a label that comes from outside, such as a tenant's ID. Each meter is
+/// made once and found by one look-up from then on. After so many values all further ones share a
+/// meter: a label without bound fills the memory of this process and of whoever scrapes it. So do
+/// very long values, which share it as well.
 final class BoundedMeters<M> {
   static final String OTHER = "other";
   static final int MOST_CHARS = 256;
@@ -27,6 +28,11 @@ final class BoundedMeters<M> {
   M of(String label) {
     M meter = byLabel.get(label);
     return meter != null ? meter : first(label);
+  }
+
+  synchronized void forEach(Consumer<M> action) {
+    byLabel.values().forEach(action);
+    if (other != null) action.accept(other);
   }
 
   private synchronized M first(String label) {

@@ -16,11 +16,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class GatewayMeters implements GatewayMetrics, SecretMetrics {
   private static final int METHODS = 100;
   private static final int STATUSES = 20;
-  private static final int JOB_TYPES = 200;
   private static final int TENANTS = 1_000;
 
   private final BoundedMeters<Method> methods;
-  private final BoundedMeters<Waiting> waiting;
+  private final JobTypeMeters<Waiting> waiting;
+
+  /// The types with waiting requests. A type keeps its meter until it has none.
+  private final ConcurrentHashMap<String, Waiting> waitingByType = new ConcurrentHashMap<>();
+
   private final BoundedMeters<RateCounts> requests;
   private final BoundedMeters<RateCounts> activations;
   private final AtomicInteger jobStreamClients = new AtomicInteger();
@@ -36,7 +39,11 @@ public final class GatewayMeters implements GatewayMetrics, SecretMetrics {
     methods =
         new BoundedMeters<>(
             METHODS, method -> new Method(registry, latencies, grpcLatencies, method));
-    waiting = new BoundedMeters<>(JOB_TYPES, type -> new Waiting(registry, type));
+    waiting =
+        new JobTypeMeters<>(
+            registry.config().clock()::monotonicTime,
+            type -> new Waiting(registry, type),
+            meter -> meter.removeIfUnused(registry));
     requests = new BoundedMeters<>(TENANTS, id -> new RateCounts(registry, id, "requests"));
     activations =
         new BoundedMeters<>(TENANTS, id -> new RateCounts(registry, id, "job_activations"));
@@ -71,7 +78,13 @@ public final class GatewayMeters implements GatewayMetrics, SecretMetrics {
 
   @Override
   public void waiting(String jobType, int requests) {
-    waiting.of(jobType).set(jobType, requests);
+    waitingByType.compute(
+        jobType,
+        (_, known) -> {
+          Waiting meter = known != null ? known : waiting.of(jobType);
+          meter.set(jobType, requests);
+          return requests == 0 ? null : meter;
+        });
   }
 
   @Override
@@ -137,11 +150,19 @@ public final class GatewayMeters implements GatewayMetrics, SecretMetrics {
   private static final class Waiting {
     private final AtomicInteger sum = new AtomicInteger();
     private final ConcurrentHashMap<String, Integer> byType = new ConcurrentHashMap<>();
+    private final Gauge gauge;
 
     Waiting(MeterRegistry registry, String type) {
-      Gauge.builder("zeebe_long_polling_queued_current", sum, AtomicInteger::get)
-          .tag("type", type)
-          .register(registry);
+      gauge =
+          Gauge.builder("zeebe_long_polling_queued_current", sum, AtomicInteger::get)
+              .tag("type", type)
+              .register(registry);
+    }
+
+    boolean removeIfUnused(MeterRegistry registry) {
+      if (!byType.isEmpty()) return false;
+      registry.remove(gauge);
+      return true;
     }
 
     void set(String type, int requests) {

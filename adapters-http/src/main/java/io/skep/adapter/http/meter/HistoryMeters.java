@@ -11,8 +11,10 @@ import io.skep.port.in.NodeStatus;
 import io.skep.port.in.query.HistoryMoves;
 import io.skep.port.in.query.HistoryMoves.MoveReport;
 import io.skep.port.in.query.RetentionShortfalls;
+import io.skep.port.in.query.RetentionShortfalls.LargeInstances;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
@@ -31,6 +33,7 @@ public final class HistoryMeters {
   private final MultiGauge gapEnd;
   private final RetentionShortfalls shortfalls;
   private final MultiGauge shortfall;
+  private final MultiGauge large;
 
   @Inject
   public HistoryMeters(
@@ -64,6 +67,12 @@ public final class HistoryMeters {
                 "How long before the end of keepFor a limit deleted instances, 0 if none did within an hour")
             .baseUnit("seconds")
             .register(registry);
+    large =
+        MultiGauge.builder("skep_history_large_instances")
+            .description(
+                "Estimated size of a process's large running instances, if they take more than a tenth of a size limit that is exceeded. On the leader, for up to ten processes")
+            .baseUnit("bytes")
+            .register(registry);
     this.moves = moves.orElse(List::of);
     waiting =
         MultiGauge.builder("skep_history_move_waiting")
@@ -83,6 +92,7 @@ public final class HistoryMeters {
     set(gaps, all, each -> each.gaps().size());
     set(gapEnd, all, each -> each.gaps().isEmpty() ? 0 : each.gaps().getLast().toMs() / 1_000.0);
     set(shortfall, all, each -> shortfalls.shortfallMs(each.partitionId()) / 1_000.0);
+    large.register(largeRows(all), true);
     waiting.register(
         moves.all().stream()
             .map(
@@ -92,6 +102,23 @@ public final class HistoryMeters {
                         report.waitingMs() / 1_000.0))
             .collect(Collectors.toList()),
         true);
+  }
+
+  private List<Row<?>> largeRows(List<HistoryStatus> all) {
+    var rows = new ArrayList<Row<?>>();
+    for (HistoryStatus history : all) {
+      for (LargeInstances each : shortfalls.largeInstances(history.partitionId())) {
+        Tags tags =
+            Tags.of("partition", Integer.toString(history.partitionId()))
+                .and(
+                    "tenant",
+                    each.tenantId(),
+                    "process",
+                    BoundedMeters.printable(each.processId()));
+        rows.add(Row.of(tags, each.bytes()));
+      }
+    }
+    return rows;
   }
 
   private static void set(

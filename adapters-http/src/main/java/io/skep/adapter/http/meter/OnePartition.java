@@ -14,11 +14,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.stream.LongStream;
 
 /// The meters of one partition, made once. The names are those that dashboards for Zeebe read.
 final class OnePartition {
-  /// Job types come from models, element types and actions from the engine's vocabulary.
+  /// Element types and actions come from the engine's vocabulary.
   private static final int TYPES = 200;
 
   private static final int ACTIONS = 40;
@@ -56,7 +57,7 @@ final class OnePartition {
   final Counter pushed;
   final AtomicInteger openJobStreams = new AtomicInteger();
   final AtomicInteger idempotencyKeys = new AtomicInteger();
-  final BoundedMeters<BoundedMeters<Counter>> jobs;
+  final JobTypeMeters<BoundedMeters<Counter>> jobs;
   final BoundedMeters<BoundedMeters<Counter>> elements;
   final BoundedMeters<Counter> instances;
   final BoundedMeters<Counter> incidents;
@@ -89,8 +90,17 @@ final class OnePartition {
     gauge(registry, "zeebe_backpressure_inflight_requests_count", tags, inFlight);
     gauge(registry, "zeebe_backpressure_requests_limit", tags, limit);
     gauge(registry, "atomix_role", tags.and("partitionGroupName", "raft-partition"), role);
-    jobs = events(registry, "zeebe_job_events", tags, JOB_ACTIONS);
-    elements = events(registry, "zeebe_element_instance_events", tags, List.of());
+    jobs =
+        new JobTypeMeters<>(
+            registry.config().clock()::monotonicTime,
+            events(registry, "zeebe_job_events", tags, JOB_ACTIONS),
+            actions -> {
+              actions.forEach(registry::remove);
+              return true;
+            });
+    elements =
+        new BoundedMeters<>(
+            TYPES, events(registry, "zeebe_element_instance_events", tags, List.of()));
     instances =
         new BoundedMeters<>(
             ACTIONS,
@@ -142,18 +152,15 @@ final class OnePartition {
         "zeebe_stream_processor_records", tags.and("action", action, "processor", "engine"));
   }
 
-  private static BoundedMeters<BoundedMeters<Counter>> events(
+  private static Function<String, BoundedMeters<Counter>> events(
       MeterRegistry registry, String name, Tags tags, List<String> fromZero) {
-    return new BoundedMeters<>(
-        TYPES,
-        type -> {
-          var actions =
-              new BoundedMeters<Counter>(
-                  ACTIONS,
-                  action -> registry.counter(name, tags.and("type", type, "action", action)));
-          fromZero.forEach(actions::of);
-          return actions;
-        });
+    return type -> {
+      var actions =
+          new BoundedMeters<Counter>(
+              ACTIONS, action -> registry.counter(name, tags.and("type", type, "action", action)));
+      fromZero.forEach(actions::of);
+      return actions;
+    };
   }
 
   private static void gauge(MeterRegistry registry, String name, Tags tags, Number value) {

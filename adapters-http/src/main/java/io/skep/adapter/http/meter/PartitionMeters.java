@@ -14,6 +14,7 @@ public final class PartitionMeters implements PartitionMetrics {
   private final PrometheusMeterRegistry registry;
   private final OnePartition.Histograms histograms;
   private final JobLimitMeters jobLimits;
+  private final JobBacklogMeters backlogs;
   private final RolloutMeters rollouts;
 
   /// By partition id. Replaced when it grows, so that readers need no lock.
@@ -23,6 +24,7 @@ public final class PartitionMeters implements PartitionMetrics {
   public PartitionMeters(PrometheusMeterRegistry registry) {
     this.registry = registry;
     this.jobLimits = new JobLimitMeters(registry);
+    this.backlogs = new JobBacklogMeters(registry);
     this.rollouts = new RolloutMeters(registry);
     this.histograms = OnePartition.Histograms.in(registry.getPrometheusRegistry());
   }
@@ -107,6 +109,11 @@ public final class PartitionMeters implements PartitionMetrics {
   @Override
   public void jobLimits(int partitionId, List<LimitUsage> limits) {
     jobLimits.replace(partitionId, limits);
+  }
+
+  @Override
+  public void jobBacklogs(int partitionId, List<JobBacklog> jobs) {
+    backlogs.replace(partitionId, jobs);
   }
 
   @Override

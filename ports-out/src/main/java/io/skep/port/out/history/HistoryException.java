@@ -9,6 +9,7 @@ public final class HistoryException extends RuntimeException {
 
   private final boolean isKept;
   private final Reply.Reason reason;
+  private final boolean isBehind;
 
   /// Creates the exception for a history that cannot be read.
   public HistoryException(@Nullable String message, @Nullable Throwable cause) {
@@ -17,7 +18,17 @@ public final class HistoryException extends RuntimeException {
 
   private HistoryException(
       @Nullable String message, @Nullable Throwable cause, boolean isKept, Reply.Reason reason) {
+    this(message, cause, isKept, reason, false);
+  }
+
+  private HistoryException(
+      @Nullable String message,
+      @Nullable Throwable cause,
+      boolean isKept,
+      Reply.Reason reason,
+      boolean isBehind) {
     super(message, cause);
+    this.isBehind = isBehind;
     this.isKept = isKept;
     this.reason = reason;
   }
@@ -61,6 +72,16 @@ public final class HistoryException extends RuntimeException {
   /// @param cause `null` if there is none
   public static HistoryException unavailable(@Nullable String message, @Nullable Throwable cause) {
     return new HistoryException(message, cause, true, Reply.Reason.UNREACHABLE);
+  }
+
+  /// Like [#unavailable], for a store that works, but is too slow for the partition to wait for it.
+  public static HistoryException behind(@Nullable String message) {
+    return new HistoryException(message, null, true, Reply.Reason.UNREACHABLE, true);
+  }
+
+  /// Whether it was created by [#behind].
+  public boolean isBehind() {
+    return isBehind;
   }
 
   /// Too many searches are queued.

@@ -4,6 +4,7 @@ import io.skep.domain.engine.admin.history.Expiry;
 import io.skep.domain.engine.admin.history.HistoryCommand;
 import java.io.IOException;
 import java.util.concurrent.CompletionStage;
+import java.util.function.LongUnaryOperator;
 
 /// Finds the expired parts of a partition's history for its leader. The leader writes the result to
 /// the log, so that all replicas drop the same rows at the same position.
@@ -15,6 +16,16 @@ public interface HistoryRetention {
   /// @param nowMs the partition's time, epoch milliseconds
   /// @return fails with [HistoryException] if the history cannot be read
   CompletionStage<Due> due(int partitionId, long position, long nowMs);
+
+  /// Like [#due(int, long, long)], for a store that may be configured to follow the controlled
+  /// clock.
+  ///
+  /// @param byControlledClock maps a retention period in milliseconds to the time before which
+  ///   items are older than that period by the controlled clock, in epoch milliseconds
+  default CompletionStage<Due> due(
+      int partitionId, long position, long nowMs, LongUnaryOperator byControlledClock) {
+    return due(partitionId, position, nowMs);
+  }
 
   /// How many partitions share this broker's time budget for these checks.
   default int partitionCount() {

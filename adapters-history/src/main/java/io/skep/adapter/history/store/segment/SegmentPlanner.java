@@ -86,26 +86,33 @@ public record SegmentPlanner(Connection connection) {
         IntStream.range(0, size).mapToObj(i -> roots.get(i * roots.size() / size)).toList();
     List<Long> instances = Families.withCalled(connection, sample);
     long bytes = new SharedTexts(connection).bytesOf(instances);
-    for (String keys : Retention.lists(instances)) {
-      for (Table table : Segment.TABLES) {
-        // This table has no index on the instance, and no rows of ended instances.
-        if (table.equals(Table.of(Entity.EVENT_SUBSCRIPTION))) continue;
-        var sql = new StringBuilder("SELECT count(*) * " + ROW_BYTES);
-        for (Table.Column column : table.columns())
-          if (column.isText())
-            sql.append(" + total(octet_length(").append(column.name()).append("))");
-        bytes +=
-            Statements.number(
-                connection,
-                sql
-                    + " FROM "
-                    + table.name()
-                    + " WHERE "
-                    + Segment.instanceColumn(table)
-                    + " IN "
-                    + keys);
-      }
-    }
+    for (String keys : Retention.lists(instances)) bytes += rowBytes(keys);
     return (double) bytes * roots.size() / size;
+  }
+
+  /// Estimates the size of the rows of some process instances, without their shared texts.
+  ///
+  /// @param keys an SQL list or subquery, in parentheses
+  public long rowBytes(String keys) throws SQLException {
+    long bytes = 0;
+    for (Table table : Segment.TABLES) {
+      // This table has no index on the instance, and no rows of ended instances.
+      if (table.equals(Table.of(Entity.EVENT_SUBSCRIPTION))) continue;
+      var sql = new StringBuilder("SELECT count(*) * " + ROW_BYTES);
+      for (Table.Column column : table.columns())
+        if (column.isText())
+          sql.append(" + total(octet_length(").append(column.name()).append("))");
+      bytes +=
+          Statements.number(
+              connection,
+              sql
+                  + " FROM "
+                  + table.name()
+                  + " WHERE "
+                  + Segment.instanceColumn(table)
+                  + " IN "
+                  + keys);
+    }
+    return bytes;
   }
 }

@@ -9,6 +9,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Collection;
@@ -107,6 +108,25 @@ public record SharedTexts(Connection connection) {
     Sql sql = new Sql().add("SELECT total(octet_length(content)) FROM " + TABLE + " WHERE ");
     Statements.query(connection, isAmong(sql, keys), row -> bytes[0] = row.getLong(1));
     return bytes[0];
+  }
+
+  /// The size in bytes of the texts of a root instance and of the instances that it has called.
+  public long bytesOfRoot(long rootKey) throws SQLException {
+    return Statements.number(
+        connection,
+        "SELECT total(octet_length(content)) FROM %s WHERE key >= CAST('%s' AS BLOB) AND key < CAST('%s' AS BLOB)"
+            .formatted(TABLE, key(rootKey, ""), key(rootKey + 1, "")));
+  }
+
+  /// The root instances whose texts take at least some bytes, largest first. Reads all keys.
+  public List<Long> largestRoots(long leastBytes, int limit) throws SQLException {
+    var roots = new ArrayList<Long>();
+    Statements.query(
+        connection,
+        "SELECT substr(key, 2, %d), total(octet_length(content)) AS bytes FROM %s GROUP BY 1 HAVING bytes >= %d ORDER BY 2 DESC LIMIT %d"
+            .formatted(ROOT_CHARS - 1, TABLE, leastBytes, limit),
+        row -> roots.add(HexFormat.fromHexDigitsToLong(row.getString(1))));
+    return roots;
   }
 
   /// Deletes those of the texts to which no row refers.

@@ -14,7 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class JobLimitReporterTest {
+class JobReporterTest {
   private static final List<LimitUsage> REACHED =
       List.of(new LimitUsage(TENANT, "work", 1, 2, true));
 
@@ -60,7 +60,7 @@ class JobLimitReporterTest {
   }
 
   private List<LimitUsage> nextReport() {
-    world.time.pass(JobLimitReporter.DELAY_MS + 1);
+    world.time.pass(JobReporter.DELAY_MS + 1);
     return reported;
   }
 }

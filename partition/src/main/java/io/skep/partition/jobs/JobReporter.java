@@ -1,6 +1,7 @@
 package io.skep.partition.jobs;
 
 import io.skep.domain.engine.Engine;
+import io.skep.domain.engine.Event;
 import io.skep.domain.engine.State;
 import io.skep.domain.engine.process.job.quota.Quotas;
 import io.skep.domain.engine.process.job.type.JobTypeSetting;
@@ -9,15 +10,16 @@ import io.skep.partition.leader.LeaderDuty;
 import io.skep.partition.state.EngineTurns;
 import io.skep.port.out.Clock;
 import io.skep.port.out.PartitionMetrics;
+import io.skep.port.out.PartitionMetrics.JobBacklog;
 import io.skep.port.out.PartitionMetrics.LimitUsage;
 import io.skep.port.out.Scheduler;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/// Reports the usage of job limits as metrics, a few seconds after the state has changed. A
-/// partition without limits reports nothing.
-public final class JobLimitReporter implements LeaderDuty {
+/// Reports waiting jobs and the usage of job limits as metrics, a few seconds after the state has
+/// changed.
+public final class JobReporter implements LeaderDuty {
   static final long DELAY_MS = 5_000;
 
   private final int partitionId;
@@ -25,11 +27,13 @@ public final class JobLimitReporter implements LeaderDuty {
   private final Clock clock;
   private final Scheduler scheduler;
   private final PartitionMetrics metrics;
+  private final JobBacklogs backlogs;
   private final AtomicBoolean isScheduled = new AtomicBoolean();
   private volatile boolean hasReportedLimits;
+  private volatile boolean hasReportedBacklogs;
   private volatile boolean isLeading;
 
-  public JobLimitReporter(
+  public JobReporter(
       int partitionId,
       EngineTurns turns,
       Clock clock,
@@ -40,23 +44,28 @@ public final class JobLimitReporter implements LeaderDuty {
     this.clock = clock;
     this.scheduler = scheduler;
     this.metrics = metrics;
+    backlogs = new JobBacklogs(clock);
   }
 
   @Override
   public synchronized void start(Engine engine) {
     isLeading = true;
-    changed(engine.state());
+    backlogs.clear();
+    turned(List.of(), engine.state());
   }
 
   @Override
   public synchronized void stop() {
     isLeading = false;
-    publish(List.of());
+    publish(List.of(), List.of());
   }
 
   /// Called after each turn of the leader.
-  void changed(State state) {
-    if (state.quotas().isEmpty() && !hasReportedLimits) return;
+  void turned(List<Event> events, State state) {
+    backlogs.observe(events);
+    if (isScheduled.get()) return;
+    boolean isEmpty = state.quotas().isEmpty() && state.jobs().activatableQueues().isEmpty();
+    if (isEmpty && !hasReportedLimits && !hasReportedBacklogs) return;
     if (isScheduled.getAndSet(true)) return;
     scheduler.schedule(DELAY_MS, this::reportIfLeading);
   }
@@ -79,11 +88,13 @@ public final class JobLimitReporter implements LeaderDuty {
           new LimitUsage(
               setting.tenantId(), setting.type(), usage.active(), usage.waiting(), isReached));
     }
-    publish(limits);
+    publish(limits, backlogs.measure(state));
   }
 
-  private void publish(List<LimitUsage> limits) {
+  private void publish(List<LimitUsage> limits, List<JobBacklog> waiting) {
     if (hasReportedLimits || !limits.isEmpty()) metrics.jobLimits(partitionId, limits);
     hasReportedLimits = !limits.isEmpty();
+    if (hasReportedBacklogs || !waiting.isEmpty()) metrics.jobBacklogs(partitionId, waiting);
+    hasReportedBacklogs = !waiting.isEmpty();
   }
 }
