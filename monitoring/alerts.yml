@@ -53,7 +53,8 @@ groups:
         annotations:
           summary: "Partition {{ $labels.partition }} has no leader: its process instances cannot make progress"
 
-      # Meaning: A replica has stopped because of a disk error, a damaged log entry or a differing outcome, its disk
+      # Meaning: A replica has stopped because of a disk error, a damaged log entry, a differing outcome or a
+      #   [failing command](../docs/operate/crash-loops.md#a-command-stops-every-replica), its disk
       #   [hangs](../docs/operate/disaster-recovery.md#a-failing-or-hanging-disk), or it
       #   [cannot write a checkpoint](../docs/operate/troubleshooting.md#a-checkpoint-fails).
       # Action: Read the cause in `/health` or the broker's log. See [A damaged log](../docs/operate/disaster-recovery.md#a-damaged-log-or-state-file)

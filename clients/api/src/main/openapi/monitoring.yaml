@@ -74,6 +74,18 @@ components:
         plannedChanges: {type: array, items: {$ref: '#/components/schemas/LayoutStep'}}
         expectedTopology: {type: array, items: {$ref: '#/components/schemas/LayoutBroker'}}
         warnings: {type: array, items: {type: string}}
+    NodeInfo:
+      type: object
+      description: GET /actuator/info
+      properties:
+        nodeId: {type: integer, format: int32, description: Absent on a gateway and before release 0.6.}
+    ConfiguredValue:
+      type: object
+      description: One of the properties of GET /actuator/configprops
+      required: [value, source]
+      properties:
+        value: {type: string}
+        source: {type: string, description: 'Where the value came from, or `default`.'}
     RecoveryPlan:
       description: The response of PATCH /actuator/cluster?force=true.
       type: object

@@ -22,6 +22,7 @@ import io.skep.bootstrap.command.VerifyCommand;
 import io.skep.bootstrap.security.OpenPortWarnings;
 import io.skep.bootstrap.system.BackgroundThreads;
 import io.skep.bootstrap.system.BrokerMemory;
+import io.skep.bootstrap.system.LogTee;
 import io.skep.bootstrap.system.Logging;
 import io.skep.bootstrap.training.CommandTraining;
 import io.skep.bootstrap.training.HeadStart;
@@ -162,6 +163,7 @@ public final class Main {
   }
 
   private void serve(Role role, Configuration configuration) {
+    LogTee.install();
     Logger log = LoggerFactory.getLogger("skep");
     configuration.warnings().forEach(log::warn);
     Thread.setDefaultUncaughtExceptionHandler(

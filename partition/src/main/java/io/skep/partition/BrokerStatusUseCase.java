@@ -18,6 +18,7 @@ import jakarta.inject.Singleton;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -124,6 +125,16 @@ final class BrokerStatusUseCase implements NodeStatus {
   @Override
   public UncleanExits uncleanExits() {
     return partitions.uncleanExits();
+  }
+
+  @Override
+  public long stateBytes(int partitionId) {
+    return partitions.stateBytes(partitionId);
+  }
+
+  @Override
+  public OptionalInt nodeId() {
+    return partitions.nodeId();
   }
 
   @Override

@@ -49,6 +49,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -333,6 +334,17 @@ final class BrokerUseCase implements Node, PartitionCommands, PartitionStatuses,
   @Override
   public UncleanExits uncleanExits() {
     return logs.uncleanExits();
+  }
+
+  @Override
+  public long stateBytes(int partitionId) {
+    PartitionReplica replica = replicas.get(partitionId);
+    return replica == null ? 0 : replica.log().stateBytes();
+  }
+
+  @Override
+  public OptionalInt nodeId() {
+    return OptionalInt.of(self);
   }
 
   @Override

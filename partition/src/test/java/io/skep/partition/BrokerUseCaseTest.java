@@ -57,6 +57,7 @@ class BrokerUseCaseTest {
                 LimitSettings.fixed(100),
                 RESIDENT_LIMIT,
                 false,
+                List.of(),
                 drainTimeout,
                 List.of(),
                 false,

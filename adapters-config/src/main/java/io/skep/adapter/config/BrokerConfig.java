@@ -235,6 +235,7 @@ public record BrokerConfig(
           limit(),
           configuration.of(BrokerKeys.RESIDENT_INSTANCES),
           configuration.of(BrokerKeys.ACCEPT_CHANGED_OUTCOMES),
+          configuration.of(BrokerKeys.SKIP_COMMANDS, List.of()),
           DRAIN,
           configuration.of(ListenerKeys.USER_TASK, List.of()),
           configuration.of(BrokerKeys.UNIQUE_BUSINESS_IDS),

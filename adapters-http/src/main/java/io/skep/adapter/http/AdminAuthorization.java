@@ -15,7 +15,7 @@ import java.util.function.Function;
 
 /// Admits requests that change something if they come from this machine, or from a caller who may
 /// perform that [Operation]. Without authentication, every caller may. Reads, except for probes,
-/// can be configured to require a role too.
+/// can be configured to require a role too. The thread dump and the log are guarded like changes.
 final class AdminAuthorization {
   private final Access access;
   private final Gate gate;
@@ -86,18 +86,24 @@ final class AdminAuthorization {
   }
 
   private boolean isForAll(RequestHead head) {
-    return head.isRead() && (readRole == null || Endpoints.isProbe(head.target()));
+    return isOrdinaryRead(head) && (readRole == null || Endpoints.isProbe(head.target()));
+  }
+
+  private static boolean isOrdinaryRead(RequestHead head) {
+    return head.isRead() && !Endpoints.isDiagnostic(head.target());
   }
 
   private boolean may(Caller caller, Operation operation, RequestHead head) {
     if (gate.admit(caller, operation) != null) return true;
     // Metrics name the job types of all tenants.
-    return head.isRead() && caller.may(readRole) && access.tenants(caller).tenantIds().isEmpty();
+    return isOrdinaryRead(head)
+        && caller.may(readRole)
+        && access.tenants(caller).tenantIds().isEmpty();
   }
 
   private Problem forbidden(Caller caller, Operation operation, RequestHead head) {
     String roles = operation.clearance().roles();
-    if (head.isRead() && readRole != Role.ADMINISTER) {
+    if (isOrdinaryRead(head) && readRole != Role.ADMINISTER) {
       String own = readRole.name().toLowerCase(Locale.ROOT);
       roles =
           access.tenants(caller).tenantIds().isEmpty()

@@ -41,6 +41,7 @@ final class Endpoints {
   @Inject
   Endpoints(
       StatusPages status,
+      DiagnosticPages diagnostics,
       MetricsPage metrics,
       ClusterPages cluster,
       TestPages tests,
@@ -81,6 +82,8 @@ final class Endpoints {
     at(status::info, "/actuator/info");
     at(status::partitions, "/actuator/partitions");
     at(status::configuration, "/actuator/configprops");
+    at(DiagnosticPages::threads, DiagnosticPages.THREADS);
+    at(diagnostics::log, DiagnosticPages.LOG);
     cluster.rebalance().ifPresent(action -> actions.put("/actuator/rebalance", action));
     List<String> paths = new ArrayList<>(pages.keySet());
     paths.add(ClusterPages.CLUSTER);
@@ -148,6 +151,11 @@ final class Endpoints {
   /// Whether it is a page that those ask for who start and watch the process, without credentials.
   static boolean isProbe(Target target) {
     return PROBE.matcher(path(target)).matches();
+  }
+
+  /// Whether reading the page needs an administrator, whatever is configured for other pages.
+  static boolean isDiagnostic(Target target) {
+    return DiagnosticPages.PATHS.contains(path(target));
   }
 
   /// What a request would do, whether or not there is such a page.

@@ -87,9 +87,10 @@ final class StatusPages {
   }
 
   Response info() {
-    return Responses.json(
-        200,
-        Map.of("build", fields("group", "io.skep", "name", "Skep", "version", settings.version())));
+    Map<String, Object> info =
+        fields("build", fields("group", "io.skep", "name", "Skep", "version", settings.version()));
+    status.nodeId().ifPresent(nodeId -> info.put("nodeId", nodeId));
+    return Responses.json(200, info);
   }
 
   Response partitions() {
@@ -103,6 +104,7 @@ final class StatusPages {
               "committedIndex", report.committedIndex(),
               "appliedIndex", report.appliedIndex(),
               "snapshotIndex", report.snapshotIndex(),
+              "stateBytes", status.stateBytes(report.partitionId()),
               "health", report.healthy() ? "HEALTHY" : "UNHEALTHY");
       if (report.history() != null) fields.put("history", HistoryReports.fields(report.history()));
       partitions.put(Integer.toString(report.partitionId()), fields);

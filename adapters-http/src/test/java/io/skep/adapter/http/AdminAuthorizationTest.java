@@ -93,6 +93,17 @@ class AdminAuthorizationTest {
     return status[0];
   }
 
+  @ParameterizedTest
+  @CsvSource({"/actuator/threaddump", "/actuator/logfile/"})
+  void shouldShowThreadsAndTheLogOnlyToAdministrators(String target) throws Exception {
+    var openToReaders = new AdminAuthorization(ROLES, null);
+
+    assertEquals(401, status(openToReaders, "192.0.2.1", HttpMethod.GET, target, null));
+    assertEquals(403, status(openToReaders, "192.0.2.1", HttpMethod.GET, target, "OPERATE"));
+    assertEquals(403, reading("192.0.2.1", target, "LOOK"));
+    assertEquals(0, reading("192.0.2.1", target, "ADMINISTER"));
+  }
+
   @Test
   void shouldLetThoseChangeThingsWhoMay() throws Exception {
     assertEquals(0, status(Access.OPEN, "192.0.2.1", HttpMethod.POST, null));

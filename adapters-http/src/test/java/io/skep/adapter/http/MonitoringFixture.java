@@ -108,6 +108,7 @@ final class MonitoringFixture implements AutoCloseable {
     var endpoints =
         new Endpoints(
             new StatusPages(status, settings),
+            new DiagnosticPages(Optional::empty),
             new MetricsPage(
                 registry,
                 process,

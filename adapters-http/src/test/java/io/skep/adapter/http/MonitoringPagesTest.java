@@ -151,7 +151,7 @@ class MonitoringPagesTest {
     // then
     assertEquals(
         "{\"1\":{\"role\":\"LEADER\",\"term\":3,\"processedPosition\":40,\"committedIndex\":12,"
-            + "\"appliedIndex\":11,\"snapshotIndex\":7,\"health\":\"HEALTHY\"}}",
+            + "\"appliedIndex\":11,\"snapshotIndex\":7,\"stateBytes\":0,\"health\":\"HEALTHY\"}}",
         partitions.body());
     assertEquals(
         "{\"properties\":{\"zeebe.broker.cluster.nodeId\":"

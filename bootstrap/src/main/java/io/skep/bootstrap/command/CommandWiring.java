@@ -3,6 +3,7 @@ package io.skep.bootstrap.command;
 import io.skep.adapter.config.Configuration;
 import io.skep.adapter.config.Inputs;
 import io.skep.adapter.config.Role;
+import io.skep.cli.cluster.ListLog;
 import io.skep.cli.cluster.ShowBackups;
 import io.skep.cli.definition.Replay;
 import io.skep.cli.move.Convert;
@@ -40,6 +41,7 @@ public final class CommandWiring implements Consumer<Object> {
           file ->
               new StoreCommands(
                   () -> brokerConfiguration.apply(file == null ? List.of() : List.of(file))));
+    if (command instanceof ListLog list) list.use(new LogListings());
     if (command instanceof Replay replay) replay.use(ReplayStubs::read);
     if (command instanceof Dev dev) dev.startWith(TemporaryBroker::start);
     if (command instanceof ModelCommand tool)

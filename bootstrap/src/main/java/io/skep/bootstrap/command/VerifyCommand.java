@@ -43,7 +43,8 @@ public final class VerifyCommand {
   /// Only reads the store, and deletes the scratch directory in the end.
   ///
   /// @param configFiles of `--config`, for the command that a failure suggests
-  /// @param configuration of a broker, of which only the backup store and sizes are used
+  /// @param configuration of a broker, of which only the backup store, sizes and skipped commands
+  ///   are used
   /// @throws RuntimeException if the verification fails; the message says why
   public void run(RestoreOptions options, List<Path> configFiles, Configuration configuration) {
     StoredBackups store = Restore.storeOf(configuration);
@@ -108,12 +109,14 @@ public final class VerifyCommand {
 
   /// Has none of the cluster's exporters, connectors, databases or members.
   private static BrokerConfig scratchBroker(Configuration real, Path scratch, int partitions) {
+    var skips = BrokerKeys.SKIP_COMMANDS;
     var settings =
         List.of(
             "zeebe.broker.data.directory=" + scratch.toAbsolutePath(),
             "zeebe.broker.network.host=127.0.0.1",
             BrokerKeys.PARTITIONS_COUNT.name() + "=" + partitions,
             NetworkKeys.MAX_MESSAGE_SIZE.name() + "=" + real.of(NetworkKeys.MAX_MESSAGE_SIZE),
+            skips.name() + "=" + skips.type().show().apply(real.of(skips, List.of())),
             BrokerKeys.LOG_SEGMENT_SIZE.name() + "=" + real.of(BrokerKeys.LOG_SEGMENT_SIZE));
     var inputs = new Inputs(settings, Map.of(), Map.of(), null, scratch, scratch);
     return BrokerConfig.ofEmbedded(Configuration.load(Role.BROKER, inputs));
@@ -123,7 +126,7 @@ public final class VerifyCommand {
   private long rehearse(Restore restore, BrokerConfig scratch) {
     RestoredData data = restore.data(scratch);
     RestoredData.Result restored = data.restore(scratch.partitions().distribution());
-    for (var each : rehearsals.apply(scratch).run(restored.layout(), data::replay))
+    for (var each : rehearsals.apply(scratch).run(restored.layout(), data::replay, out::println))
       out.printf(
           "Partition %d: replayed %,d log entries up to position %d, and %,d digests match.%n",
           each.partitionId(), each.entries(), each.position(), each.digests());

@@ -2,9 +2,11 @@ package io.skep.bootstrap.system;
 
 import dagger.Binds;
 import dagger.Module;
+import dagger.Provides;
 import io.skep.port.out.Clock;
 import io.skep.port.out.HeapMemory;
 import io.skep.port.out.OperatorLog;
+import io.skep.port.out.RecentLog;
 import io.skep.port.out.Scheduler;
 
 /// What the JVM itself offers.
@@ -21,4 +23,9 @@ public interface SystemModule {
 
   @Binds
   OperatorLog operatorLog(LoggedOperatorLog log);
+
+  @Provides
+  static RecentLog recentLog() {
+    return LogTee::installedLines;
+  }
 }

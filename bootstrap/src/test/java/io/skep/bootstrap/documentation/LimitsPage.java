@@ -131,6 +131,7 @@ final class LimitsPage {
             LimitSettings.fixed(1),
             RESIDENT_LIMIT,
             false,
+            List.of(),
             Duration.ofSeconds(1),
             List.of(),
             false,

@@ -96,6 +96,7 @@ class WiringTest {
                   LimitSettings.fixed(100),
                   RESIDENT_LIMIT,
                   false,
+                  List.of(),
                   Duration.ofSeconds(1),
                   List.of(),
                   false,

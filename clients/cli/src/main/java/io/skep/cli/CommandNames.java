@@ -375,6 +375,14 @@ public final class CommandNames {
                   "Resets partition time after a wrong clock")
               .formerly("reset-time"),
           command(
+              "cluster list-log",
+              "cluster.ListLog",
+              "Lists the commands in a partition's log, from a stopped broker's data directory"),
+          command(
+              "cluster export-bundle",
+              "support.ExportBundle",
+              "Writes a support bundle without secrets or variables"),
+          command(
                   "backup list",
                   "cluster.ShowBackups",
                   "Lists backups and the times that can be restored")

@@ -95,10 +95,13 @@ class GrammarTest {
     assertTrue(violations.contains(name + ": " + advice), violations::toString);
   }
 
-  /// An export has its own client, and a download writes a file.
+  /// An export has its own client, and a download writes a file. Some lists read only files.
   static Stream<String> readingCommands() {
     return commands()
-        .filter(each -> each.isReading() && !each.verb().matches("export|download|list-erasures"))
+        .filter(
+            each ->
+                each.isReading()
+                    && !each.verb().matches("export.*|download|list-erasures|list-log"))
         .map(CommandEntry::name);
   }
 

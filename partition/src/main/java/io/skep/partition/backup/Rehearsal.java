@@ -4,6 +4,7 @@ import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.engine.State;
 import io.skep.domain.engine.admin.record.Record;
 import io.skep.domain.expression.ProcessReader;
+import io.skep.partition.log.CommandSkips;
 import io.skep.partition.resources.HeapRoom;
 import io.skep.partition.state.EngineTurns;
 import io.skep.partition.state.PartitionOrigin;
@@ -17,6 +18,7 @@ import io.skep.port.out.backup.MailCount;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /// Replays restored partitions in an engine that is connected to nothing, and compares the outcomes
@@ -71,16 +73,18 @@ public final class Rehearsal {
 
   /// Replays one partition after the other.
   ///
+  /// @param warnings gets a line for each command that the configuration skips
   /// @throws IllegalStateException if a digest differs, or if a partition has received a message
   ///   that its sender has not sent
-  public List<Replayed> run(ClusterLayout layout, Logs logs) {
+  public List<Replayed> run(ClusterLayout layout, Logs logs, Consumer<String> warnings) {
     int count = layout.partitionCount();
     var results = new ArrayList<Replayed>();
     var mail = new ArrayList<List<MailCount>>();
     for (int id = 1; id <= count; id++) {
       var origin = PartitionOrigin.in(layout, id);
       var turns = new EngineTurns(origin, settings, reader, clock, metrics, NO_RECORDS, heap);
-      var replica = new RehearsedReplica(id, turns, codec);
+      var replica =
+          new RehearsedReplica(id, turns, codec, new CommandSkips(id, settings, warnings));
       logs.replay(id, replica);
       results.add(replica.result());
       State state = turns.engine().state();

@@ -4,6 +4,7 @@ import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.Outcome;
 import io.skep.domain.engine.kernel.store.Archive;
+import io.skep.partition.log.CommandSkips;
 import io.skep.partition.log.OutcomeChecks;
 import io.skep.partition.state.EngineTurns;
 import io.skep.port.out.Checkpoint;
@@ -20,11 +21,13 @@ final class RehearsedReplica implements Replica {
   private final int partitionId;
   private final EngineTurns turns;
   private final LogCodec codec;
+  private final CommandSkips skips;
   private final OutcomeChecks outcomes = new OutcomeChecks();
   private long entries;
   private long digests;
 
-  RehearsedReplica(int partitionId, EngineTurns turns, LogCodec codec) {
+  RehearsedReplica(int partitionId, EngineTurns turns, LogCodec codec, CommandSkips skips) {
+    this.skips = skips;
     this.partitionId = partitionId;
     this.turns = turns;
     this.codec = codec;
@@ -42,7 +45,7 @@ final class RehearsedReplica implements Replica {
       throw new IllegalStateException(
           "Expected log entry %d of partition %d to need logic version %d at most, but it needs %d: use a newer version of Skep"
               .formatted(index, partitionId, Engine.LOGIC_VERSION, stamp.logicVersion()));
-    turns.inTurn(() -> run(index, stamp, entry.commands()));
+    turns.inTurn(() -> run(index, entry));
     entries++;
     if (outcomes.canCompare(stamp.outcomes())) digests++;
     long differing = outcomes.firstDifference(stamp.outcomes());
@@ -52,10 +55,13 @@ final class RehearsedReplica implements Replica {
               .formatted(differing, partitionId));
   }
 
-  private void run(long index, LogCodec.Batch stamp, List<Command> commands) {
+  private void run(long index, LogCodec.Entry entry) {
+    LogCodec.Batch stamp = entry.batch();
+    List<Command> commands = entry.commands();
     Engine engine = turns.engine();
     engine.enter(index);
     for (int i = 0; i < commands.size(); i++) {
+      if (skips.skips(index, entry, i)) continue;
       engine.limitTo(stamp.heapMegabytes());
       Outcome outcome =
           engine.process(

@@ -8,11 +8,13 @@ import io.skep.domain.engine.admin.directory.DirectoryTable;
 import io.skep.domain.engine.admin.record.Record;
 import io.skep.domain.engine.admin.recovery.RecoveryMark;
 import io.skep.partition.backup.LogNotes;
+import io.skep.partition.log.CommandSkips;
 import io.skep.partition.log.Effect;
 import io.skep.partition.log.Pending;
 import io.skep.partition.log.Sequencer;
 import io.skep.partition.log.Withheld;
 import io.skep.partition.state.EngineTurns;
+import io.skep.port.in.CommandPlace;
 import io.skep.port.out.Clock;
 import io.skep.port.out.LogCodec;
 import io.skep.port.out.OperatorLog;
@@ -46,6 +48,13 @@ final class EntryApplier {
   /// `null` unless backups are continuous.
   private final @Nullable LogNotes notes;
 
+  /// The command that is running, with its stamp and its place in the entry; `null` between two.
+  private @Nullable Command running;
+
+  private LogCodec.@Nullable Batch runningStamp;
+  private int runningAt;
+  private volatile @Nullable String failedCommand;
+
   EntryApplier(int partitionId, PartitionEnvironment environment, ReplicaAssembly parts) {
     this.partitionId = partitionId;
     this.parts = parts;
@@ -72,10 +81,26 @@ final class EntryApplier {
       turns.inTurn(() -> applyInTurn(index, content, own));
       done = true;
     } finally {
-      if (!done) withheld.undone();
+      if (!done) {
+        withheld.undone();
+        noteFailedCommand(index, own);
+      }
     }
     long nanos = clock.nanoTime() - startNanos;
     metrics.busy(partitionId, Work.ENTRY, nanos);
+  }
+
+  private void noteFailedCommand(long index, PartitionLog.Proposal own) {
+    if (running == null || runningStamp == null) return;
+    boolean isStored = own == null || !progress.log.isWrittenAfterApplying();
+    var place = CommandPlace.of(partitionId, index, runningAt + 1, runningStamp);
+    failedCommand = CommandSkips.explainStop(place, running, isStored);
+  }
+
+  /// Names the command at which [#apply] has thrown, for operators; `null` if there is none. From
+  /// any thread.
+  @Nullable String failedCommand() {
+    return failedCommand;
   }
 
   private void applyInTurn(long index, byte[] content, PartitionLog.Proposal own) {
@@ -96,8 +121,10 @@ final class EntryApplier {
       checkLogicVersion(entry.batch(), index);
       count = entry.commands().size();
       for (int i = 0; i < count; i++)
-        leader.answers.conclude(null, 0, run(entry.commands().get(i), entry.batch(), i));
+        if (!log.skips.skips(index, entry, i))
+          leader.answers.conclude(null, 0, run(entry.commands().get(i), entry.batch(), i));
       progress.outcomes.applied(index);
+      log.skips.checkNotRun(entry.batch().outcomes(), progress.outcomes);
       log.outcomeGuard.check(entry.batch().outcomes(), progress.outcomes);
     }
     progress.position = turns.engine().position();
@@ -184,6 +211,9 @@ final class EntryApplier {
   }
 
   private Outcome run(Command command, LogCodec.Batch stamp, int i) {
+    running = command;
+    runningStamp = stamp;
+    runningAt = i;
     turns.engine().limitTo(stamp.heapMegabytes());
     DirectoryTable directory = turns.engine().state().directory();
     Directory before = directory.current();
@@ -221,6 +251,7 @@ final class EntryApplier {
               .formatted(partitionId, command.itself().getClass().getSimpleName()),
           outcome.fault());
     }
+    running = null;
     return outcome;
   }
 }

@@ -2,6 +2,7 @@ package io.skep.partition.replica;
 
 import io.skep.partition.leader.LeaderCommands;
 import io.skep.partition.log.ClusterLogicVersion;
+import io.skep.partition.log.CommandSkips;
 import io.skep.partition.log.InFlightLimit;
 import io.skep.partition.log.OutcomeGuard;
 import io.skep.partition.log.OverdueCommands;
@@ -22,6 +23,7 @@ final class LogAssembly {
   final Sequencer sequencer;
   final LeaderCommands commands;
   final OutcomeGuard outcomeGuard;
+  final CommandSkips skips;
 
   LogAssembly(int id, PartitionEnvironment env, BooleanSupplier hasTestClock) {
     limit = new InFlightLimit(env.settings().limit());
@@ -46,5 +48,6 @@ final class LogAssembly {
         new LeaderCommands(
             id, env.settings(), env.codec(), env.clock(), env.scheduler(), sequencer, logic);
     outcomeGuard = new OutcomeGuard(id, env.settings(), env.log());
+    skips = new CommandSkips(id, env.settings(), env.log()::warn);
   }
 }

@@ -1,5 +1,7 @@
 package io.skep.partition.replica;
 
+import static java.util.Objects.requireNonNullElse;
+
 import io.skep.domain.cluster.PartitionRole;
 import io.skep.domain.cluster.admission.ReplicaHold;
 import io.skep.domain.cluster.layout.ClusterLayout;
@@ -64,6 +66,7 @@ public final class PartitionReplica implements Replica {
   ///   over: then it begins to lead now, and until then nothing can have been proposed.
   public synchronized void opened(PartitionLog opened) {
     history.status.watchReplay(opened.progress());
+    log.skips.opened(opened.progress().snapshotIndex());
     progress.log = opened;
     sequencer.use(opened);
     history.own.open();
@@ -161,7 +164,11 @@ public final class PartitionReplica implements Replica {
     if (cause instanceof OtherHistoryException)
       operatorLog.info("Partition %d has stopped and keeps its files".formatted(partitionId));
     else
-      operatorLog.error("Partition %d has stopped: its log failed".formatted(partitionId), cause);
+      operatorLog.error(
+          "Partition %d has stopped: %s"
+              .formatted(
+                  partitionId, requireNonNullElse(applier.failedCommand(), "its log failed")),
+          cause);
   }
 
   /// What the broker itself has to do waits while there is no room.
@@ -222,6 +229,7 @@ public final class PartitionReplica implements Replica {
   @Override
   public Checkpoint checkpoint() {
     log.outcomeGuard.checkpoint();
+    log.skips.checkpoint();
     return turns.checkpoint(history.publisher::secure);
   }
 
@@ -229,6 +237,7 @@ public final class PartitionReplica implements Replica {
   public boolean wantsCheckpoint() {
     return turns.wantsCheckpoint()
         || log.outcomeGuard.wantsCheckpoint()
+        || log.skips.wantsCheckpoint()
         || (leader.shipper != null && leader.shipper.wantsCheckpoint());
   }
 

@@ -56,6 +56,11 @@ public final class SimulatedLog {
     room = entries;
   }
 
+  /// The content of a committed entry.
+  byte[] contentAt(long index) {
+    return committed.get((int) index - 1).content;
+  }
+
   public long committedIndex() {
     return committed.size();
   }

@@ -12,6 +12,7 @@ import io.skep.partition.resources.FakeHeap;
 import io.skep.partition.resources.SharedTransferLimit;
 import io.skep.partition.state.PartitionOrigin;
 import io.skep.partition.time.GuardedClock;
+import io.skep.port.in.CommandPlace;
 import io.skep.port.in.LeaderCalls;
 import io.skep.port.in.LimitSettings;
 import io.skep.port.in.PartitionSettings;
@@ -101,6 +102,7 @@ public final class BrokerWorld {
   }
 
   public boolean acceptChangedOutcomes;
+  public List<CommandPlace> skippedCommands = List.of();
   public long transferBytesPerSecond = TransferLimit.NONE;
 
   void maxInFlight(int commands) {
@@ -141,6 +143,7 @@ public final class BrokerWorld {
             LimitSettings.fixed(maxInFlight),
             0,
             acceptChangedOutcomes,
+            skippedCommands,
             Duration.ofSeconds(1),
             globalListeners.getOrDefault(nodeId, List.of()),
             withUniqueIds.contains(nodeId),

@@ -7,6 +7,7 @@ import io.skep.domain.protocol.QueryResult.HistoryStatus;
 import io.skep.port.in.document.DocumentReport;
 import io.skep.port.out.UncleanExits;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.stream.Stream;
 
 /// How this process is.
@@ -53,6 +54,17 @@ public interface NodeStatus {
   /// `false` on a gateway.
   default boolean hasClosedRaft() {
     return false;
+  }
+
+  /// The size of a partition's state in this broker's newest checkpoint, in bytes; 0 if there is
+  /// none.
+  default long stateBytes(int partitionId) {
+    return 0;
+  }
+
+  /// This broker's node ID; empty on a gateway.
+  default OptionalInt nodeId() {
+    return OptionalInt.empty();
   }
 
   /// This broker's exits before this run; none on a gateway.

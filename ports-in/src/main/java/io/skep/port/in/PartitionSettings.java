@@ -16,6 +16,7 @@ import java.util.List;
 ///   partition may keep in memory at most that are not in use, 0 or more
 /// @param acceptChangedOutcomes whether to go on where a log entry does something else than it did
 ///   when it was written
+/// @param skippedCommands the commands in the logs that the operator has chosen not to run
 /// @param drainTimeout how long a stop waits for what is in flight
 /// @param globalListeners who listens to the tasks for people of all processes; what counts is what
 ///   the leader of partition 1 has here
@@ -34,6 +35,7 @@ public record PartitionSettings(
     LimitSettings limit,
     int residentLimit,
     boolean acceptChangedOutcomes,
+    List<CommandPlace> skippedCommands,
     Duration drainTimeout,
     List<GlobalListener> globalListeners,
     boolean uniqueBusinessIds,

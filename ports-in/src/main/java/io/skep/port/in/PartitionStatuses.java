@@ -6,6 +6,7 @@ import io.skep.port.in.document.DocumentReport;
 import io.skep.port.out.UncleanExits;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /// Tells what the partitions of this broker do.
@@ -48,6 +49,16 @@ public interface PartitionStatuses {
   /// See [io.skep.port.out.PartitionLogs#closedRaft]. Cheap, as above.
   default @Nullable String closedRaft() {
     return null;
+  }
+
+  /// See [io.skep.port.out.PartitionLog#stateBytes]; 0 if the replica is not open. Cheap, as above.
+  default long stateBytes(int partitionId) {
+    return 0;
+  }
+
+  /// This broker's node ID.
+  default OptionalInt nodeId() {
+    return OptionalInt.empty();
   }
 
   /// The exits before this run. Cheap, as above.

@@ -80,6 +80,12 @@ public interface PartitionLog extends AutoCloseable {
     return null;
   }
 
+  /// The size of the state in the newest checkpoint, in bytes; 0 if there is none. Does not block.
+  /// From any thread.
+  default long stateBytes() {
+    return 0;
+  }
+
   /// Why this replica is held back to protect data, `null` if it is not. From any thread.
   default @Nullable ReplicaHold hold() {
     return null;

@@ -123,14 +123,27 @@ public final class InJvmCluster implements Cluster {
     return ports;
   }
 
+  /// Starts a single broker with all its ports. It need not be ready on return.
+  InJvmCluster startUnready() {
+    Ports ports = Ports.free();
+    start(
+        0,
+        ports,
+        BrokerConfig.of(
+            Configuration.load(Role.BROKER, inputs(settings(0, ports), spec.directory()))));
+    return this;
+  }
+
   private void startMember(int nodeId) {
     startMember(nodeId, Map.of());
   }
 
   /// Starts one of several brokers with changed settings. It need not be ready on return.
   void startMember(int nodeId, Map<String, String> changed) {
-    Ports ports = memberPorts.get(nodeId);
-    BrokerConfig config = configOf(nodeId, changed);
+    start(nodeId, memberPorts.get(nodeId), configOf(nodeId, changed));
+  }
+
+  private void start(int nodeId, Ports ports, BrokerConfig config) {
     BrokerComponent component = DaggerBrokerComponent.factory().create(config);
     Steps steps = Process.of(config, component).steps();
     running.put(

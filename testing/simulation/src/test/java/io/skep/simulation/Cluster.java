@@ -172,6 +172,7 @@ final class Cluster implements Surroundings {
         // Whatever a checkpoint has stored leaves memory.
         0,
         false,
+        List.of(),
         Duration.ofSeconds(1),
         List.of(),
         false,

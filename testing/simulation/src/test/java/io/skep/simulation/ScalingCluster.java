@@ -125,6 +125,7 @@ final class ScalingCluster implements Surroundings, AutoCloseable {
         // Whatever a checkpoint has stored leaves memory.
         0,
         false,
+        List.of(),
         Duration.ofSeconds(1),
         List.of(),
         true,

@@ -12,10 +12,12 @@ import static io.skep.adapter.config.value.ValueType.ratio;
 import static io.skep.adapter.config.value.ValueType.size;
 
 import io.skep.adapter.config.Key;
+import io.skep.adapter.config.value.ValueType;
 import io.skep.adapter.raft.settings.InternalApiSettings;
 import io.skep.domain.cluster.Address;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.cluster.layout.StepLimits;
+import io.skep.port.in.CommandPlace;
 import io.skep.port.in.PartitionSettings;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -181,6 +183,21 @@ public final class BrokerKeys {
               + " change. Set it for one start only");
 
   /// Not a key of Zeebe's.
+  public static final Key<List<CommandPlace>> SKIP_COMMANDS =
+      Key.optional(
+          "skep.broker.data.skipCommands",
+          new ValueType<>(
+              "list of commands",
+              "values like 1:4711:2:9f3c01ab from a broker's log or `skep cluster list-log`, separated by commas",
+              text ->
+                  ValueType.texts().parser().apply(text).stream().map(CommandPlace::parse).toList(),
+              places -> String.join(",", places.stream().map(CommandPlace::toString).toList())),
+          "no command is skipped",
+          "Commands in the log that are not run, each given by partition, index, number and checksum. Use it only for"
+              + " [a command that stops every replica](../operate/crash-loops.md#a-command-stops-every-replica),"
+              + " and set the same value on all brokers");
+
+  /// Not a key of Zeebe's.
   public static final Key<Integer> RESIDENT_INSTANCES =
       Key.of(
           "skep.broker.state.residentInstances",
@@ -321,6 +338,7 @@ public final class BrokerKeys {
           DISK_REPLICATION,
           READMIT,
           ACCEPT_CHANGED_OUTCOMES,
+          SKIP_COMMANDS,
           UNIQUE_BUSINESS_IDS,
           CANDIDATE_GROUP_NAMES,
           RESIDENT_INSTANCES,

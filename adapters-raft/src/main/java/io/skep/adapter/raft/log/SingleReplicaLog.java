@@ -429,6 +429,11 @@ public final class SingleReplicaLog implements MemberLog {
   }
 
   @Override
+  public long stateBytes() {
+    return store.stateBytes();
+  }
+
+  @Override
   public int leader() {
     return leading && !isEnding() ? nodeId : -1;
   }

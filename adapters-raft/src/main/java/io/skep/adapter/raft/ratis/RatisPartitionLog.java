@@ -210,6 +210,11 @@ public final class RatisPartitionLog implements MemberLog {
   }
 
   @Override
+  public long stateBytes() {
+    return store.stateBytes();
+  }
+
+  @Override
   public int leader() {
     return closed.get() || machine.hasFailed() ? -1 : group.leader();
   }

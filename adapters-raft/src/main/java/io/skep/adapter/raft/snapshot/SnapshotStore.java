@@ -86,6 +86,12 @@ public final class SnapshotStore implements StateMachineStorage {
     return latest;
   }
 
+  /// See [io.skep.port.out.PartitionLog#stateBytes].
+  public long stateBytes() {
+    SentSnapshot newest = latest;
+    return newest == null ? 0 : newest.manifest().bytes();
+  }
+
   /// How far the log may be dropped, -1 if not at all: not beyond the older snapshot that is kept,
   /// so that it is of use, nor up to one that a follower is receiving slowly.
   public synchronized long purgeable() {

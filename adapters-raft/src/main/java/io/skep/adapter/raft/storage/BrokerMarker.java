@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -133,6 +134,18 @@ public final class BrokerMarker implements AutoCloseable {
               .formatted(directory, e),
           e);
     }
+  }
+
+  /// The directories of the partitions in a directory of logs, by partition ID. Locks nothing.
+  ///
+  /// @throws IOException if it is not a broker's directory of logs, or cannot be read
+  public static SortedMap<Integer, Path> logsIn(Path directory) throws IOException {
+    var groups = new TreeMap<Integer, UUID>();
+    MarkerFile.readIds(MarkerFile.read(directory.resolve(FILE)), PARTITION, groups);
+    var logs = new TreeMap<Integer, Path>();
+    groups.forEach(
+        (id, group) -> logs.put(id, directory.resolve(PARTITIONS).resolve(group.toString())));
+    return logs;
   }
 
   /// Deletes a directory of logs.
