@@ -254,9 +254,12 @@ final class PartitionRecords {
   private void take(Item item) {
     switch (item) {
       case Brought(var records, long bytes) -> {
-        for (Record record : records) take(record);
+        for (Record record : records) {
+          take(record);
+          // Also within a turn, because the record of each deployed process has the whole file.
+          if (files.waitingBytes() >= PLENTY) write();
+        }
         takenBytes = takenBytes + bytes;
-        if (files.waitingBytes() >= PLENTY) write();
       }
       case Step(var work, var done) -> {
         write();

@@ -105,7 +105,14 @@ public final class EngineSurvey {
       case RESOURCE -> resource(state.resources().get(key), events);
       case INSTANCE -> instance(state.elements().get(key), events);
       case MESSAGE -> message(state.messages().get(key), events);
-      case MESSAGE_SUBSCRIPTION, CLAIM, RECEIPT, KEY_PAGE, DIRECTORY_PAGE, START_LOCK, VALUE -> {}
+      case MESSAGE_SUBSCRIPTION,
+          CLAIM,
+          RECEIPT,
+          KEY_PAGE,
+          DIRECTORY_PAGE,
+          START_LOCK,
+          VALUE,
+          FILE -> {}
     }
   }
 

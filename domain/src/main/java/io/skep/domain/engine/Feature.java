@@ -546,6 +546,10 @@ public enum Feature {
 
   /// A large value of a signal is stored once for all receivers on a partition.
   SIGNAL_VALUES_STORED_ONCE(18),
+
+  /// A BPMN file with several processes is stored and sent once, and an unchanged deployment sends
+  /// no files.
+  FILES_STORED_ONCE(18),
   ;
 
   /// What decides whether a feature applies.

@@ -18,7 +18,7 @@ import io.skep.domain.engine.kernel.store.IndexedTable;
 final class IndexEntries {
   /// Raise this when the bytes of any entry or the values of fingerprints change. Stored entries of
   /// another version are not used.
-  private static final int FORMAT = 3;
+  private static final int FORMAT = 4;
 
   /// Includes the logic version, because a new release may read other things from a deployed file.
   static final int VERSION = Engine.LOGIC_VERSION << 16 | FORMAT;
@@ -39,6 +39,7 @@ final class IndexEntries {
       case MESSAGE_SUBSCRIPTION -> state.messageSubscriptions();
       case INSTANCE -> state.elements();
       case DEFINITION -> state.processes();
+      case FILE -> state.processes().files();
       case RESOURCE -> state.resources();
       case CLAIM -> state.claims();
       case START_LOCK -> state.startLocks();
@@ -61,15 +62,17 @@ final class IndexEntries {
 
   /// Writes the entry of a record that is not restored yet.
   void write(long key, byte[] record, StateWriter out) {
-    if (contents.kindOf(record) != Kind.DEFINITION) {
+    Kind kind = contents.kindOf(record);
+    if (kind != Kind.DEFINITION && kind != Kind.FILE) {
       state.aggregates().writeIndexEntry(key, record, out);
       return;
     }
     // Loading a definition would parse its file.
     var in = new StateReader(record);
-    int layout = StateContents.readLayout(Kind.DEFINITION, in);
-    out.writeByte(Kind.DEFINITION.ordinal()).writeLong(NO_MORE_KEYS);
-    state.processes().writeIndexEntry(layout, in, state.startSubscriptions().awaits(key), out);
+    int layout = StateContents.readLayout(kind, in);
+    out.writeByte(kind.ordinal()).writeLong(NO_MORE_KEYS);
+    if (kind == Kind.FILE) state.processes().files().writeIndexEntry(in, out);
+    else state.processes().writeIndexEntry(layout, in, state.startSubscriptions().awaits(key), out);
     StateContents.checkEnd(in);
   }
 

@@ -15,10 +15,10 @@ import java.util.function.LongConsumer;
 /// aggregates give equal bytes.
 final class StateContents implements Aggregates.Contents {
   /// The first byte of an aggregate is its kind and, in the upper half, the version of its layout,
-  /// 0 for all that format 5 wrote. Instances and versions of processes have had a second one
-  /// since.
+  /// 0 for all that format 5 wrote. This is the newest layout of a kind.
   private static int layoutOf(Kind kind) {
-    return kind == Kind.INSTANCE || kind == Kind.DEFINITION ? 1 : 0;
+    if (kind == Kind.DEFINITION) return 2;
+    return kind == Kind.INSTANCE ? 1 : 0;
   }
 
   private static final Kind[] KINDS = Kind.values();
@@ -51,6 +51,7 @@ final class StateContents implements Aggregates.Contents {
   /// @throws CorruptStateException if the definition of an instance is missing
   void restored() {
     restoring = false;
+    state.processes().joinFiles();
     for (long key : state.elements().instantiated()) {
       if (state.processes().has(key)) continue;
       throw new CorruptStateException(
@@ -73,8 +74,7 @@ final class StateContents implements Aggregates.Contents {
   @Override
   public void write(Aggregate aggregate, StateWriter out) {
     long key = aggregate.key();
-    int layout = hasMoved(aggregate) ? MOVED_LAYOUT : layoutOf(aggregate.kind());
-    out.writeByte(layout << 4 | aggregate.kind().ordinal());
+    out.writeByte(layoutOf(aggregate) << 4 | aggregate.kind().ordinal());
     switch (aggregate.kind()) {
       case MESSAGE -> state.messages().write(key, out);
       case CLAIM -> state.claims().write(key, out);
@@ -86,8 +86,14 @@ final class StateContents implements Aggregates.Contents {
       case MESSAGE_SUBSCRIPTION -> state.messageSubscriptions().write(key, out);
       case INSTANCE -> writeInstance(root(aggregate), out);
       case DEFINITION -> state.processes().write(key, out);
+      case FILE -> state.processes().files().write(key, out);
       case RESOURCE -> state.resources().write(key, out);
     }
+  }
+
+  private int layoutOf(Aggregate aggregate) {
+    if (aggregate.kind() == Kind.DEFINITION) return state.processes().layoutOf(aggregate.key());
+    return hasMoved(aggregate) ? MOVED_LAYOUT : layoutOf(aggregate.kind());
   }
 
   private boolean hasMoved(Aggregate aggregate) {
@@ -146,6 +152,7 @@ final class StateContents implements Aggregates.Contents {
       case MESSAGE_SUBSCRIPTION -> state.messageSubscriptions().load(aggregate, hasMoved, in);
       case INSTANCE -> loadInstance(aggregate, layout, in);
       case DEFINITION -> state.processes().load(aggregate, layout, in);
+      case FILE -> state.processes().files().load(aggregate, in);
       case RESOURCE -> state.resources().load(aggregate, in, !restoring);
     }
     checkEnd(in);
@@ -227,12 +234,15 @@ final class StateContents implements Aggregates.Contents {
         walk(root(aggregate), this::forgetElement);
       }
       case DEFINITION -> state.processes().forget(aggregate.key());
+      case FILE -> state.processes().files().forget(aggregate.key());
       case RESOURCE -> state.resources().forget(aggregate.key());
     }
   }
 
   @Override
   public boolean isNeeded(Aggregate definition) {
+    // A version in memory has its own reference to the content.
+    if (definition.kind() == Kind.FILE) return false;
     return definition.kind() == Kind.RESOURCE
         ? state.resources().isLatest(definition.key())
         : state.processes().isLatest(definition.key());

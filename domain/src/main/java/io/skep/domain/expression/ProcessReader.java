@@ -7,7 +7,6 @@ import io.skep.domain.engine.process.deployment.ProcessSummary;
 import io.skep.domain.engine.process.deployment.Resource;
 import io.skep.domain.engine.process.deployment.ResourceKind;
 import io.skep.domain.engine.process.element.model.ProcessModel;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,12 +37,7 @@ public interface ProcessReader {
   ///
   /// @return the summaries of its processes by id; empty if it has none or cannot be read
   default Map<String, ProcessSummary> summarize(Resource file) {
-    var summaries = new HashMap<String, ProcessSummary>();
-    if (read(file.name(), file.content()) instanceof Readable readable) {
-      for (ProcessModel model : readable.processes())
-        summaries.putIfAbsent(model.bpmnProcessId(), ProcessSummary.of(model));
-    }
-    return summaries;
+    return ProcessSummary.allOf(read(file.name(), file.content()));
   }
 
   /// Finds the version tag of a deployed process at a fraction of the cost of [#read].

@@ -15,6 +15,7 @@ import io.skep.domain.engine.process.job.JobResult;
 import io.skep.domain.engine.process.variable.VariableEvent.Assignment;
 import io.skep.domain.engine.process.variable.VariableEvent.ItemUpdated;
 import io.skep.domain.json.JsonObject;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -75,9 +76,9 @@ public final class Footprint {
 
   /// Estimates the versions that a turn's events have deployed; 0 if there are none.
   public static long ofDeployed(List<Event> events) {
-    long bytes = 0;
-    for (int i = 0; i < events.size(); i++) bytes += ofDeployed(events.get(i));
-    return bytes;
+    var files = new DeployedFiles();
+    for (int i = 0; i < events.size(); i++) files.add(events.get(i));
+    return files.bytes;
   }
 
   /// Estimates the version that an event has deployed; 0 for other events.
@@ -85,6 +86,22 @@ public final class Footprint {
     if (event instanceof ProcessDeployed deployed)
       return MODEL_COPIES * ofFile(deployed.definition().deployed().resource());
     return event instanceof VersionDeployed deployed ? ofFile(deployed.resource().resource()) : 0;
+  }
+
+  /// Adds up deployed versions. Consecutive processes of one file share its content and its models.
+  private static final class DeployedFiles {
+    private byte @Nullable [] lastContent;
+    private long bytes;
+
+    void add(Event event) {
+      if (!(event instanceof ProcessDeployed deployed)) {
+        bytes += ofDeployed(event);
+        return;
+      }
+      byte[] content = deployed.definition().deployed().resource().content();
+      bytes += Arrays.equals(content, lastContent) ? FILE_BYTES : ofDeployed(event);
+      lastContent = content;
+    }
   }
 
   /// Estimates a client's command until it is answered; 0 if it has no variables or files.
@@ -106,23 +123,23 @@ public final class Footprint {
   /// Estimates the heap that a turn's records retain while they are queued.
   public static long ofRecords(List<Record> records) {
     long bytes = (long) RECORD_BYTES * records.size();
+    var files = new DeployedFiles();
     for (int i = 0; i < records.size(); i++) {
       Object content = records.get(i).content();
       if (content instanceof Command command) bytes += of(command) / COPIES;
       else if (content instanceof Assignment set && documentOf(set) != null)
         bytes += set.document().length(set.member());
-      else if (content instanceof Event event) bytes += ofDeployed(event);
+      else if (content instanceof Event event) files.add(event);
     }
-    return bytes;
+    return bytes + files.bytes;
   }
 
   /// Estimates the heap that a turn's events retain while they are queued.
   public static long ofEvents(List<Event> events) {
-    long bytes = (long) EVENT_BYTES * events.size();
+    long bytes = (long) EVENT_BYTES * events.size() + ofDeployed(events);
     JsonObject last = null;
     JsonObject lastLarge = JsonObject.empty();
     for (int i = 0; i < events.size(); i++) {
-      bytes += ofDeployed(events.get(i));
       JsonObject document = documentOf(events.get(i));
       if (document == null || isSame(document, last)) continue;
       // The instances that one activity calls share their large values.

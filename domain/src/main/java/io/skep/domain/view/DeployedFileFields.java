@@ -38,8 +38,8 @@ public final class DeployedFileFields {
   public static final TypedField<String> DEPLOYED_BY =
       FIELDS.text("deployedBy", FILTER, SORT, SHOW);
   public static final TypedField<String> TENANT_ID = FIELDS.text("tenantId", FILTER, SORT, SHOW);
-  private static final TypedField<String> TEXT = FIELDS.text("text", DETAIL);
-  private static final TypedField<String> BYTES = FIELDS.text("bytes", DETAIL);
+  public static final TypedField<String> TEXT = FIELDS.text("text", DETAIL);
+  public static final TypedField<String> BYTES = FIELDS.text("bytes", DETAIL);
 
   /// Whether it is staged or rolled back. Other files than processes follow their deployment.
   public static final TypedField<Boolean> IS_WITHHELD = FIELDS.flag("isWithheld", FILTER);

@@ -202,9 +202,9 @@ public final class EngineFixture {
     return resources.file(name, models);
   }
 
-  /// A file with this content, which is read as the model whatever it says.
-  public Resource fileWith(String name, String content, ProcessModel model) {
-    return resources.fileWith(name, content, model);
+  /// A file with this content, which is read as these models whatever it says.
+  public Resource fileWith(String name, String content, ProcessModel... models) {
+    return resources.fileWith(name, content, models);
   }
 
   /// A file that is no process.

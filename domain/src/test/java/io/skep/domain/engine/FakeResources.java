@@ -31,9 +31,9 @@ public final class FakeResources implements ProcessReader {
     return new Resource(name, content.getBytes(UTF_8));
   }
 
-  /// A file with this content, which is read as the model whatever it says.
-  public Resource fileWith(String name, String content, ProcessModel model) {
-    byContent.put(content, new Readable(List.of(model), List.of(), 1));
+  /// A file with this content, which is read as these models whatever it says.
+  public Resource fileWith(String name, String content, ProcessModel... models) {
+    byContent.put(content, new Readable(List.of(models), List.of(), 1));
     return new Resource(name, content.getBytes(UTF_8));
   }
 

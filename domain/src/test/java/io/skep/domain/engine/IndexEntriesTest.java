@@ -101,11 +101,11 @@ class IndexEntriesTest {
     checksums.forEach((kind, crc) -> found.append("\n%s %x".formatted(kind, crc.getValue())));
     assertEquals(
         """
-        format 3
+        format 4
         MESSAGE 5bb91815
         MESSAGE_SUBSCRIPTION c349886b
         INSTANCE a41c2f3e
-        DEFINITION 24068ff7
+        DEFINITION 1ec06c96
         RESOURCE 4b4e525a
         CLAIM 9deb373f
         RECEIPT 539ec153

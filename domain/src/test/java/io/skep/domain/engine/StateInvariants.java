@@ -133,6 +133,7 @@ public final class StateInvariants {
             + state.variables().values().count()
             + state.receipts().count()
             + state.processes().residentCount()
+            + state.processes().files().count()
             + state.resources().residentCount(),
         state.aggregates().sortedKeys().length,
         "aggregates of nothing");

@@ -3,12 +3,17 @@ package io.skep.adapter.history.index;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.skep.adapter.history.store.Batch;
+import io.skep.adapter.history.store.DefinitionFiles;
 import io.skep.adapter.history.store.EventProperties;
+import io.skep.adapter.history.store.Row;
+import io.skep.adapter.history.store.Table;
+import io.skep.adapter.history.store.value.SharedTexts;
 import io.skep.domain.engine.ModelRules;
 import io.skep.domain.engine.process.deployment.DeployedDecision;
 import io.skep.domain.engine.process.deployment.DeployedResource;
 import io.skep.domain.engine.process.deployment.DeploymentEvent;
 import io.skep.domain.engine.process.deployment.ProcessDefinition;
+import io.skep.domain.engine.process.deployment.Resource;
 import io.skep.domain.expression.ModelDescription;
 import io.skep.domain.expression.ProcessReader;
 import io.skep.domain.view.DecisionDefinitionFields;
@@ -18,13 +23,37 @@ import io.skep.domain.view.FormFields;
 import io.skep.domain.view.ProcessDefinitionFields;
 import io.skep.domain.view.ResourceFields;
 import io.skep.domain.view.value.ProcessDefinitionState;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Indexes deployed resources. A deleted process keeps its row, because its instances refer to it.
-record DefinitionItems(Batch batch, ProcessReader reader) {
+final class DefinitionItems {
   private static final Logger LOG = LoggerFactory.getLogger(DefinitionItems.class);
+
+  private final Batch batch;
+  private final ProcessReader reader;
+
+  /// The file of the last deployed process, which the next one may have too.
+  private @Nullable ReadFile last;
+
+  private record ReadFile(
+      byte[] content,
+      ModelDescription description,
+      String xml,
+      @Nullable String bytes,
+      String hash) {}
+
+  DefinitionItems(Batch batch, ProcessReader reader) {
+    this.batch = batch;
+    this.reader = reader;
+  }
+
+  /// Releases the last file, at the end of a turn.
+  void forgetFile() {
+    last = null;
+  }
 
   void apply(DeploymentEvent event) {
     switch (event) {
@@ -54,32 +83,55 @@ record DefinitionItems(Batch batch, ProcessReader reader) {
     }
   }
 
+  private ReadFile read(Resource resource) {
+    byte[] content = resource.content();
+    if (last != null && Arrays.equals(last.content, content)) return last;
+    ModelDescription description = reader.describe(content);
+    // The engine has accepted the file, so only names are lost.
+    if (!description.problem().isEmpty())
+      LOG.warn(
+          "Expected names of elements in '{}', but: {}", resource.name(), description.problem());
+    String xml = XmlText.of(content);
+    String bytes = DeploymentFacts.bytesUnless(xml, content);
+    last =
+        new ReadFile(
+            content, description, xml, bytes, SharedTexts.hash(bytes == null ? xml : bytes));
+    return last;
+  }
+
   private void deployed(ProcessDefinition definition) {
     var resource = definition.deployed().resource();
-    ModelDescription file = reader.describe(resource.content());
-    // The engine has accepted the file, so only names are lost.
-    if (!file.problem().isEmpty())
-      LOG.warn("Expected names of elements in '{}', but: {}", resource.name(), file.problem());
+    ReadFile read = read(resource);
+    ModelDescription file = read.description;
     String versionTag = definition.model().versionTag();
     String startFormId = file.forms().startFormIds().get(definition.bpmnProcessId());
-    String xml = XmlText.of(resource.content());
-    String eventProperties = EventProperties.of(xml, () -> file);
-    batch
-        .begin(Entity.PROCESS_DEFINITION, definition.key())
-        .set(ProcessDefinitionFields.PROCESS_DEFINITION_ID, definition.bpmnProcessId())
-        .set(ProcessDefinitionFields.NAME, file.names().get(definition.bpmnProcessId()))
-        .set(ProcessDefinitionFields.VERSION, definition.version())
-        .set(ProcessDefinitionFields.VERSION_TAG, versionTag.isEmpty() ? null : versionTag)
-        .set(ProcessDefinitionFields.RESOURCE_NAME, resource.name())
-        .set(ProcessDefinitionFields.HAS_START_FORM, startFormId != null)
-        .set(ProcessDefinitionFields.START_FORM_ID, startFormId)
-        .set(ProcessDefinitionFields.STATE, ProcessDefinitionState.ACTIVE)
-        .set(ProcessDefinitionFields.TENANT_ID, definition.tenantId())
-        .set(ProcessDefinitionFields.DEPLOYMENT_KEY, definition.deploymentKey())
-        .set(ProcessDefinitionFields.RULES, nameOf(definition.deployed().rules()))
-        .set(ProcessDefinitionFields.HAS_EVENT_PROPERTIES, eventProperties != null)
-        .set(ProcessDefinitionFields.EVENT_PROPERTIES, eventProperties)
-        .set(ProcessDefinitionFields.XML, xml);
+    String eventProperties =
+        definition.sharesFile()
+            ? EventProperties.ofProcess(definition.bpmnProcessId(), file)
+            : EventProperties.of(read.xml, () -> file);
+    Row row =
+        batch
+            .begin(Entity.PROCESS_DEFINITION, definition.key())
+            .set(ProcessDefinitionFields.PROCESS_DEFINITION_ID, definition.bpmnProcessId())
+            .set(ProcessDefinitionFields.NAME, file.names().get(definition.bpmnProcessId()))
+            .set(ProcessDefinitionFields.VERSION, definition.version())
+            .set(ProcessDefinitionFields.VERSION_TAG, versionTag.isEmpty() ? null : versionTag)
+            .set(ProcessDefinitionFields.RESOURCE_NAME, resource.name())
+            .set(ProcessDefinitionFields.HAS_START_FORM, startFormId != null)
+            .set(ProcessDefinitionFields.START_FORM_ID, startFormId)
+            .set(ProcessDefinitionFields.STATE, ProcessDefinitionState.ACTIVE)
+            .set(ProcessDefinitionFields.TENANT_ID, definition.tenantId())
+            .set(ProcessDefinitionFields.DEPLOYMENT_KEY, definition.deploymentKey())
+            .set(ProcessDefinitionFields.RULES, nameOf(definition.deployed().rules()))
+            .set(ProcessDefinitionFields.HAS_EVENT_PROPERTIES, eventProperties != null)
+            .set(ProcessDefinitionFields.EVENT_PROPERTIES, eventProperties);
+    if (definition.sharesFile()) {
+      batch.share(new DefinitionFiles.Entry(read.hash, read.xml, read.bytes));
+      row.set(row.table().column(Table.FILE_HASH), read.hash);
+    } else {
+      row.set(ProcessDefinitionFields.XML, read.xml)
+          .set(ProcessDefinitionFields.DEPLOYMENT.bytes(), read.bytes);
+    }
   }
 
   private void deployed(DeployedDecision decision, DeployedResource requirements) {

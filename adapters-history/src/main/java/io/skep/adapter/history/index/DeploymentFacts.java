@@ -17,9 +17,11 @@ import io.skep.domain.view.ResourceFields;
 import io.skep.domain.view.field.Field;
 import java.util.Arrays;
 import java.util.Base64;
+import org.jspecify.annotations.Nullable;
 
 /// Adds the [DeploymentFields] to the rows that [DefinitionItems] has created: the time, the
-/// author, and the original bytes if the stored text differs from them.
+/// author, and the original bytes of other files than processes if the stored text differs from
+/// them.
 record DeploymentFacts(Batch batch) {
   /// @param text the field that has the file as text
   private record Kind(Entity entity, DeploymentFields fields, Field text) {}
@@ -31,8 +33,6 @@ record DeploymentFacts(Batch batch) {
           ProcessDefinitionFields.XML);
 
   void apply(DeploymentEvent event, long timeMs) {
-    if (event instanceof DeploymentEvent.ProcessDeployed(var definition))
-      keepBytes(PROCESS, definition.key(), definition.deployed().resource().content());
     if (event instanceof DeploymentEvent.VersionDeployed(var resource))
       keepBytes(kindOf(resource), resource.key(), resource.resource().content());
     if (event instanceof DeploymentEvent.ResourcesDeployed deployment) {
@@ -46,8 +46,13 @@ record DeploymentFacts(Batch batch) {
   private void keepBytes(Kind kind, long key, byte[] content) {
     Row row = batch.change(kind.entity, key);
     String text = row.text(Table.of(kind.entity).column(kind.text));
-    if (text == null || !Arrays.equals(text.getBytes(UTF_8), content))
-      row.set(kind.fields.bytes(), Base64.getEncoder().encodeToString(content));
+    row.set(kind.fields.bytes(), bytesUnless(text, content));
+  }
+
+  /// The value of [DeploymentFields#bytes]: `null` if the text has the same bytes as the file.
+  static @Nullable String bytesUnless(@Nullable String text, byte[] content) {
+    boolean isSame = text != null && Arrays.equals(text.getBytes(UTF_8), content);
+    return isSame ? null : Base64.getEncoder().encodeToString(content);
   }
 
   private void sign(Kind kind, long key, long timeMs, String username) {

@@ -131,6 +131,7 @@ public final class Indexer {
   /// Links the instances that were called during a survey to their parents and roots. Call it after
   /// the survey's last event.
   public void surveyEnded() {
+    definitions.forgetFile();
     instances.linkEarlyCalls();
   }
 
@@ -146,6 +147,7 @@ public final class Indexer {
   ///
   /// @return whether they were indexed
   public boolean end() {
+    definitions.forgetFile();
     try {
       causes.end();
       return true;

@@ -6,7 +6,9 @@ import io.skep.domain.engine.admin.history.Expiry;
 import io.skep.domain.engine.process.deployment.rollout.Rollouts;
 import io.skep.domain.view.Entity;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.agrona.collections.Long2LongHashMap;
@@ -21,6 +23,7 @@ public final class Batch {
 
   private final Map<Entity, Part> parts = new EnumMap<>(Entity.class);
   private final Long2LongHashMap lastVariables = new Long2LongHashMap(0);
+  private final Map<String, DefinitionFiles.Entry> files = new LinkedHashMap<>();
   private int size;
   private boolean isErasing;
 
@@ -130,6 +133,15 @@ public final class Batch {
   /// The last value that [#withhold] got in this batch, or `null` if it got none.
   @Nullable Rollouts rollouts() {
     return rollouts;
+  }
+
+  /// Records a file that the row of a process definition in this batch refers to.
+  public void share(DefinitionFiles.Entry file) {
+    files.putIfAbsent(file.hash(), file);
+  }
+
+  Collection<DefinitionFiles.Entry> files() {
+    return files.values();
   }
 
   /// Records an expiry, whose rows are deleted when the batch is written.
@@ -256,6 +268,7 @@ public final class Batch {
     size = 0;
     isErasing = false;
     lastVariables.clear();
+    files.clear();
     expiries.clear();
     closings.clear();
     isScrubbed = false;

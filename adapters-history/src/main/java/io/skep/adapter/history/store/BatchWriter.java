@@ -94,6 +94,7 @@ public final class BatchWriter {
     if (batch.takePurge()) purge();
     Rollouts rollouts = batch.rollouts();
     if (rollouts != null) WithheldVersions.write(rollouts, connection);
+    DefinitionFiles.write(batch.files(), connection);
     sums.around(batch, () -> writeParts(batch));
   }
 
@@ -174,6 +175,7 @@ public final class BatchWriter {
       SegmentCatalog.clear(statement);
       BlockTable.clear(statement);
       WithheldVersions.clear(statement);
+      DefinitionFiles.clear(statement);
       for (Entity entity : Entity.values())
         if (!Table.of(entity).isView()) statement.execute("DELETE FROM " + Table.of(entity).name());
     }

@@ -13,6 +13,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.agrona.collections.Long2LongHashMap;
@@ -93,7 +94,14 @@ public final class ElementDictionary {
     if (added.isEmpty()) return;
     try (PreparedStatement insert =
         connection.prepareStatement("INSERT OR REPLACE INTO place VALUES(?,?,?,?,?,?,?,?,?,?)")) {
-      for (ProcessDefinition definition : added) write(definition, insert);
+      byte[] file = null;
+      Map<String, String> names = Map.of();
+      for (ProcessDefinition definition : added) {
+        byte[] content = definition.deployed().resource().content();
+        if (!Arrays.equals(content, file)) names = reader.describe(content).names();
+        file = content;
+        write(definition, names, insert);
+      }
     }
   }
 
@@ -124,8 +132,9 @@ public final class ElementDictionary {
     adopted.clear();
   }
 
-  private void write(ProcessDefinition definition, PreparedStatement insert) throws SQLException {
-    Map<String, String> names = reader.describe(definition.deployed().resource().content()).names();
+  private void write(
+      ProcessDefinition definition, Map<String, String> names, PreparedStatement insert)
+      throws SQLException {
     for (Element element : definition.model().elements())
       write(definition, element.index(), element.id(), element.type(), names, insert);
     for (Flow flow : definition.model().flows())

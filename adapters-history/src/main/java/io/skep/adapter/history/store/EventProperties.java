@@ -12,6 +12,7 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -30,8 +31,18 @@ public final class EventProperties {
   /// @param model not called if the XML text cannot contain such properties
   public static @Nullable String of(String xml, Supplier<ModelDescription> model) {
     if (!xml.contains(TOOL) && !xml.contains(INBOUND_TYPE)) return null;
+    return of(model.get(), _ -> true);
+  }
+
+  /// Like [#of], without the elements of the file's other processes.
+  public static @Nullable String ofProcess(String processId, ModelDescription model) {
+    return of(model, owner -> owner.isEmpty() || owner.equals(processId));
+  }
+
+  private static @Nullable String of(ModelDescription model, Predicate<String> isOwnProcess) {
     var byElement = new TreeMap<String, Map<String, String>>();
-    for (var element : model.get().properties().entrySet()) {
+    for (var element : model.properties().entrySet()) {
+      if (!isOwnProcess.test(model.element(element.getKey()).processId())) continue;
       var shown = new TreeMap<>(element.getValue());
       shown.keySet().removeIf(name -> !name.startsWith(TOOL) && !name.equals(INBOUND_TYPE));
       if (!shown.isEmpty()) byElement.put(element.getKey(), shown);

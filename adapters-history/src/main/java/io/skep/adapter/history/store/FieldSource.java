@@ -167,6 +167,7 @@ public final class FieldSource {
     all.put(JobFields.CUSTOM_HEADERS, "coalesce(@.customHeaders, '{}')");
     all.put(UserTaskFields.CUSTOM_HEADERS, "coalesce(@.customHeaders, '{}')");
     LatestVersions.addTo(all);
+    DefinitionFiles.addTo(all);
     all.put(
         DeployedFileFields.RULES,
         "coalesce((SELECT o.rules FROM process_definition o WHERE o.id = @.id),"

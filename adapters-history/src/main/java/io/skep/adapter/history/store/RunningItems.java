@@ -44,6 +44,7 @@ public final class RunningItems {
       }
       for (Entity entity : DEPLOYED) statement.execute("DELETE FROM " + Table.of(entity).name());
       WithheldVersions.clear(statement);
+      DefinitionFiles.clear(statement);
       new SharedTexts(connection).releaseAll();
       removeTimersAndMessages(connection);
       statement.execute("DELETE FROM process_instance WHERE endDate IS NULL");

@@ -149,6 +149,7 @@ public final class Schema {
       Removals.createTable(statement);
       Coverage.createTable(statement);
       WithheldVersions.createTables(statement);
+      DefinitionFiles.createTable(statement);
       BlockTable.createTables(statement);
       SegmentCatalog.createTables(statement);
       for (var view : VIEWS.entrySet()) prepareView(view.getKey(), view.getValue(), statement);

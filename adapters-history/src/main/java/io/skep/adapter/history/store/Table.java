@@ -31,6 +31,10 @@ public final class Table {
   /// their [RowTransfer#origin]s, each followed by a comma.
   public static final String ADOPTED = "adopted";
 
+  /// The column of process definitions with the hash of their file in [DefinitionFiles]. It is
+  /// empty if the row has the file itself.
+  public static final String FILE_HASH = "fileHash";
+
   private static final Map<Entity, Table> ALL = all();
 
   private final Entity entity;
@@ -54,6 +58,7 @@ public final class Table {
     if (placeColumn == 0) columns.add(new Column(PLACE, false));
     if (entity == Entity.PROCESS_INSTANCE) columns.add(new Column(FLOWS, true));
     if (entity == Entity.BATCH_OPERATION) columns.add(new Column(ADOPTED, true));
+    if (entity == Entity.PROCESS_DEFINITION) columns.add(new Column(FILE_HASH, true));
     columnOfField = new int[entity.fields().size()];
     for (Field field : entity.fields()) {
       boolean isOwn = FieldSource.isOwnColumn(entity, field);

@@ -61,7 +61,7 @@ public record SharedTexts(Connection connection) {
   }
 
   /// The hash of a text: the first 192 bits of its SHA-256, in URL-safe Base64.
-  static String hash(String text) {
+  public static String hash(String text) {
     try {
       byte[] hash = MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8));
       return Base64.getUrlEncoder().encodeToString(Arrays.copyOf(hash, HASH_BYTES));

@@ -54,11 +54,13 @@ public final class Aggregate {
     /// The copy of a start lock whose slot has moved away from the instance's partition.
     START_LOCK,
     /// A large value that variables of one root instance refer to.
-    VALUE;
+    VALUE,
+    /// A BPMN file that the versions of several processes refer to.
+    FILE;
 
     /// Whether it was deployed: it never changes, and is dear to bring back.
     public boolean isDefinition() {
-      return this == DEFINITION || this == RESOURCE;
+      return this == DEFINITION || this == RESOURCE || this == FILE;
     }
   }
 

@@ -2,9 +2,9 @@ package io.skep.domain.engine.process.deployment;
 
 import io.skep.domain.engine.State;
 import io.skep.domain.engine.Turn;
-import io.skep.domain.engine.kernel.outbox.Mail;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.NullMarked;
 
 /// Lists, sends and deletes the versions of processes and other files, so that partitions can agree
@@ -19,7 +19,7 @@ public final class DefinitionRepairs {
   public static List<Long> keys(long afterKey, long upToKey, int most, State state) {
     var keys = new ArrayList<Long>();
     for (long key = afterKey; keys.size() < most; keys.add(key)) {
-      key = Math.min(state.processes().keyAbove(key), state.resources().keyAbove(key));
+      key = Distributions.keyAbove(key, state);
       if (key == Long.MAX_VALUE || key > upToKey) break;
     }
     return keys;
@@ -34,14 +34,11 @@ public final class DefinitionRepairs {
 
   /// Sends versions to another partition, except those that were deleted.
   public static void send(List<Long> keys, int partitionId, Turn turn) {
-    ProcessTable processes = turn.state().processes();
-    ResourceTable resources = turn.state().resources();
-    for (long key : keys) {
-      if (processes.keyAbove(key - 1) == key)
-        Mail.send(partitionId, Distributions.messageOf(processes.stored(key)), turn);
-      else if (resources.keyAbove(key - 1) == key)
-        Mail.send(partitionId, Distributions.messageOf(resources.get(key)), turn);
-    }
+    LongStream existing =
+        keys.stream()
+            .mapToLong(key -> key)
+            .filter(key -> Distributions.keyAbove(key - 1, turn.state()) == key);
+    Distributions.send(existing, Integer.MAX_VALUE, partitionId, turn);
   }
 
   /// Deletes a version on this partition. Its instances continue.

@@ -33,7 +33,8 @@ final class DeploymentFiles {
 
   private DeploymentFiles() {}
 
-  record NewProcess(ProcessModel model, Resource file) {}
+  /// @param sharesFile see [ProcessDefinition#sharesFile]
+  record NewProcess(ProcessModel model, Resource file, boolean sharesFile) {}
 
   /// @param decisions `null` unless the file is a DMN file
   record NewResource(
@@ -105,9 +106,10 @@ final class DeploymentFiles {
         for (Objection objection : objections)
           if (turn.logicVersion() >= objection.sinceLogic()) refuse(file, objection.text());
         isLater |= turn.logicVersion() < sinceLogic;
+        Resource cached = turn.reader().share(file);
         for (ProcessModel model : models) {
           take("process", model.bpmnProcessId(), file);
-          processes.add(new NewProcess(model, file));
+          processes.add(new NewProcess(model, cached, Deployments.shareFile(models, turn)));
         }
       }
       case Decisions(var model) -> {

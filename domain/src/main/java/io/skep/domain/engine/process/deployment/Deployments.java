@@ -1,6 +1,7 @@
 package io.skep.domain.engine.process.deployment;
 
 import io.skep.domain.engine.Answer;
+import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.State;
@@ -8,6 +9,7 @@ import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.deployment.DeploymentCommand.*;
 import io.skep.domain.engine.process.deployment.DeploymentEvent.*;
 import io.skep.domain.engine.process.deployment.rollout.Rollouts;
+import io.skep.domain.engine.process.element.model.ProcessModel;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -120,10 +122,13 @@ public final class Deployments {
             command.tenantId(),
             resources.stream().map(DeployedResource::withoutContent).toList(),
             stages);
-    // Messages go out even if nothing has changed: once they are acknowledged, so is all that went
-    // before them.
-    Distributions.begin(
-        deploymentKey, answer, Distributions.messages(deploymentKey, processes, resources), turn);
+    // A message goes out even if nothing has changed: once it is acknowledged, so is all that went
+    // before it.
+    List<Command> messages =
+        unchanged && turn.has(Feature.FILES_STORED_ONCE)
+            ? List.of(new DistributeDeployment(deploymentKey, List.of()))
+            : Distributions.messages(deploymentKey, processes, resources, turn);
+    Distributions.begin(deploymentKey, answer, messages, turn);
   }
 
   static void updateRollouts(
@@ -151,10 +156,26 @@ public final class Deployments {
       turn.append(new DecisionDeployed(decision, resource));
   }
 
+  /// Whether the versions of a file's processes store it once.
+  static boolean shareFile(List<ProcessModel> processesOfFile, Turn turn) {
+    return processesOfFile.size() > 1 && turn.has(Feature.FILES_STORED_ONCE);
+  }
+
   private static void take(DistributeDeployment deployment, Turn turn) {
+    Resource file = null;
+    List<ProcessModel> models = null;
     for (DeployedProcess process : deployment.processes()) {
-      if (turn.state().processes().get(process.key()) == null)
-        add(new StoredProcess(process, deployment.deploymentKey()).parse(turn.reader()), turn);
+      if (file == null || process.resource().content().length > 0) {
+        file = turn.reader().share(process.resource());
+        models = null;
+      }
+      if (turn.state().processes().get(process.key()) != null) continue;
+      if (models == null) models = StoredProcess.modelsOf(file, turn.reader());
+      ProcessModel model = StoredProcess.modelOf(process, models);
+      long deploymentKey = deployment.deploymentKey();
+      add(
+          new ProcessDefinition(process.with(file), model, deploymentKey, shareFile(models, turn)),
+          turn);
     }
   }
 

@@ -2,6 +2,8 @@ package io.skep.domain.engine.process.deployment;
 
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
+import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.State;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.kernel.outbox.Mail;
 import io.skep.domain.engine.process.deployment.DeploymentCommand.DistributeDeployment;
@@ -10,6 +12,7 @@ import io.skep.domain.engine.process.deployment.DeploymentEvent.*;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.LongStream;
 
 /// Sends a deployment, a setting or a signal to every partition, and answers once they have it.
 public final class Distributions {
@@ -20,30 +23,45 @@ public final class Distributions {
   /// How much of files goes into one message to another partition, unless a single one is larger.
   static final int MESSAGE_BYTES = 512 << 10;
 
-  /// So many versions go to a new partition in one turn at most. Each may have to be read again.
+  /// So many files go to a new partition in one turn at most. Each may have to be read again.
   private static final int SHARED_AT_ONCE = 16;
 
   private Distributions() {}
 
   /// The messages that bring a deployment to another partition.
   static List<Command> messages(
-      long deploymentKey, List<DeployedProcess> processes, List<DeployedResource> resources) {
+      long deploymentKey,
+      List<DeployedProcess> processes,
+      List<DeployedResource> resources,
+      Turn turn) {
+    var sent = new ArrayList<DeployedProcess>();
+    for (int i = 0; i < processes.size(); i++) {
+      DeployedProcess process = processes.get(i);
+      boolean isRepeated = i > 0 && repeatsFile(processes.get(i - 1), process, turn);
+      sent.add(isRepeated ? process.withoutContent() : process);
+    }
     var messages = new ArrayList<Command>();
-    for (var part : parts(processes, DeployedProcess::resource))
+    for (var part : parts(sent, DeployedProcess::resource))
       messages.add(new DistributeDeployment(deploymentKey, part));
     for (var part : parts(resources, DeployedResource::resource))
       messages.add(new DistributeResources(deploymentKey, part));
     return messages;
   }
 
-  /// Each brings its file with it, and many processes may be in one file: all of them at once may
-  /// be more than a log entry holds.
+  /// Whether a process is sent without content, in the message of the one before it.
+  private static boolean repeatsFile(DeployedProcess before, DeployedProcess process, Turn turn) {
+    return turn.has(Feature.FILES_STORED_ONCE) && before.resource().isSameAs(process.resource());
+  }
+
+  /// All files at once may be more than a log entry holds. A process without content stays in the
+  /// part of the one before it.
   private static <T> List<List<T>> parts(List<T> deployed, Function<T, Resource> fileOf) {
     var parts = new ArrayList<List<T>>();
     int room = 0;
     for (T each : deployed) {
       int bytes = fileOf.apply(each).content().length;
-      if (parts.isEmpty() || bytes > room) {
+      boolean repeatsFile = each instanceof DeployedProcess && bytes == 0;
+      if (parts.isEmpty() || (bytes > room && !repeatsFile)) {
         parts.add(new ArrayList<>());
         room = MESSAGE_BYTES;
       }
@@ -73,29 +91,51 @@ public final class Distributions {
   ///
   /// @return the key of the last one, 0 if there is none behind `afterKey`
   public static long share(int partitionId, long afterKey, Turn turn) {
+    State state = turn.state();
+    LongStream keys =
+        LongStream.iterate(
+            keyAbove(afterKey, state), key -> key != Long.MAX_VALUE, key -> keyAbove(key, state));
+    return send(keys, SHARED_AT_ONCE, partitionId, turn);
+  }
+
+  /// The lowest key above the given one of a version that was not deleted, [Long#MAX_VALUE] if
+  /// there is none.
+  static long keyAbove(long key, State state) {
+    return Math.min(state.processes().keyAbove(key), state.resources().keyAbove(key));
+  }
+
+  /// Sends stored versions to a partition, with one message for each file.
+  ///
+  /// @param keys of versions that were not deleted
+  /// @return the key of the last version that was sent, 0 if there was none
+  static long send(LongStream keys, int mostMessages, int partitionId, Turn turn) {
     ProcessTable processes = turn.state().processes();
-    ResourceTable resources = turn.state().resources();
+    var messages = new ArrayList<Command>();
+    var ofFile = new ArrayList<DeployedProcess>();
+    StoredProcess before = null;
     long last = 0;
-    for (int i = 0; i < SHARED_AT_ONCE; i++) {
-      long after = i == 0 ? afterKey : last;
-      long processKey = processes.keyAbove(after);
-      long key = Math.min(processKey, resources.keyAbove(after));
-      if (key == Long.MAX_VALUE) break;
-      Mail.send(
-          partitionId,
-          key == processKey ? messageOf(processes.stored(key)) : messageOf(resources.get(key)),
-          turn);
+    for (var each = keys.iterator(); each.hasNext(); ) {
+      long key = each.nextLong();
+      StoredProcess process = processes.has(key) ? processes.stored(key, before) : null;
+      if (process != null
+          && before != null
+          && process.deploymentKey() == before.deploymentKey()
+          && repeatsFile(before.deployed(), process.deployed(), turn)) {
+        ofFile.add(process.deployed().withoutContent());
+      } else if (messages.size() == mostMessages) {
+        break;
+      } else if (process != null) {
+        ofFile = new ArrayList<>(List.of(process.deployed()));
+        messages.add(new DistributeDeployment(process.deploymentKey(), ofFile));
+      } else {
+        DeployedResource resource = turn.state().resources().get(key);
+        messages.add(new DistributeResources(resource.deploymentKey(), List.of(resource)));
+      }
+      before = process;
       last = key;
     }
+    for (Command message : messages) Mail.send(partitionId, message, turn);
     return last;
-  }
-
-  static Command messageOf(StoredProcess process) {
-    return new DistributeDeployment(process.deploymentKey(), List.of(process.deployed()));
-  }
-
-  static Command messageOf(DeployedResource resource) {
-    return new DistributeResources(resource.deploymentKey(), List.of(resource));
   }
 
   static void noteDelivery(int partitionId, long upToNumber, Turn turn) {

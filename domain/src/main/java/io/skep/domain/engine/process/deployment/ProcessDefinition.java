@@ -5,7 +5,13 @@ import io.skep.domain.engine.process.element.model.ProcessModel;
 /// A version of a process, ready to run.
 ///
 /// @param deploymentKey of the deployment that made this version, 0 if it is not known
-public record ProcessDefinition(DeployedProcess deployed, ProcessModel model, long deploymentKey) {
+/// @param sharesFile whether its file has several processes, and is stored once for all of them
+public record ProcessDefinition(
+    DeployedProcess deployed, ProcessModel model, long deploymentKey, boolean sharesFile) {
+  /// A version that is stored with its own copy of the file.
+  public ProcessDefinition(DeployedProcess deployed, ProcessModel model, long deploymentKey) {
+    this(deployed, model, deploymentKey, false);
+  }
 
   public long key() {
     return deployed.key();

@@ -19,6 +19,7 @@ import io.skep.domain.engine.process.deployment.rollout.Rollouts;
 import io.skep.domain.engine.process.element.ElementEvent;
 import io.skep.domain.engine.process.element.Place;
 import io.skep.domain.expression.ProcessReader;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +40,7 @@ public final class ProcessTable implements Journal.Undoable, IndexedTable {
   private final Map<Long, Integer> retired = new TreeMap<>();
 
   private final InboundTable inbound;
+  private final FileTable files;
   private final Aggregates aggregates;
   private final SettingTable settings;
   private final Journal journal;
@@ -47,18 +49,27 @@ public final class ProcessTable implements Journal.Undoable, IndexedTable {
   /// The index entries of all versions by key, until [#restored].
   private Map<Long, IndexedProcess> restoring = new HashMap<>();
 
+  /// The restored versions that wait for the index entries of their files, until [#joinFiles].
+  private List<StoredProcess> awaitingFiles = new ArrayList<>();
+
   public ProcessTable(Journal journal, Aggregates aggregates, SettingTable settings) {
     this.settings = settings;
     this.journal = journal;
     this.aggregates = aggregates;
     rows = new Table<>(journal, aggregates);
     versions = new Versions(journal);
+    files = new FileTable(journal, aggregates);
     inbound = new InboundTable(journal, this::latestKey);
   }
 
   /// Those versions that have inbound connectors.
   public InboundTable inbound() {
     return inbound;
+  }
+
+  /// The files that several processes share.
+  public FileTable files() {
+    return files;
   }
 
   /// The sorted ids of a tenant's processes. Looks at the processes of all tenants.
@@ -75,14 +86,23 @@ public final class ProcessTable implements Journal.Undoable, IndexedTable {
   private static final class Definition extends Row {
     final ProcessDefinition definition;
 
-    Definition(ProcessDefinition definition) {
+    /// As in [StoredProcess].
+    final long fileKey;
+
+    Definition(ProcessDefinition definition, long fileKey) {
       this.definition = definition;
+      this.fileKey = fileKey;
+    }
+
+    StoredProcess stored() {
+      return new StoredProcess(definition.deployed(), definition.deploymentKey(), fileKey);
     }
   }
 
   /// @param reader for those that come back to memory
   public void use(ProcessReader reader) {
     this.reader = reader;
+    files.use(reader);
   }
 
   /// The definition, or `null` if there is none.
@@ -120,11 +140,24 @@ public final class ProcessTable implements Journal.Undoable, IndexedTable {
     return key == 0 ? null : deployed(key);
   }
 
+  /// A version that [#has] finds, with its file.
   StoredProcess stored(long key) {
-    ProcessDefinition resident = resident(key);
-    if (resident != null) return new StoredProcess(resident.deployed(), resident.deploymentKey());
+    return stored(key, null);
+  }
+
+  /// @param known another version, whose file is not read again if they share it; may be `null`
+  StoredProcess stored(long key, StoredProcess known) {
+    Definition resident = rows.resident(key);
+    if (resident != null) return resident.stored();
     var in = new StateReader(aggregates.bytesOf(key));
-    return StoredProcess.read(Aggregate.layoutOf(in.readByte()), in);
+    return withFile(StoredProcess.read(Aggregate.layoutOf(in.readByte()), in), known);
+  }
+
+  private StoredProcess withFile(StoredProcess version, StoredProcess known) {
+    long fileKey = version.fileKey();
+    if (fileKey == 0) return version;
+    boolean isKnown = known != null && known.fileKey() == fileKey;
+    return version.with(isKnown ? known.deployed().resource() : files.get(fileKey));
   }
 
   /// The default version, which is the newest that is not withheld; `null` if there is none.
@@ -224,7 +257,9 @@ public final class ProcessTable implements Journal.Undoable, IndexedTable {
     switch (event) {
       case ProcessDeployed(ProcessDefinition definition) -> {
         long key = definition.key();
-        rows.insert(key, aggregates.begin(Kind.DEFINITION, key), new Definition(definition));
+        long fileKey = definition.sharesFile() ? files.refer(definition.deployed()) : 0;
+        rows.insert(
+            key, aggregates.begin(Kind.DEFINITION, key), new Definition(definition, fileKey));
         versions.add(versionOf(definition));
       }
       case ProcessDeleted(ProcessDefinition definition, int running) -> {
@@ -266,7 +301,9 @@ public final class ProcessTable implements Journal.Undoable, IndexedTable {
   }
 
   private void end(long key) {
-    aggregates.end(rows.remove(key).owner());
+    Definition row = rows.remove(key);
+    aggregates.end(row.owner());
+    if (row.fileKey != 0) files.release(row.fileKey);
   }
 
   private static Version versionOf(ProcessDefinition definition) {
@@ -300,9 +337,13 @@ public final class ProcessTable implements Journal.Undoable, IndexedTable {
     return settings.get(Rollouts.SETTING).runningFor(key) != null;
   }
 
+  /// The entry starts with the layout of the record. A version that shares its file repeats the
+  /// record, and any other has an [IndexedProcess].
   @Override
   public void writeIndexEntry(long key, StateWriter out) {
-    ProcessDefinition definition = rows.get(key).definition;
+    Definition row = rows.get(key);
+    if (writeSharedEntry(row.stored(), out)) return;
+    ProcessDefinition definition = row.definition;
     IndexedProcess.write(
         definition.deployed(),
         definition.deploymentKey(),
@@ -317,6 +358,7 @@ public final class ProcessTable implements Journal.Undoable, IndexedTable {
   /// @param needsStarts whether the entry must have the start events
   public void writeIndexEntry(int layout, StateReader in, boolean needsStarts, StateWriter out) {
     StoredProcess stored = StoredProcess.read(layout, in);
+    if (writeSharedEntry(stored, out)) return;
     DeployedProcess process = stored.deployed();
     String tag =
         needsStarts
@@ -327,9 +369,29 @@ public final class ProcessTable implements Journal.Undoable, IndexedTable {
     IndexedProcess.write(process, stored.deploymentKey(), summary, out);
   }
 
+  /// @return whether the entry is complete
+  private static boolean writeSharedEntry(StoredProcess version, StateWriter out) {
+    out.writeByte(version.layout());
+    if (version.fileKey() != 0) version.write(out);
+    return version.fileKey() != 0;
+  }
+
   @Override
   public void restoreIndexEntry(long key, StateReader in) {
-    IndexedProcess version = IndexedProcess.read(key, in);
+    int layout = in.readByte();
+    if (layout == StoredProcess.SHARED_LAYOUT) awaitingFiles.add(StoredProcess.read(layout, in));
+    else restore(IndexedProcess.read(key, in));
+  }
+
+  /// Indexes the restored versions that share a file, once all index entries are restored.
+  public void joinFiles() {
+    for (StoredProcess version : awaitingFiles) restore(files.restoreReference(version));
+    awaitingFiles = new ArrayList<>();
+    files.restored();
+  }
+
+  private void restore(IndexedProcess version) {
+    long key = version.process().key();
     restoring.put(key, version);
     if (retired.containsKey(key)) return;
     inbound.restore(version);
@@ -358,15 +420,19 @@ public final class ProcessTable implements Journal.Undoable, IndexedTable {
     rows.forget(key);
   }
 
-  public void write(long key, StateWriter out) {
-    ProcessDefinition definition = rows.get(key).definition;
-    definition.deployed().write(out);
-    out.writeLong(definition.deploymentKey());
+  /// The layout in which [#write(long, StateWriter)] writes a version.
+  public int layoutOf(long key) {
+    return rows.get(key).stored().layout();
   }
 
-  /// @param layout 0 if it does not know its deployment, else 1
+  public void write(long key, StateWriter out) {
+    rows.get(key).stored().write(out);
+  }
+
+  /// @param layout 0 if it does not know its deployment, 2 if it shares its file, else 1
   public void load(Aggregate owner, int layout, StateReader in) {
-    rows.load(owner.key(), owner, new Definition(StoredProcess.read(layout, in).parse(reader)));
+    StoredProcess stored = withFile(StoredProcess.read(layout, in), null);
+    rows.load(owner.key(), owner, new Definition(stored.parse(reader), stored.fileKey()));
   }
 
   /// Writes what no version knows of itself.

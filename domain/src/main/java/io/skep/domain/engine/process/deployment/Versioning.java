@@ -6,7 +6,6 @@ import io.skep.domain.engine.process.deployment.DeploymentFiles.NewProcess;
 import io.skep.domain.engine.process.deployment.DeploymentFiles.NewResource;
 import io.skep.domain.engine.process.deployment.rollout.Rollouts;
 import io.skep.domain.expression.DecisionModel;
-import java.util.Arrays;
 import java.util.List;
 import java.util.stream.LongStream;
 
@@ -42,7 +41,7 @@ record Versioning(
     ProcessDefinition latest = latest(process);
     return latest != null
         && processes.version(id, processes.nextVersion(id, tenantId) - 1, tenantId) != null
-        && isSame(latest.deployed().resource(), process.file())
+        && latest.deployed().resource().isSameAs(process.file())
         && !rules.differs(process.model().rules(), process.file(), latest.deployed().rules())
         && (latest.deployed().namesSecrets() || !namesSecrets(process));
   }
@@ -62,16 +61,12 @@ record Versioning(
     int next = resources.nextVersion(resource.kind(), resource.id(), tenantId);
     return latest != null
         && resources.version(resource.kind(), resource.id(), next - 1, tenantId) != null
-        && isSame(latest.resource(), resource.file())
+        && latest.resource().isSameAs(resource.file())
         && (resource.decisions() == null
             || !rules.differs(resource.decisions().rules(), resource.file(), latest.rules()))
         && (includesWithheld || !Rollouts.of(turn.state()).withholdsPartOf(latest.deploymentKey()))
         && (!turn.has(Feature.REDEPLOYED_DECISIONS)
             || resources.hasNewestDecisions(latest, includesWithheld));
-  }
-
-  private static boolean isSame(Resource one, Resource other) {
-    return one.name().equals(other.name()) && Arrays.equals(one.content(), other.content());
   }
 
   private DeployedResource latest(NewResource resource) {
@@ -103,12 +98,14 @@ record Versioning(
             id,
             version,
             turn.nextKey(),
-            turn.reader().share(process.file()),
+            process.file(),
             tenantId,
             false,
             namesSecrets(process),
             rules.of(process));
-    Deployments.add(new ProcessDefinition(deployed, process.model(), deploymentKey), turn);
+    Deployments.add(
+        new ProcessDefinition(deployed, process.model(), deploymentKey, process.sharesFile()),
+        turn);
     return deployed;
   }
 

@@ -55,16 +55,15 @@ class DistributionTest {
 
   @Test
   void shouldSendLargeFilesOneByOne() {
-    // given: three processes in a file that is read as something large
-    var models = new ArrayList<ProcessModel>();
-    for (String id : List.of("a", "b", "c"))
-      models.add(ModelBuilder.process(id).start("start").end("end").build());
-    Resource large =
-        first.largeFile(
-            "all.bpmn", Distributions.MESSAGE_BYTES / 2, models.toArray(ProcessModel[]::new));
+    // given
+    var large = new ArrayList<Resource>();
+    for (String id : List.of("a", "b", "c")) {
+      ProcessModel model = ModelBuilder.process(id).start("start").end("end").build();
+      large.add(first.largeFile(id + ".bpmn", Distributions.MESSAGE_BYTES / 2, model));
+    }
 
     // when
-    first.process(new DeployResources(List.of(large), TENANT));
+    first.process(new DeployResources(large, TENANT));
 
     // then
     Mailbox mailbox = first.state().mailboxes().get(2);
