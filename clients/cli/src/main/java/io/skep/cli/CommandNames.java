@@ -52,6 +52,10 @@ public final class CommandNames {
               .taking("--download=KEY [--to]")
               .formerly("resources --download KEY"),
           command(
+              "process delete-versions",
+              "io.skep.devtools.versions.DeleteVersions",
+              "Deletes the old versions of processes that are not in use"),
+          command(
                   "process durations",
                   "statistics.Durations",
                   "Shows the durations of instances and elements")

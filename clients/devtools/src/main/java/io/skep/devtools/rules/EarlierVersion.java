@@ -5,11 +5,9 @@ import io.skep.api.Json;
 import io.skep.api.Search;
 import io.skep.api.model.DecisionDefinition;
 import io.skep.api.model.ProcessDefinition;
-import io.skep.api.model.VersionStatistics;
-import io.skep.api.model.VersionStatisticsPage;
 import io.skep.cli.connection.Server;
+import io.skep.devtools.RunningInstances;
 import io.skep.domain.engine.ModelRules;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -30,10 +28,6 @@ record EarlierVersion(
     ModelRules rules,
     boolean isDefault,
     long runningInstances) {
-  private static final String COUNTS =
-      "/process-definitions/statistics/process-instances-by-version";
-  private static final int PAGE = 1_000;
-
   /// Reads those that match a search for process definitions, and are not deleted.
   static List<EarlierVersion> processes(Search search, Server server) {
     ObjectNode filter = search.filter().deepCopy();
@@ -42,7 +36,7 @@ record EarlierVersion(
     search.where("isLatestVersion", true);
     var defaults =
         Set.copyOf(search.all(server, json -> new ProcessDefinition(json).processDefinitionKey()));
-    Map<String, Long> running = running(filter, server);
+    Map<String, Long> running = RunningInstances.byVersion(filter, server);
     return all.stream()
         .filter(each -> !each.state().equals("DELETED"))
         .map(
@@ -96,20 +90,5 @@ record EarlierVersion(
         .map(ModelRules::release)
         .forEach(condition.putArray("$in")::add);
     return search.matching("rules", condition);
-  }
-
-  /// By the keys of the versions.
-  private static Map<String, Long> running(ObjectNode filter, Server server) {
-    var counts = new HashMap<String, Long>();
-    ObjectNode body = Json.object().set("filter", filter);
-    for (int from = 0; ; from += PAGE) {
-      body.putObject("page").put("from", from).put("limit", PAGE);
-      List<VersionStatistics> page = new VersionStatisticsPage(server.post(COUNTS, body)).items();
-      for (VersionStatistics each : page)
-        counts.put(
-            each.processDefinitionKey(),
-            each.activeInstancesWithIncidentCount() + each.activeInstancesWithoutIncidentCount());
-      if (page.size() < PAGE) return counts;
-    }
   }
 }
