@@ -26,6 +26,7 @@ import io.skep.domain.json.JsonObject;
 import io.skep.domain.limit.Footprint;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -222,6 +223,41 @@ class SharedFilesTest {
     assertCopies(2, second.storedBytes());
     assertEquals(2 * PROCESSES, second.engine.state().processes().size());
     second.assertRuns("p39");
+  }
+
+  @Test
+  void shouldKeepTheStoredBytes() {
+    // given
+    var replica = new Replica(1, 1);
+    ProcessModel a = ModelBuilder.process("a").versionTag("t").start("start").build();
+    ProcessModel b = ModelBuilder.process("b").startOnSignal("start", "go").build();
+
+    // when
+    replica.deploy(files.fileWith("f", "ab", a, b));
+    replica.restart();
+
+    // then
+    var found = new StringBuilder();
+    HexFormat hex = HexFormat.of();
+    replica
+        .memory
+        .places()
+        .forEach(
+            (key, place) ->
+                found.append(
+                    "%x %s %s\n"
+                        .formatted(
+                            key,
+                            hex.formatHex(replica.memory.read(place)),
+                            hex.formatHex(replica.memory.entry(place)))));
+    assertEquals(
+        """
+        4000000000002 0b0266046162 0b00c43f040261027400000262000002020c5349474e414c04676f
+        8000000000002 230261028480808080808008026600123c64656661756c743e041282808080808080088480808080808004 0300020261028480808080808008026600123c64656661756c743e041282808080808080088480808080808004
+        8000000000003 230262028680808080808008026600123c64656661756c743e041282808080808080088480808080808004 0300020262028680808080808008026600123c64656661756c743e041282808080808080088480808080808004
+        """,
+        found.toString(),
+        "Key, record and index entry. Raise IndexEntries.FORMAT if an entry changes");
   }
 
   @Test

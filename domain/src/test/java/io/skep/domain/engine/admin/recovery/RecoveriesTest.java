@@ -153,6 +153,23 @@ class RecoveriesTest {
     assertEquals(2, cluster.get(2).state().processes().get(second).version());
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void shouldRepairTheProcessesOfASharedFile(int loser) {
+    // given
+    EngineFixture first = cluster.get(1);
+    var file = first.file("all.bpmn", order().build(), race().build());
+    lostOn(loser, () -> first.deploy(file));
+
+    // when
+    recover();
+
+    // then
+    assertEquals(2, definitionsOf(loser).size());
+    assertEquals(1, cluster.get(loser).state().processes().files().count());
+    assertTrue(cluster.get(loser).isRunning(cluster.get(loser).create("order", id("a"))));
+  }
+
   @Test
   void shouldKeepTheSavedViewsThatTheFirstPartitionRecovers() {
     // given
