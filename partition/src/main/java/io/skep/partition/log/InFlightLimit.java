@@ -19,9 +19,18 @@ public final class InFlightLimit {
   /// Steps from nothing to the initial limit.
   private static final int STEPS = 10;
 
+  /// Refusing clients does not shorten a process's postponed steps or timers. For this long after
+  /// such work, late answers lower the limit only to [#BESIDE_BACKGROUND_WORK].
+  private static final long BACKGROUND_NANOS = 5_000_000_000L;
+
+  static final int BESIDE_BACKGROUND_WORK = 250;
+
   private final LimitSettings settings;
   private final int step;
   private volatile int limit;
+  private volatile boolean hasBackgroundWork;
+  private volatile long backgroundAtNanos;
+
   private boolean begun;
   private long windowBegan;
   private long latencySum;
@@ -36,6 +45,12 @@ public final class InFlightLimit {
 
   public int current() {
     return limit;
+  }
+
+  /// A busy process has run steps or timers that no client waits for. From any thread.
+  public void backgroundWorkRan(long nowNanos) {
+    backgroundAtNanos = nowNanos;
+    hasBackgroundWork = true;
   }
 
   /// A command was run. By one thread at a time.
@@ -58,7 +73,9 @@ public final class InFlightLimit {
   private void adapt(long nowNanos) {
     int now = limit;
     if (latencySum / samples > settings.latency().toNanos()) {
-      limit = Math.max(settings.min(), (int) (now * settings.backoffRatio()));
+      boolean isBeside = hasBackgroundWork && nowNanos - backgroundAtNanos < BACKGROUND_NANOS;
+      int least = Math.max(settings.min(), isBeside ? Math.min(now, BESIDE_BACKGROUND_WORK) : 0);
+      limit = Math.max(least, (int) (now * settings.backoffRatio()));
     } else {
       // Nothing speaks for one more step as long as this limit is not needed.
       int next = mostInFlight * 2L >= now ? now + step : now;

@@ -160,6 +160,28 @@ class InFlightLimitTest {
   }
 
   @Test
+  void shouldNotRefuseAModestClientBecauseOfBackgroundWork() {
+    // given
+    var beside =
+        new InFlightLimit(new LimitSettings(1_000, 20, 1_000, Duration.ofMillis(200), 0.9));
+
+    // when: 50 commands a second are late for a minute
+    for (; nowNanos < 60_000 * MS; nowNanos += 20 * MS) {
+      beside.backgroundWorkRan(nowNanos);
+      beside.ran(1_000 * MS, 50, nowNanos);
+    }
+
+    // then
+    assertEquals(InFlightLimit.BESIDE_BACKGROUND_WORK, beside.current());
+
+    // when: they stay late without that work
+    for (; nowNanos < 120_000 * MS; nowNanos += 20 * MS) beside.ran(1_000 * MS, 50, nowNanos);
+
+    // then
+    assertEquals(20, beside.current());
+  }
+
+  @Test
   void shouldStayWhereItIsIfItIsFixed() {
     // given
     var fixed = new InFlightLimit(LimitSettings.fixed(7));

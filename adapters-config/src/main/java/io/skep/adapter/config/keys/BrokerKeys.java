@@ -300,7 +300,8 @@ public final class BrokerKeys {
           number(1, 1_000_000),
           "20",
           "Minimum limit for algorithm aimd. Commands are written to disk in batches, so a"
-              + " lower limit barely reduces latency. If it exceeds maxLimit, maxLimit applies");
+              + " lower limit barely reduces latency. If it exceeds maxLimit, maxLimit applies."
+              + " While a busy process runs postponed steps or timers, the limit does not fall below 250");
   public static final Key<Integer> AIMD_MAX_LIMIT =
       Key.of(
           BROKER + "backpressure.aimd.maxLimit",
