@@ -87,6 +87,31 @@ class ElementLimitTest {
   }
 
   @Test
+  void shouldNotLetResolvedIncidentsGrowAnInstanceBeyondTheHeap() {
+    // given
+    start(reminder());
+    passHours(13);
+
+    // when
+    for (int i = 0; i < 4; i++) {
+      resolve();
+      passHours(1);
+    }
+
+    // then
+    assertStoppedAt(20_000);
+    assertTrue(incidents.getFirst().message().contains("increase SKEP_MEMORY"));
+
+    // when
+    engine.limitTo(194);
+    resolve();
+
+    // then
+    assertEquals(List.of(), incidents);
+    assertTrue(elements() > 20_000);
+  }
+
+  @Test
   void shouldKeepTheCyclesOfAStoppedInstanceWaitingAcrossASuspension() {
     // given
     start(reminder());

@@ -34,6 +34,11 @@ public final class ElementLimit {
 
   private static final int ELEMENTS_PER_MEGABYTE = 512;
 
+  /// An element takes about 830 bytes, so this is a little over half of the heap.
+  private static final int MOST_PER_MEGABYTE = 700;
+
+  private static final int ALWAYS_FITTING = 20_000;
+
   private ElementLimit() {}
 
   /// The number of active elements at which an instance first gets an incident.
@@ -84,25 +89,38 @@ public final class ElementLimit {
 
   private static String describe(
       ElementAllowance allowance, String elementId, ElementInstance process, Turn turn) {
-    return "Expected at most %d active elements in the process instance, but it needs more, and was stopped at '%s' of process '%s'. Its timer cycles wait, and it takes no non-interrupting message or signal. If it grows by mistake, for example because a reminder leads back into its task, cancel or migrate it. If the brokers have the memory, resolve the incident to allow %d more.%s"
+    int elements = process.owner().elements();
+    ElementAllowance next = renewed(allowance, elements, turn.limits());
+    int more = next.baseline() + next.limit() - elements;
+    return "Expected at most %d active elements in the process instance, but it needs more, and was stopped at '%s' of process '%s'. Its timer cycles wait, and it takes no non-interrupting message or signal. If it grows by mistake, for example because a reminder leads back into its task, cancel or migrate it. %s"
         .formatted(
             allowance.baseline() + allowance.limit(),
             elementId,
             process.definition().bpmnProcessId(),
-            allowance.limit(),
-            of(turn.limits()) < MAX_ELEMENTS
-                ? " With more SKEP_MEMORY an instance may grow larger."
-                : "");
+            more > 0
+                ? "Resolve the incident to allow %d more.".formatted(more)
+                : "The heap has no room for more: to continue it, increase SKEP_MEMORY and resolve the incident.");
   }
 
-  /// Grants the whole limit again if an incident that has just ended kept the steps of a large
-  /// process instance. That includes the incident of a runaway, which promises as much again.
+  /// The allowance after an incident. It never lets the instance outgrow the heap.
+  private static ElementAllowance renewed(ElementAllowance known, int elements, HeapLimits limits) {
+    int limit = of(limits);
+    if (!known.isExhausted() || !limits.isKnown())
+      return new ElementAllowance(elements, limit, false);
+    int most = Math.max(ALWAYS_FITTING, limits.heapMegabytes() * MOST_PER_MEGABYTE);
+    return new ElementAllowance(
+        Math.min(elements, Math.max(known.baseline(), most - limit)), limit, false);
+  }
+
+  /// Grants the limit again, as far as the heap allows, if an incident that has just ended kept the
+  /// steps of a large process instance. That includes the incident of a runaway, which promises as
+  /// much again.
   ///
   /// @param holder the element instance that had the incident
   public static void renew(ElementInstance holder, long incidentKey, Turn turn) {
     if (holder.allowance() == null || holder.stoppedBy() != incidentKey || holder.isTerminating())
       return;
-    var renewed = new ElementAllowance(holder.owner().elements(), of(turn.limits()), false);
+    var renewed = renewed(holder.allowance(), holder.owner().elements(), turn.limits());
     turn.append(new AllowanceChanged(holder.key(), renewed));
   }
 }
