@@ -33,8 +33,9 @@ import java.util.function.LongSupplier;
 /// does the work, once it has brought what came with it (see [Arrivals]), unless somebody is at it
 /// already.
 ///
-/// A client's evaluation gets an entry of its own, and such entries alternate with those of the
-/// other commands. A command that waits until its timeout is refused: see [OverdueCommands].
+/// Clients' evaluations get entries of their own, one each unless they are quick. These alternate
+/// with those of the other commands. A command that waits until its timeout is refused: see
+/// [OverdueCommands].
 public final class Sequencer {
   /// How many entries are on their way at a time, if they are full. More would only fill queues
   /// further down, and keep a leader without quorum from noticing.
@@ -55,6 +56,11 @@ public final class Sequencer {
   /// 0.06 ms there, and a replica does nothing else until it has applied all of the entry.
   static final int MAX_COMMANDS = 100;
 
+  /// The most evaluations in an entry, and how long it may take for the next one to have more.
+  static final int MAX_EVALUATIONS = 32;
+
+  private static final long QUICK_NANOS = 20_000_000;
+
   private final int partitionId;
   private final LogCodec codec;
   private final PartitionClock clock;
@@ -74,6 +80,8 @@ public final class Sequencer {
 
   /// Clients' evaluations. They are not among the waiting commands, nor in their count and bytes.
   private final Queue<Pending> evaluations = new ConcurrentLinkedQueue<>();
+
+  private volatile int evaluationsPerEntry = 1;
 
   private final AtomicBoolean isCheckDue = new AtomicBoolean();
 
@@ -347,6 +355,13 @@ public final class Sequencer {
                 pending.encoded().length));
   }
 
+  /// Learns how long an entry of this member took. Call it before [#applied].
+  public void took(Batch batch, long nanos) {
+    if (!batch.commands.getFirst().isEvaluation()) return;
+    evaluationsPerEntry =
+        nanos > QUICK_NANOS ? 1 : Math.min(MAX_EVALUATIONS, 2 * batch.commands.size());
+  }
+
   /// An entry of this member has been applied: the next may go, though nobody may be told what came
   /// of this one yet.
   public void applied() {
@@ -430,7 +445,17 @@ public final class Sequencer {
   }
 
   private List<Pending> takeEvaluation() {
-    return peekInTime(evaluations) == null ? null : List.of(evaluations.remove());
+    if (peekInTime(evaluations) == null) return null;
+    var commands = new ArrayList<Pending>();
+    int most = Math.min(TARGET_BYTES, log.maxEntryBytes());
+    int bytes = 0;
+    for (Pending next;
+        commands.size() < evaluationsPerEntry && (next = peekInTime(evaluations)) != null; ) {
+      bytes += bytes(next);
+      if (bytes > most && !commands.isEmpty()) break;
+      commands.add(evaluations.remove());
+    }
+    return commands;
   }
 
   private List<Pending> takeWaiting() {

@@ -152,6 +152,7 @@ final class EntryApplier {
     leader.answers.prompt();
     if (sequencer.isLeading()) leader.leadership.continueWork(turns.engine(), withheld::add);
     if (own instanceof Sequencer.Batch batch) {
+      sequencer.took(batch, nanos);
       sequencer.applied();
       withheld.add(new EndOfBatch(batch));
     }

@@ -101,6 +101,9 @@ final class SequencerFixture {
     return ((ResolveIncident) command).incidentKey();
   }
 
+  /// How long each entry seems to take.
+  long entryNanos = 1_000_000_000;
+
   /// Answers each command and does nothing else.
   private final class AnsweringReplica extends IdleReplica {
     @Override
@@ -108,6 +111,7 @@ final class SequencerFixture {
       applied.add(codec.decodeEntry(content));
       if (!(own instanceof Sequencer.Batch batch)) return;
       for (Pending pending : batch.commands) pending.answer(new Answer.Done(1));
+      sequencer.took(batch, entryNanos);
       sequencer.applied();
       sequencer.answered(batch);
     }

@@ -118,7 +118,7 @@ class SequencerIsolationTest {
   }
 
   @Test
-  void shouldGiveEachEvaluationAnEntry() {
+  void shouldGiveEachSlowEvaluationAnEntry() {
     // when
     send(EXPRESSION);
     send(new EvaluateDecision("d", 0, JsonObject.empty(), "<default>"));
@@ -128,6 +128,20 @@ class SequencerIsolationTest {
 
     // then
     assertEquals("c E E E E", entries());
+  }
+
+  @Test
+  void shouldBatchEvaluationsOnlyWhileTheyAreQuick() {
+    // when
+    fixture.entryNanos = 1_000_000;
+    for (int i = 0; i < 7; i++) send(EXPRESSION);
+    fixture.log.settle();
+    fixture.entryNanos = 1_000_000_000;
+    for (int i = 0; i < 3; i++) send(EXPRESSION);
+    fixture.log.settle();
+
+    // then
+    assertEquals("c E EE EEEE E E E", entries());
   }
 
   @Test
