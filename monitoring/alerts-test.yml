@@ -615,15 +615,119 @@ tests:
       - series: 'skep_member{instance="a"}'
         values: "1x30"
     alert_rule_test:
-      - eval_time: 9m
+      - eval_time: 3m
         alertname: SkepSlow
         exp_alerts: []
-      - eval_time: 15m
+      - eval_time: 4m
         alertname: SkepSlow
         exp_alerts:
           - exp_labels: {severity: warning, partition: "1"}
             exp_annotations:
               summary: "The p99 command latency is 990ms in partition 1"
+
+  - name: a process that grows and is then held, beside a brief hold
+    interval: 30s
+    input_series:
+      - series: 'skep_process_element_growth{instance="a",partition="1",tenant="eu",process="mailing"}'
+        values: "_ 90000 63000 45000 32000 22000 16000"
+      - series: 'skep_process_element_growth{instance="a",partition="1",tenant="eu",process="order"}'
+        values: "4000x6"
+      - series: 'skep_process_element_growth{instance="a",partition="1",process="other"}'
+        values: "30000x6"
+      - series: 'skep_process_held_seconds{instance="a",partition="1",tenant="eu",process="mailing"}'
+        values: "_ 5 35 65 95"
+      - series: 'skep_process_held_seconds{instance="b",partition="2",tenant="eu",process="import"}'
+        values: "_ 10 40 stale"
+      - series: 'skep_heap_pressure{instance="a"}'
+        values: "0 1 2 1 1"
+      - series: 'skep_heap_pressure{instance="b"}'
+        values: "0 1 1 0 0"
+    alert_rule_test:
+      - eval_time: 1m
+        alertname: SkepProcessGrowing
+        exp_alerts:
+          - exp_labels: {severity: warning, partition: "1", tenant: eu, process: mailing}
+            exp_annotations: {summary: Process mailing of tenant eu is growing fast on partition 1}
+      - {eval_time: 3m, alertname: SkepProcessGrowing, exp_alerts: []}
+      - eval_time: 1m
+        alertname: SkepProcessHeld
+        exp_alerts: &held
+          - exp_labels: {severity: warning, partition: "1", tenant: eu, process: mailing}
+            exp_annotations: {summary: "Process mailing of tenant eu is held on partition 1, because the heap is short"}
+      - {eval_time: 2m, alertname: SkepProcessHeld, exp_alerts: *held}
+
+  - name: a process that takes a partition's time is named before the latency is reported
+    interval: 30s
+    input_series:
+      - series: 'skep_process_engine_seconds_total{instance="a",partition="1",tenant="eu",process="match"}'
+        values: "0+27x10"
+      - series: 'skep_process_engine_seconds_total{instance="a",partition="1",tenant="eu",process="order"}'
+        values: "0+2x10"
+      - series: 'skep_process_engine_seconds_total{instance="a",partition="2",process="other"}'
+        values: "0+27x10"
+      - series: 'zeebe_stream_processor_latency_bucket{instance="a",partition="1",le="1.0"}'
+        values: "0+100x10"
+      - series: 'zeebe_stream_processor_latency_bucket{instance="a",partition="1",le="+Inf"}'
+        values: "0+100x10"
+      - series: 'skep_member{instance="a"}'
+        values: "1x10"
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: SkepProcessBusy
+        exp_alerts:
+          - exp_labels: {severity: warning, partition: "1", tenant: eu, process: match}
+            exp_annotations: {summary: Process match of tenant eu takes most of the time of partition 1}
+      - {eval_time: 2m, alertname: SkepSlow, exp_alerts: []}
+
+  - name: a stall on two replicas, and one outside any process
+    interval: 30s
+    input_series:
+      - series: 'skep_partition_stalled_seconds{instance="a",partition="1",tenant="eu",process="match"}'
+        values: "_ _ 12 stale"
+      - series: 'skep_partition_stalled_seconds{instance="b",partition="1",tenant="eu",process="match"}'
+        values: "_ _ 11 stale"
+      - series: 'skep_partition_stalled_seconds{instance="a",partition="2"}'
+        values: "_ _ 20 stale"
+    alert_rule_test:
+      - eval_time: 1m
+        alertname: SkepPartitionStalled
+        exp_alerts:
+          - exp_labels: {severity: critical, partition: "1", tenant: eu, process: match}
+            exp_annotations: {summary: Partition 1 is stalled by process match of tenant eu}
+          - exp_labels: {severity: critical, partition: "2"}
+            exp_annotations: {summary: Partition 2 is stalled}
+      - {eval_time: 2m, alertname: SkepPartitionStalled, exp_alerts: []}
+
+  - name: safe mode until an operator ends it
+    interval: 1m
+    input_series:
+      - series: 'skep_safe_mode{instance="a",partition="1"}'
+        values: "0 1 0"
+      - series: 'skep_safe_mode{instance="a",partition="2"}'
+        values: "0 1 0"
+    alert_rule_test:
+      - eval_time: 1m
+        alertname: SkepSafeMode
+        exp_alerts:
+          - exp_labels: {severity: critical, instance: a}
+            exp_annotations: {summary: "a is in safe mode, and waits for an operator"}
+      - {eval_time: 2m, alertname: SkepSafeMode, exp_alerts: []}
+
+  - name: a heap guard that opens briefly, beside one that closes briefly
+    interval: 30s
+    input_series:
+      - series: 'skep_heap_guard_closed{instance="a"}'
+        values: "0 0 0 0 1 1 1 0 1 1 1"
+      - series: 'skep_heap_guard_closed{instance="b"}'
+        values: "0 0 0 0 1 0x6"
+    alert_rule_test:
+      - {eval_time: 2m, alertname: SkepHeapGuardClosed, exp_alerts: []}
+      - eval_time: 3m
+        alertname: SkepHeapGuardClosed
+        exp_alerts: &guard
+          - exp_labels: {severity: critical, instance: a}
+            exp_annotations: {summary: "a starts no process because its heap is full: its log names the largest processes"}
+      - {eval_time: 4m, alertname: SkepHeapGuardClosed, exp_alerts: *guard}
 
   - name: a heap that stays full, beside one with room
     interval: 1m
@@ -641,10 +745,10 @@ tests:
       - series: 'skep_member{job="skep",instance="b"}'
         values: "1x30"
     alert_rule_test:
-      - eval_time: 9m
+      - eval_time: 1m
         alertname: SkepHeapNearlyFull
         exp_alerts: []
-      - eval_time: 11m
+      - eval_time: 2m
         alertname: SkepHeapNearlyFull
         exp_alerts:
           - exp_labels: {severity: warning, job: skep, instance: a}

@@ -138,7 +138,65 @@ groups:
         annotations:
           summary: "The leader of partition {{ $labels.partition }} keeps changing"
 
+      # ---- Processes that harm their neighbors
+      # These fire sooner than the alerts on their effects, so that the first alert names the process.
+
+      # Meaning: A process has added about 20,000 active elements on a partition within a minute or two.
+      # Action: If that is not intended, pause the process or cancel its instances. See [Find the process](../docs/operate/monitoring.md#find-the-process-that-causes-load).
+      - alert: SkepProcessGrowing
+        expr: max by (job, namespace, cluster, partition, tenant, process) (skep_process_element_growth{tenant!=""}) > 20000
+        labels: {severity: warning}
+        annotations:
+          summary: "Process {{ $labels.process }} of tenant {{ $labels.tenant }} is growing fast on partition {{ $labels.partition }}"
+
+      # Meaning: A process has kept a partition's engine busy for more than half of the last two minutes.
+      # Action: The broker logs the element of a slow log entry. Simplify its expression, pause the process, or add partitions.
+      - alert: SkepProcessBusy
+        expr: sum by (job, namespace, cluster, partition, tenant, process) (rate(skep_process_engine_seconds_total{tenant!=""}[2m])) > 0.5
+        labels: {severity: warning}
+        annotations:
+          summary: "Process {{ $labels.process }} of tenant {{ $labels.tenant }} takes most of the time of partition {{ $labels.partition }}"
+
+      # Meaning: A growing process is held while the heap is short, or has been held for more than a minute. Its starts are refused, and it continues
+      #   when there is room. Shorter holds only slow it down, and raise no alert.
+      # Action: Start its workers, cancel instances, or add [memory](../docs/operate/sizing.md).
+      - alert: SkepProcessHeld
+        expr: >
+          max by (job, namespace, cluster, partition, tenant, process) (
+            skep_process_held_seconds > 60
+            or (skep_process_held_seconds and on (job, namespace, cluster, instance) skep_heap_pressure >= 2)
+          )
+        labels: {severity: warning}
+        annotations:
+          summary: "Process {{ $labels.process }} of tenant {{ $labels.tenant }} is held on partition {{ $labels.partition }}, because the heap is short"
+
+      # Meaning: A replica has been running one log entry for 10 seconds or more, and runs no other command meanwhile.
+      # Action: The broker logs the element and the instance. Pause the process, which takes effect after that entry. Do not restart the broker: it
+      #   would run the entry again.
+      - alert: SkepPartitionStalled
+        expr: max by (job, namespace, cluster, partition, tenant, process) (skep_partition_stalled_seconds) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "Partition {{ $labels.partition }} is stalled{{ if $labels.process }} by process {{ $labels.process }} of tenant {{ $labels.tenant }}{{ end }}"
+
+      # Meaning: A broker leads a partition in safe mode, or will when it leads. No process starts or advances there.
+      # Action: Cancel or pause the process that the log names, and run `skep cluster resume`. See [Safe mode](../docs/operate/crash-loops.md#safe-mode).
+      - alert: SkepSafeMode
+        expr: max by (job, namespace, cluster, instance) (skep_safe_mode) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} is in safe mode, and waits for an operator"
+
       # ---- Load and resources
+
+      # Meaning: For most of the last two minutes, a broker's heap was [too full](../docs/operate/sizing.md#when-the-heap-is-full) to start any process.
+      # Action: Its log names the largest processes. Cancel instances that you no longer need, or add [memory](../docs/operate/sizing.md).
+      # The average keeps a guard that opens briefly from resetting the alert.
+      - alert: SkepHeapGuardClosed
+        expr: avg_over_time(skep_heap_guard_closed[2m]) > 0.5
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} starts no process because its heap is full: its log names the largest processes"
 
       # Meaning: The free space is less than twice the threshold at which commands are rejected.
       # Action: Free space or enlarge the disk. No restart is needed.
@@ -151,18 +209,19 @@ groups:
 
       # Meaning: The state has reached the [limit](../docs/operate/sizing.md#when-the-heap-is-full) at which the broker rejects new instances.
       # Action: Add [memory](../docs/operate/sizing.md), or cancel instances that you no longer need.
+      # The range bridges a single low measurement.
       - alert: SkepHeapNearlyFull
         expr: >
           (
-            sum by (job, namespace, cluster, instance) (jvm_gc_live_data_size_bytes)
+            sum by (job, namespace, cluster, instance) (max_over_time(jvm_gc_live_data_size_bytes[1m]))
             > 0.85 * sum by (job, namespace, cluster, instance) (jvm_gc_max_data_size_bytes)
             or
-            sum by (job, namespace, cluster, instance) (jvm_gc_live_data_size_bytes)
+            sum by (job, namespace, cluster, instance) (max_over_time(jvm_gc_live_data_size_bytes[1m]))
             > sum by (job, namespace, cluster, instance) (jvm_gc_max_data_size_bytes)
             - clamp_max(sum by (job, namespace, cluster, instance) (jvm_gc_max_data_size_bytes) / 4, 48 * 1024 * 1024)
           )
           and on (job, namespace, cluster, instance) skep_member
-        for: 10m
+        for: 2m
         labels: {severity: warning}
         annotations:
           summary: "Live data on {{ $labels.instance }} uses {{ $value | humanize1024 }}B, nearly all of the heap"
@@ -180,13 +239,14 @@ groups:
         annotations:
           summary: "Partition {{ $labels.partition }} rejects more than 5% of requests because of backpressure"
 
-      # Meaning: Commands are queuing in a partition.
-      # Action: As for `SkepBackPressure`. `skep_partition_busy_seconds` shows which work is slow.
+      # Meaning: Commands have been queuing in a partition for three minutes. Only answered commands count; `SkepPartitionStalled` covers the others.
+      # Action: As for `SkepBackPressure`. `skep_process_engine_seconds_total` shows which process takes the time, and
+      #   `skep_partition_busy_seconds` which work is slow.
       - alert: SkepSlow
         expr: >
           histogram_quantile(0.99, sum by (job, namespace, cluster, partition, le)
-          (rate(zeebe_stream_processor_latency_bucket[5m]) and on (job, namespace, cluster, instance) skep_member)) > 0.5
-        for: 10m
+          (rate(zeebe_stream_processor_latency_bucket[2m]) and on (job, namespace, cluster, instance) skep_member)) > 0.5
+        for: 3m
         labels: {severity: warning}
         annotations:
           summary: "The p99 command latency is {{ $value | humanizeDuration }} in partition {{ $labels.partition }}"

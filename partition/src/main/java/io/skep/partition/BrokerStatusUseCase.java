@@ -4,6 +4,7 @@ import io.skep.domain.cluster.admission.ReplicaHold;
 import io.skep.partition.resources.DiskWatch;
 import io.skep.partition.time.ClockChecks;
 import io.skep.port.in.ClockReport;
+import io.skep.port.in.LoadReport;
 import io.skep.port.in.NodeStatus;
 import io.skep.port.in.PartitionStatuses;
 import io.skep.port.in.directory.DirectoryCopy;
@@ -18,6 +19,7 @@ import jakarta.inject.Singleton;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
@@ -92,6 +94,7 @@ final class BrokerStatusUseCase implements NodeStatus {
                 .toList())
         .and(closedRaft())
         .and(restarts())
+        .and(LoadChecks.of(load()))
         .and(NetworkChecks.health(membership))
         .and(directory.health())
         .and(Check.ofGuards(membership.guards()));
@@ -101,7 +104,20 @@ final class BrokerStatusUseCase implements NodeStatus {
   /// what is not alive, and no restart would make a recovery shorter or a disk larger.
   @Override
   public Report liveness() {
-    return new Report(List.of(ALIVE, threads.check())).and(closedRaft());
+    // An event loop may be waiting for a stalled partition, and a restart would repeat its entry.
+    boolean isStalled = load().partitions().stream().anyMatch(each -> each.stall() != null);
+    return new Report(isStalled ? List.of(ALIVE) : List.of(ALIVE, threads.check()))
+        .and(closedRaft());
+  }
+
+  @Override
+  public LoadReport load() {
+    return partitions.load();
+  }
+
+  @Override
+  public Map<Integer, List<LoadReport.Usage>> processUsage() {
+    return partitions.processUsage();
   }
 
   private List<Check> closedRaft() {

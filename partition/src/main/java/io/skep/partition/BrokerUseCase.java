@@ -26,6 +26,7 @@ import io.skep.partition.resources.HeapRoom;
 import io.skep.partition.time.ClockWatch;
 import io.skep.partition.time.GuardedClock;
 import io.skep.port.in.ClockReport;
+import io.skep.port.in.LoadReport;
 import io.skep.port.in.Node;
 import io.skep.port.in.NodeStatus.OutboxReport;
 import io.skep.port.in.NodeStatus.PartitionReport;
@@ -45,6 +46,7 @@ import jakarta.inject.Inject;
 import jakarta.inject.Provider;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -77,6 +79,7 @@ final class BrokerUseCase implements Node, PartitionCommands, PartitionStatuses,
   private final ForcedRecovery recovery;
 
   private final PollerReports pollers;
+  private final LoadWatch load;
 
   /// A provider, since they lead back here.
   private final Provider<BrokerReports> reports;
@@ -109,6 +112,7 @@ final class BrokerUseCase implements Node, PartitionCommands, PartitionStatuses,
             environment.log());
     pollers = new PollerReports(environment.clock());
     layouts = logs.layouts().orElse(null);
+    load = new LoadWatch(environment, this::openReplicas);
     replicas =
         new HeldReplicas(
             environment.settings().nodeId(),
@@ -121,7 +125,7 @@ final class BrokerUseCase implements Node, PartitionCommands, PartitionStatuses,
             environment.log(),
             environment.documents(),
             logs,
-            (origin, reopen) -> new PartitionReplica(origin, environment, reopen));
+            (origin, reopen) -> load.prepare(new PartitionReplica(origin, environment, reopen)));
     follower =
         layouts == null
             ? null
@@ -153,13 +157,23 @@ final class BrokerUseCase implements Node, PartitionCommands, PartitionStatuses,
     disk.onChange(() -> replicas.all().forEach(PartitionReplica::roomChanged));
     disk.start();
     heap.start();
-    clockWatch.start(() -> replicas.all().forEach(PartitionReplica::clockChecked));
+    load.start(logs);
+    clockWatch.start(this::everySecond);
     if (layouts != null) first = layouts.await(first);
     replicas.open(first);
     isStarted = true;
     if (recovery != null) recovery.start();
     membership.onChange(_ -> topologyChanged());
     topologyChanged();
+  }
+
+  private void everySecond() {
+    replicas.all().forEach(PartitionReplica::clockChecked);
+    load.look();
+  }
+
+  private Collection<PartitionReplica> openReplicas() {
+    return replicas.all();
   }
 
   private void topologyChanged() {
@@ -309,6 +323,16 @@ final class BrokerUseCase implements Node, PartitionCommands, PartitionStatuses,
       if (failure != null) failures.put(partitionId, failure);
     }
     return failures;
+  }
+
+  @Override
+  public LoadReport load() {
+    return load.report();
+  }
+
+  @Override
+  public Map<Integer, List<LoadReport.Usage>> processUsage() {
+    return load.usage();
   }
 
   @Override

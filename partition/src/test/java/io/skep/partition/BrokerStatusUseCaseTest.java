@@ -6,7 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.cluster.reach.BrokenLink;
 import io.skep.domain.cluster.reach.Reachability;
+import io.skep.domain.engine.process.queue.ProcessName;
 import io.skep.partition.resources.FakeDisk;
+import io.skep.port.in.LoadReport;
+import io.skep.port.in.LoadReport.PartitionLoad;
+import io.skep.port.in.LoadReport.Stall;
 import io.skep.port.in.NodeStatus;
 import io.skep.port.in.NodeStatus.OutboxReport;
 import io.skep.port.in.NodeStatus.PartitionReport;
@@ -44,12 +48,18 @@ class BrokerStatusUseCaseTest {
   private final List<Integer> hanging = new ArrayList<>();
   private final Map<Integer, String> checkpointFailures = new TreeMap<>();
   private final List<OutboxReport> outboxes = new ArrayList<>();
+  private LoadReport load = LoadReport.NONE;
   private UncleanExits exits = UncleanExits.NONE;
   private final PartitionStatuses statuses =
       new PartitionStatuses() {
         @Override
         public List<PartitionReport> all() {
           return List.copyOf(partitions);
+        }
+
+        @Override
+        public LoadReport load() {
+          return load;
         }
 
         @Override
@@ -326,6 +336,47 @@ class BrokerStatusUseCaseTest {
     // then
     assertFalse(status.serving().isUp());
     assertTrue(status.liveness().isUp());
+  }
+
+  @Test
+  void shouldFailHealthButNotLivenessDuringAStall() {
+    // given
+    startAsFollowerOf(1);
+
+    // when an event loop waits for the stalled partition
+    var stalled = new PartitionLoad(1, false, Map.of(), new Stall(31_000, null));
+    load = new LoadReport(0, "", List.of(stalled));
+    assertEquals(List.of("stall"), failing());
+    stands = true;
+    time.pass(31_000);
+
+    // then
+    assertTrue(status.liveness().isUp());
+  }
+
+  @Test
+  void shouldFailOnlyHealthForAClosedHeapGuardAndSafeModeButNotForAHold() {
+    // given
+    startAsFollowerOf(1);
+    var held = Map.of(new ProcessName("", "mailing"), 1L);
+
+    // when, then
+    load = new LoadReport(2, "", List.of(new PartitionLoad(1, false, held, null)));
+    assertEquals(List.of(), failing());
+    assertEquals(List.of("partitions [1] hold a growing process; the log names it"), details());
+
+    // when, then
+    load = new LoadReport(3, "full", List.of(new PartitionLoad(1, true, held, null)));
+    assertEquals(List.of("heap", "safeMode"), failing());
+    assertTrue(status.serving().isUp());
+    assertTrue(status.liveness().isUp());
+  }
+
+  private List<String> failing() {
+    return status.health().checks().stream()
+        .filter(check -> !check.isUp())
+        .map(NodeStatus.Check::name)
+        .toList();
   }
 
   @Test

@@ -63,7 +63,8 @@ class BrokerUseCaseTest {
                 false,
                 true,
                 TransferLimit.NONE,
-                StepLimits.DEFAULT),
+                StepLimits.DEFAULT,
+                false),
             shared.reader(),
             shared.codec(),
             new GuardedClock(new RealClock(), true),
@@ -120,6 +121,26 @@ class BrokerUseCaseTest {
     // then
     assertEquals("LEADER", broker.all().getLast().role());
     assertTrue(broker.all().getLast().healthy());
+  }
+
+  @Test
+  void shouldReportAClosedHeapGuardOnceItRefusesAllStarts() {
+    // given
+    broker.start();
+
+    // when the heap is short on a broker that leads nothing
+    world.heaps.get(0).usedMb = 860;
+    world.time.pass(5_000);
+
+    // then
+    assertEquals(2, broker.load().heapPressure());
+    assertEquals("", broker.load().heapRefusal());
+
+    // when
+    logs.elect(1);
+
+    // then
+    assertTrue(broker.load().heapRefusal().endsWith("there are 860"), broker.load()::toString);
   }
 
   @Test

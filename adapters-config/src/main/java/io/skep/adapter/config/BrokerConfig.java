@@ -243,7 +243,8 @@ public record BrokerConfig(
           configuration.of(BrokerKeys.TRANSFER_LIMIT, TransferLimit.NONE),
           new StepLimits(
               configuration.of(BrokerKeys.SCALING_STEPS),
-              configuration.of(BrokerKeys.SCALING_STEPS_PER_BROKER)));
+              configuration.of(BrokerKeys.SCALING_STEPS_PER_BROKER)),
+          configuration.of(BrokerKeys.SAFE_MODE));
     }
 
     private DiskSettings disk() {

@@ -35,6 +35,7 @@ final class Endpoints {
   private final ClusterPages cluster;
   private final TestPages tests;
   private final TimePages times;
+  private final SafeModePage safeMode;
   private final ExporterPages exporters;
   private final BackupPages backups;
 
@@ -51,12 +52,14 @@ final class Endpoints {
       ErasureMeters erasures,
       SpanMeters spans,
       TimePages times,
+      SafeModePage safeMode,
       ClockMeters clock,
       MonitoringSettings settings) {
     this.exposure = settings.exposure();
     this.cluster = cluster;
     this.tests = tests;
     this.times = times;
+    this.safeMode = safeMode;
     this.exporters = exporters;
     this.backups = backups;
     at(
@@ -89,6 +92,7 @@ final class Endpoints {
     paths.add(ClusterPages.CLUSTER);
     paths.addAll(actions.keySet());
     paths.addAll(times.paths());
+    paths.addAll(safeMode.paths());
     paths.addAll(tests.paths());
     paths.addAll(exporters.paths());
     paths.addAll(backups.paths());
@@ -118,6 +122,7 @@ final class Endpoints {
     boolean isDryRun = !isRead && DryRunParameter.isSet(target);
     CompletionStage<Response> later = tests.answer(method, path, isDryRun, body);
     if (later == null) later = times.answer(method, path, target.query(), body);
+    if (later == null) later = safeMode.answer(method, path, target.query(), body);
     if (later == null) later = exporters.answer(method, path, target.query());
     if (later == null) later = backups.answer(method, path, body);
     if (later == null) later = cluster.answer(method, path, path + "?" + target.query(), body);

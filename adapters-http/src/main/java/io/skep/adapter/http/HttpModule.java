@@ -18,6 +18,7 @@ import io.skep.port.in.admin.ClusterPurge;
 import io.skep.port.in.admin.ClusterRecovery;
 import io.skep.port.in.admin.Exporting;
 import io.skep.port.in.admin.PartitionTimes;
+import io.skep.port.in.admin.SafeModeExit;
 import io.skep.port.in.backup.Backups;
 import io.skep.port.in.backup.ScheduledBackups;
 import io.skep.port.in.query.HistoryMoves;
@@ -68,6 +69,9 @@ public interface HttpModule {
 
   @BindsOptionalOf
   PartitionTimes partitionTimes();
+
+  @BindsOptionalOf
+  SafeModeExit safeModeExit();
 
   @BindsOptionalOf
   ClusterPurge clusterPurge();

@@ -142,6 +142,7 @@ class DashboardNamesTest {
   }
 
   private void everythingHappens() {
+    monitoring.status.overload();
     var partitions = monitoring.partitions;
     partitions.received(1);
     partitions.dropped(1);

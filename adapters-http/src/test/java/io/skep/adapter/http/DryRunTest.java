@@ -40,6 +40,7 @@ class DryRunTest {
             "DELETE /actuator/backupRuntime/1/",
             "DELETE /actuator/clock",
             "POST /actuator/cluster/reset-time",
+            "POST /actuator/cluster/end-safe-mode",
             "DELETE /actuator/cluster/changes/1")) {
       assertRefused(call, "dryRun=true", "");
       for (String query : OTHER_SPELLINGS) assertRefused(call, query, "");

@@ -71,6 +71,10 @@ class MetricsReferenceTest {
               "Health and resources",
               "zeebe_health|atomix_|disk_|skep_(member|replica|broken|disk|outbox|instances|transfer)",
               ""),
+          new Section(
+              "Load by process",
+              "skep_(process_|heap|safe_mode|partition_stalled)",
+              "Each partition's leader reports the `skep_process` metrics. Each of them names the ten largest processes of the\npartition, and sums up the rest as `process=\"other\"` with an empty tenant. The counters rank by the last minutes.\n\n"),
           new Section("Clients", "grpc_|zeebe_(gateway|long_polling)|skep_tenant", ""),
           new Section(
               "Waiting jobs",
@@ -159,6 +163,7 @@ class MetricsReferenceTest {
     // Without a certificate, its gauge has no value but still has its name, label and description.
     try (var node =
         new MonitoringFixture(timeout, timeout, Collections.singletonMap("gateway", null))) {
+      node.status.overload();
       node.partitions.job(1, "created", "payment");
       node.partitions.element(1, "activated", "PROCESS");
       node.partitions.jobLimits(1, List.of(new LimitUsage("<default>", "payment", 1, 2, true)));

@@ -17,14 +17,20 @@ import io.skep.domain.cluster.Topology;
 import io.skep.domain.cluster.layout.ChangePlan;
 import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.cluster.layout.LayoutRequest;
+import io.skep.domain.engine.process.queue.ProcessName;
 import io.skep.domain.protocol.QueryResult.LayoutRead;
 import io.skep.port.in.Access;
 import io.skep.port.in.ClockReport;
+import io.skep.port.in.LoadReport;
+import io.skep.port.in.LoadReport.PartitionLoad;
+import io.skep.port.in.LoadReport.Stall;
+import io.skep.port.in.LoadReport.Usage;
 import io.skep.port.in.NodeStatus;
 import io.skep.port.in.admin.ClusterChanges;
 import io.skep.port.in.admin.ClusterPlan;
 import io.skep.port.in.admin.ClusterRecovery;
 import io.skep.port.in.admin.PartitionTimes;
+import io.skep.port.in.admin.SafeModeExit;
 import io.skep.port.in.query.HistoryMoves.MoveReport;
 import io.skep.port.in.query.RetentionShortfalls;
 import java.io.ByteArrayOutputStream;
@@ -62,6 +68,7 @@ final class MonitoringFixture implements AutoCloseable {
   volatile List<RetentionShortfalls.LargeInstances> large = List.of();
   List<MoveReport> moves = List.of(new MoveReport(1, 0, ""));
   PartitionTimes times = _ -> CompletableFuture.completedStage(List.of());
+  SafeModeExit safeMode = () -> CompletableFuture.completedStage(null);
   Topology topology = Topology.unknown();
   ClusterRecovery recovery =
       (_, _) ->
@@ -128,6 +135,7 @@ final class MonitoringFixture implements AutoCloseable {
             new ErasureMeters(registry, status),
             new SpanMeters(registry, Optional.empty()),
             new TimePages(Optional.of(partitionId -> times.reset(partitionId))),
+            new SafeModePage(Optional.of(() -> safeMode.end())),
             new ClockMeters(registry, status),
             settings);
     server = new MonitoringServer(settings, endpoints, process, Access.OPEN);
@@ -230,6 +238,26 @@ final class MonitoringFixture implements AutoCloseable {
     int brokenLinks;
     List<OutboxReport> outboxes = List.of(new OutboxReport(1, 0, 0, 0));
     ClockReport clock = new ClockReport(0, "", Map.of(1, 0L));
+    LoadReport load = LoadReport.NONE;
+    Map<Integer, List<Usage>> usage = Map.of();
+
+    /// Gives every meter of processes and their load a series.
+    void overload() {
+      var order = new ProcessName("", "order");
+      var partition = new PartitionLoad(1, true, Map.of(order, 1_500L), new Stall(12_000, order));
+      load = new LoadReport(3, "full", List.of(partition));
+      usage = Map.of(1, List.of(new Usage(order, 1, 1, 1, 1)));
+    }
+
+    @Override
+    public LoadReport load() {
+      return load;
+    }
+
+    @Override
+    public Map<Integer, List<Usage>> processUsage() {
+      return usage;
+    }
 
     @Override
     public ClockReport clock() {

@@ -3,12 +3,14 @@ package io.skep.adapter.raft;
 import io.skep.adapter.raft.log.SingleReplicaLog;
 import io.skep.adapter.raft.ratis.RatisPartitionLog;
 import io.skep.adapter.raft.settings.InternalApiSettings;
+import io.skep.adapter.raft.storage.PressureFile;
 import io.skep.disk.Disk;
 import io.skep.domain.cluster.PartitionDistribution.Replicas;
 import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.port.out.Layouts;
 import io.skep.port.out.PartitionLog;
 import io.skep.port.out.PartitionLogs;
+import io.skep.port.out.PressureMarker;
 import io.skep.port.out.RecoveryStore;
 import io.skep.port.out.Replica;
 import io.skep.port.out.UncleanExits;
@@ -75,5 +77,10 @@ public final class BrokerLogs implements PartitionLogs {
   @Override
   public UncleanExits uncleanExits() {
     return api.uncleanExits();
+  }
+
+  @Override
+  public Optional<PressureMarker> pressureMarker() {
+    return Optional.of(new PressureFile(settings.dataDirectory().resolve("raft")));
   }
 }

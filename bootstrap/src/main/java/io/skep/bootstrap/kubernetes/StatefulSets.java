@@ -8,11 +8,13 @@ import io.skep.api.Credentials;
 import io.skep.api.Json;
 import io.skep.api.Request;
 import io.skep.api.Response;
+import io.skep.port.in.LoadReport;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /// The brokers' pods as the Kubernetes API and their monitoring ports report them. It addresses
 /// every object by its name, so its role needs no right to list.
@@ -58,10 +60,25 @@ record StatefulSets(Connection api, String namespace, List<String> names, int mo
     if (!isReady) return State.NOT_READY;
     URI address = address("http", status.path("podIP").asText(), monitoringPort);
     try (var broker = new Connection(address, Credentials.NONE, null, TIMEOUT, TIMEOUT)) {
-      return broker.send(Request.download("/health")).isSuccess() ? State.HEALTHY : State.UNHEALTHY;
+      return replicates(broker.send(Request.download("/health"))) ? State.HEALTHY : State.UNHEALTHY;
     } catch (IOException _) {
       return State.UNHEALTHY;
     }
+  }
+
+  /// A full heap and safe mode do not affect the quorum, and their remedy is often this restart.
+  private static boolean replicates(Response health) {
+    if (health.isSuccess()) return true;
+    List<String> failing =
+        health
+            .problem()
+            .path("components")
+            .propertyStream()
+            .filter(check -> !check.getValue().path("status").asText().equals("UP"))
+            .map(Map.Entry::getKey)
+            .toList();
+    return !failing.isEmpty()
+        && List.of(LoadReport.HEAP_CHECK, LoadReport.SAFE_MODE_CHECK).containsAll(failing);
   }
 
   @Override

@@ -137,7 +137,8 @@ final class LimitsPage {
             false,
             true,
             TransferLimit.NONE,
-            StepLimits.DEFAULT);
+            StepLimits.DEFAULT,
+            false);
     long bytes = CommandSizeLimit.of(68L << 20, settings).bytes() / 5;
     return number(Math.min(bytes / 10_000 * 10, 4_000)) + " kB";
   }

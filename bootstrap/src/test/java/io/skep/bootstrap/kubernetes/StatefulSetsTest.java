@@ -75,6 +75,22 @@ class StatefulSetsTest {
   }
 
   @Test
+  void shouldNotLetAFullHeapOrSafeModeBlockTheRestartThatAddsMemory() throws Exception {
+    set(2);
+    for (int i = 0; i < 2; i++) pod(i, "old", "True", "");
+    for (int i = 2; i < 5; i++) server.refuse("GET " + PODS + "skep-" + i, 404, "not found");
+    String health =
+        "{'components':{'heap':{'status':'DOWN'},'safeMode':{'status':'DOWN'},'diskSpace':{'status':'%s'}}}"
+            .replace('\'', '"');
+    server.once("GET /health", _ -> Response.json(503, health.replace("%s", "UP")));
+    server.on("GET /health", _ -> Response.json(503, health.replace("%s", "DOWN")));
+
+    assertEquals(
+        List.of(State.HEALTHY, State.UNHEALTHY),
+        sets.read().stream().limit(2).map(Pod::state).toList());
+  }
+
+  @Test
   void shouldDistinguishTemporaryFailuresFromRefusals() {
     set(1);
     assertTrue(assertThrows(IOException.class, sets::read).getMessage().contains("not processed"));

@@ -102,7 +102,8 @@ class WiringTest {
                   false,
                   true,
                   TransferLimit.NONE,
-                  StepLimits.DEFAULT),
+                  StepLimits.DEFAULT,
+                  false),
               GatewaySettings.defaults());
   private final GatewayInMemory gateway =
       DaggerWiringTest_GatewayInMemory.factory().create(cluster, GatewaySettings.defaults());

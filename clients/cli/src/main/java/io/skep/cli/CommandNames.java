@@ -373,6 +373,7 @@ public final class CommandNames {
                   "cluster.Recover",
                   "Makes the surviving brokers the cluster after a lost majority")
               .formerly("recover"),
+          command("cluster resume", "cluster.EndSafeMode", "Ends safe mode after a crash loop"),
           command(
                   "cluster reset-time",
                   "cluster.ResetTime",

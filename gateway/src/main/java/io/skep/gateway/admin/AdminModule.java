@@ -10,12 +10,16 @@ import io.skep.port.in.admin.ClusterOverview;
 import io.skep.port.in.admin.ClusterPurge;
 import io.skep.port.in.admin.ClusterRecovery;
 import io.skep.port.in.admin.PartitionTimes;
+import io.skep.port.in.admin.SafeModeExit;
 
 /// Binds the ports for operators, except backups.
 @Module
 public interface AdminModule {
   @Binds
   PartitionTimes partitionTimes(PartitionTimesUseCase useCase);
+
+  @Binds
+  SafeModeExit safeModeExit(SafeModeExitUseCase useCase);
 
   @Binds
   ClusterClock clusterClock(ClusterClockUseCase useCase);

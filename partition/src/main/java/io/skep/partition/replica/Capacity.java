@@ -11,6 +11,7 @@ import io.skep.partition.resources.DiskWatch;
 import io.skep.partition.resources.HeapRoom;
 import io.skep.partition.state.ResidentBytes;
 import io.skep.partition.usage.ProcessHolder;
+import io.skep.partition.usage.SafeMode;
 import org.jspecify.annotations.Nullable;
 
 /// Decides whether a partition has the disk space, memory and queue space for a command.
@@ -21,7 +22,8 @@ record Capacity(
     ResidentBytes large,
     DeferredRequests deferred,
     MailSender mail,
-    ProcessHolder holder) {
+    ProcessHolder holder,
+    SafeMode safeMode) {
 
   /// Why no command can be written to the disk, or `null` if there is enough space.
   @Nullable String diskShortage() {

@@ -76,11 +76,13 @@ final class EntryApplier {
   /// See [Replica#apply].
   void apply(long index, byte[] content, PartitionLog.Proposal own) {
     long startNanos = clock.nanoTime();
+    log.watch.begin(index, startNanos);
     boolean done = false;
     try {
       turns.inTurn(() -> applyInTurn(index, content, own));
       done = true;
     } finally {
+      log.watch.end();
       if (!done) {
         withheld.undone();
         noteFailedCommand(index, own);
@@ -130,6 +132,7 @@ final class EntryApplier {
     progress.position = turns.engine().position();
     log.logic.acted(turns.engine().state().logicVersion());
     turns.applied();
+    leader.safeMode.follow(turns.engine());
     if (parts.documents != null) parts.documents.applied(turns.engine().state(), withheld);
     parts.erasure.follow(turns.engine().state(), progress.position);
     if (notes != null) notes.applied(turns.engine(), index, content.length);
@@ -220,6 +223,7 @@ final class EntryApplier {
     turns.engine().limitTo(stamp.heapMegabytes());
     DirectoryTable directory = turns.engine().state().directory();
     Directory before = directory.current();
+    log.watch.commandIn(turns.engine());
     Outcome outcome =
         turns
             .engine()
@@ -229,6 +233,7 @@ final class EntryApplier {
                 stamp.timeMs(),
                 stamp.seedOf(i),
                 stamp.firstRequest() + i);
+    log.watch.commandIn(null);
     progress.outcomes.add(outcome.events(), turns.engine().position());
     if (recordSink.isOpen()) {
       // Copy the list, because the engine reuses it.

@@ -100,6 +100,11 @@ final class Intake {
       harmless(listener).onReply(unreadable);
       return;
     }
+    Reply inSafeMode = capacity.safeMode().refusal(command);
+    if (inSafeMode != null) {
+      harmless(listener).onReply(inSafeMode);
+      return;
+    }
     String diskShortage = capacity.diskShortage();
     if (diskShortage != null) {
       if (sequencer.isLeading()) refuseForWantOfRoom(diskShortage, listener);

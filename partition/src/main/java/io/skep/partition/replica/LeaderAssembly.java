@@ -29,6 +29,7 @@ import io.skep.partition.state.EngineTurns;
 import io.skep.partition.state.PartitionOrigin;
 import io.skep.partition.usage.BackgroundPace;
 import io.skep.partition.usage.ProcessHolder;
+import io.skep.partition.usage.SafeMode;
 import io.skep.partition.usage.UsageMeter;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,6 +40,7 @@ import org.jspecify.annotations.Nullable;
 final class LeaderAssembly {
   final UsageMeter usage;
   final ProcessHolder holder;
+  final SafeMode safeMode;
   final BackgroundPace pace;
   final DueTrigger dueTrigger;
   final MailSender mail;
@@ -79,6 +81,7 @@ final class LeaderAssembly {
     usage = new UsageMeter(clock);
     holder = new ProcessHolder(id, env.heap(), usage, clock, proposer, env.log());
     pace = new BackgroundPace(scheduler, turns::isOverfull, history.publisher);
+    safeMode = new SafeMode(id, proposer, env.log());
     var steps = new StepContinuer(usage::continueSteps, pace.delaying(proposer));
     dueTrigger =
         new DueTrigger(
@@ -119,6 +122,7 @@ final class LeaderAssembly {
     var duties =
         new ArrayList<LeaderDuty>(
             List.of(
+                safeMode,
                 directory,
                 log.time,
                 spans,

@@ -10,6 +10,7 @@ import io.skep.partition.log.PartitionClock;
 import io.skep.partition.log.Sequencer;
 import io.skep.partition.log.Withheld;
 import io.skep.partition.time.PartitionTimeGuard;
+import io.skep.partition.usage.EntryWatch;
 import java.util.function.BooleanSupplier;
 
 /// Builds the parts of a replica that turn commands into log entries.
@@ -23,9 +24,11 @@ final class LogAssembly {
   final Sequencer sequencer;
   final LeaderCommands commands;
   final OutcomeGuard outcomeGuard;
+  final EntryWatch watch;
   final CommandSkips skips;
 
   LogAssembly(int id, PartitionEnvironment env, BooleanSupplier hasTestClock) {
+    watch = new EntryWatch(id, env.clock(), env.log());
     limit = new InFlightLimit(env.settings().limit());
     clock = new PartitionClock(env.clock());
     time = new PartitionTimeGuard(env.clock(), clock, env.scheduler(), hasTestClock);

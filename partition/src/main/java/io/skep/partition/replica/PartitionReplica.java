@@ -6,6 +6,8 @@ import io.skep.domain.cluster.PartitionRole;
 import io.skep.domain.cluster.admission.ReplicaHold;
 import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.engine.kernel.store.Archive;
+import io.skep.domain.engine.process.queue.Hold;
+import io.skep.domain.engine.process.queue.ProcessName;
 import io.skep.domain.protocol.PartitionRequest;
 import io.skep.partition.history.ReplicaHistory;
 import io.skep.partition.log.OutcomeChecks;
@@ -13,10 +15,14 @@ import io.skep.partition.log.Sequencer;
 import io.skep.partition.state.EngineTurns;
 import io.skep.partition.state.PartitionOrigin;
 import io.skep.partition.time.PartitionTimeGuard;
+import io.skep.partition.usage.ProcessUsage;
+import io.skep.partition.usage.SafeMode;
+import io.skep.port.in.LoadReport.PartitionLoad;
 import io.skep.port.in.NodeStatus.OutboxReport;
 import io.skep.port.in.NodeStatus.PartitionReport;
 import io.skep.port.out.BrokerClient.JobsAvailable;
 import io.skep.port.out.Checkpoint;
+import io.skep.port.out.Clock;
 import io.skep.port.out.OperatorLog;
 import io.skep.port.out.OtherHistoryException;
 import io.skep.port.out.PartitionLog;
@@ -25,6 +31,7 @@ import io.skep.port.out.Replica;
 import io.skep.port.out.Reply;
 import io.skep.port.out.StoredState;
 import java.io.IOException;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -34,6 +41,7 @@ public final class PartitionReplica implements Replica {
   private final int partitionId;
   private final RecordSink recordSink;
   private final OperatorLog operatorLog;
+  private final Clock clock;
   private final ReplicaAssembly parts;
   private final LogAssembly log;
   private final HistoryAssembly history;
@@ -51,6 +59,7 @@ public final class PartitionReplica implements Replica {
     partitionId = origin.partitionId();
     recordSink = environment.records();
     operatorLog = environment.log();
+    clock = environment.clock();
     parts =
         new ReplicaAssembly(origin, environment, reopen == null ? null : () -> reopen.accept(this));
     log = parts.log;
@@ -182,6 +191,7 @@ public final class PartitionReplica implements Replica {
     if (log.time.endWait()) sequencer.roomChanged();
     log.time.undoRetractedTime(log.commands::propose);
     leader.holder.choose();
+    history.status.followStall(log.watch.stall() != null);
     PartitionLog open = progress.log;
     history.status.followClock(open);
     if (open == null) return;
@@ -199,6 +209,33 @@ public final class PartitionReplica implements Replica {
   /// Whether the log has waited too long for the disk, as of the last [#clockChecked].
   public boolean isDiskHanging() {
     return history.status.isDiskHanging();
+  }
+
+  public int partitionId() {
+    return partitionId;
+  }
+
+  public SafeMode safeMode() {
+    return leader.safeMode;
+  }
+
+  /// Whether this replica leads, or has caught up with a leader since it was opened.
+  public boolean hasCaughtUp() {
+    PartitionLog open = progress.log;
+    return isLeading() || (open != null && open.hasCaughtUp());
+  }
+
+  /// See [io.skep.partition.usage.UsageMeter#all].
+  public List<ProcessUsage> usage() {
+    return leader.usage.all();
+  }
+
+  /// The replica's holds, stall and safe mode. Does not wait for the engine.
+  public PartitionLoad load() {
+    var heldMs = new LinkedHashMap<ProcessName, Long>();
+    for (Hold hold : leader.holder.holds().processes())
+      heldMs.put(hold.process(), Math.max(0, clock.nowMs() - hold.sinceMs()));
+    return new PartitionLoad(partitionId, leader.safeMode.isOn(), heldMs, log.watch.stall());
   }
 
   /// The oldest message that another partition has not acknowledged.
@@ -274,6 +311,7 @@ public final class PartitionReplica implements Replica {
     progress.outcomes = new OutcomeChecks();
     progress.position = turns.engine().position();
     turns.inTurn(() -> parts.erasure.follow(turns.engine().state(), progress.position));
+    turns.inTurn(() -> leader.safeMode.follow(turns.engine()));
     recordSink.restored(partitionId, progress.position);
     history.own.restored();
   }
@@ -313,6 +351,10 @@ public final class PartitionReplica implements Replica {
 
   public PartitionReport report() {
     return history.status.report(
-        progress.log, progress.position, history.copies.report(), parts.erasure);
+        progress.log,
+        progress.position,
+        history.copies.report(),
+        parts.erasure,
+        log.watch.stall() != null);
   }
 }

@@ -69,7 +69,14 @@ final class ReplicaAssembly {
     handlers = handlers(id, env);
     var capacity =
         new Capacity(
-            id, env.disk(), env.heap(), turns.large(), leader.deferred, leader.mail, leader.holder);
+            id,
+            env.disk(),
+            env.heap(),
+            turns.large(),
+            leader.deferred,
+            leader.mail,
+            leader.holder,
+            leader.safeMode);
     intake =
         new Intake(
             id,

@@ -44,6 +44,7 @@ final class ReplicaStatus {
   private @Nullable ReplayWatch replay;
   private boolean isReplaying;
   private boolean wasCutOff;
+  private boolean wasStalled;
   private volatile boolean isDiskHanging;
   private long handOverAtNanos;
 
@@ -72,7 +73,8 @@ final class ReplicaStatus {
     boolean isFit =
         role == PartitionRole.LEADER
             || !(history.get().isUnavailable() || clock.isOutlier() || isReplaying || isCutOff());
-    membership.publish(new PartitionState(partitionId, role, term, isWell() && isFit));
+    membership.publish(
+        new PartitionState(partitionId, role, term, isWell() && isFit && !wasStalled));
     metrics.role(
         partitionId, role == PartitionRole.LEADER ? 3 : role == PartitionRole.FOLLOWER ? 1 : 0);
   }
@@ -120,6 +122,13 @@ final class ReplicaStatus {
     if (isCutOff == wasCutOff && isHanging == isDiskHanging) return;
     wasCutOff = isCutOff;
     isDiskHanging = isHanging;
+    publishAgain();
+  }
+
+  /// Reports a change of whether the replica is stalled.
+  synchronized void followStall(boolean isStalled) {
+    if (isStalled == wasStalled) return;
+    wasStalled = isStalled;
     publishAgain();
   }
 
@@ -178,7 +187,11 @@ final class ReplicaStatus {
   /// @param log `null` until it is open
   /// @param position the position of the last applied record
   PartitionReport report(
-      PartitionLog log, long position, HistoryStatus status, ReplicaErasure erasure) {
+      PartitionLog log,
+      long position,
+      HistoryStatus status,
+      ReplicaErasure erasure,
+      boolean isStalled) {
     if (log == null)
       return new PartitionReport(
           partitionId, role.name(), 0, position, -1, -1, -1, false, false, null, null);
@@ -194,6 +207,7 @@ final class ReplicaStatus {
         // Gossip omits a failing checkpoint, because the replica can still lead.
         progress.healthy()
             && isWell()
+            && !isStalled
             && !status.state().isUnavailable()
             && log.checkpointFailure() == null,
         // A full disk does not change readiness: a restart would not free any space.

@@ -7,6 +7,7 @@ import io.skep.domain.protocol.QueryResult.HistoryStatus;
 import io.skep.port.in.document.DocumentReport;
 import io.skep.port.out.UncleanExits;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
 
@@ -70,6 +71,16 @@ public interface NodeStatus {
   /// This broker's exits before this run; none on a gateway.
   default UncleanExits uncleanExits() {
     return UncleanExits.NONE;
+  }
+
+  /// This broker's heap, holds, stalls and safe mode; nothing on a gateway.
+  default LoadReport load() {
+    return LoadReport.NONE;
+  }
+
+  /// The usage of all processes, by the IDs of the partitions that this broker leads.
+  default Map<Integer, List<LoadReport.Usage>> processUsage() {
+    return Map.of();
   }
 
   /// The disks that are watched; empty on a gateway.

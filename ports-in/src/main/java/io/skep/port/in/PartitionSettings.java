@@ -26,6 +26,7 @@ import java.util.List;
 ///   leader of partition 1 has here
 /// @param transferBytesPerSecond see [TransferLimit#bytesPerSecond]
 /// @param stepLimits how many steps of a scaling change this broker lets run at once
+/// @param safeMode whether each partition enters safe mode when this broker leads it
 public record PartitionSettings(
     int nodeId,
     int clusterSize,
@@ -41,7 +42,8 @@ public record PartitionSettings(
     boolean uniqueBusinessIds,
     boolean resolvesGroupNames,
     long transferBytesPerSecond,
-    StepLimits stepLimits) {
+    StepLimits stepLimits,
+    boolean safeMode) {
 
   /// So many instances take about 40 MB. If more are on their way at once, each is stored and read
   /// back.

@@ -66,6 +66,16 @@ public interface PartitionStatuses {
     return UncleanExits.NONE;
   }
 
+  /// See [NodeStatus#load]. Cheap, as above.
+  default LoadReport load() {
+    return LoadReport.NONE;
+  }
+
+  /// See [NodeStatus#processUsage]. Does not block.
+  default Map<Integer, List<LoadReport.Usage>> processUsage() {
+    return Map.of();
+  }
+
   /// Whether the broker has started and the cluster has no partition for it.
   default boolean isSpare() {
     return false;

@@ -37,4 +37,9 @@ public interface PartitionLogs {
   default UncleanExits uncleanExits() {
     return UncleanExits.NONE;
   }
+
+  /// Empty if nothing outlasts this process. Only after the data directory is open.
+  default Optional<PressureMarker> pressureMarker() {
+    return Optional.empty();
+  }
 }

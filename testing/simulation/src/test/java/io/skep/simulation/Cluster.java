@@ -178,7 +178,8 @@ final class Cluster implements Surroundings {
         false,
         true,
         TransferLimit.NONE,
-        StepLimits.DEFAULT);
+        StepLimits.DEFAULT,
+        false);
   }
 
   /// There is no room for more until it is cleared.

@@ -131,7 +131,8 @@ final class ScalingCluster implements Surroundings, AutoCloseable {
         true,
         true,
         TransferLimit.NONE,
-        limits);
+        limits,
+        false);
   }
 
   PartitionCommands withPlantedBugs(PartitionCommands partitions) {

@@ -173,6 +173,15 @@ public final class BrokerKeys {
               + " value of the leader of partition 1");
 
   /// Not a key of Zeebe's.
+  public static final Key<Boolean> SAFE_MODE =
+      Key.of(
+          "skep.broker.safeMode",
+          bool(),
+          "false",
+          "Whether each partition that this broker leads enters [safe mode](../operate/crash-loops.md#safe-mode),"
+              + " in which no process starts or advances. Remove the setting and restart before you end safe mode");
+
+  /// Not a key of Zeebe's.
   public static final Key<Boolean> ACCEPT_CHANGED_OUTCOMES =
       Key.of(
           "skep.broker.data.acceptChangedOutcomes",
@@ -337,6 +346,7 @@ public final class BrokerKeys {
           DISK_INTERVAL,
           DISK_PROCESSING,
           DISK_REPLICATION,
+          SAFE_MODE,
           READMIT,
           ACCEPT_CHANGED_OUTCOMES,
           SKIP_COMMANDS,

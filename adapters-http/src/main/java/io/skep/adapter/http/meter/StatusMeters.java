@@ -38,6 +38,8 @@ public final class StatusMeters {
   private final MultiGauge roles;
   private final MultiGauge diskFree;
   private final MultiGauge diskWatermark;
+  private final LoadMeters load;
+  private final UsageMeters usage;
 
   @Inject
   public StatusMeters(
@@ -48,6 +50,8 @@ public final class StatusMeters {
       MonitoringSettings settings) {
     this.status = status;
     this.topology = topology;
+    load = new LoadMeters(registry, status);
+    usage = new UsageMeters(registry);
     health = MultiGauge.builder("zeebe_health").register(registry);
     held =
         MultiGauge.builder("skep_replica_held")
@@ -120,6 +124,8 @@ public final class StatusMeters {
     holds(partitions, status.holds());
     disks(status.disks());
     outboxes(status.outboxes());
+    load.refresh();
+    usage.refresh(status.processUsage(), System.nanoTime());
     var rows = new ArrayList<Row<?>>();
     for (Broker broker : topology.topology().brokers()) {
       for (PartitionState partition : broker.partitions()) {

@@ -143,6 +143,11 @@ class ClusterCommandsTest {
   }
 
   @Test
+  void shouldEndSafeModeAlsoIfThereIsNone() {
+    assertEquals("No partition is in safe mode now\n", skep.ok("cluster resume"));
+  }
+
+  @Test
   void shouldResetTheTimeOfAPartition() {
     assertEquals(
         """

@@ -10,8 +10,10 @@ import org.jspecify.annotations.Nullable;
 /// election.
 ///
 /// @param isSafeMode whether all processes are paused on this partition
-public record Holds(List<Hold> processes, boolean isSafeMode) {
-  public static final Holds NONE = new Holds(List.of(), false);
+/// @param safeModeEndedAtMs when an operator last ended safe mode, epoch milliseconds; 0 if never.
+///   Each end increases it, whatever the clock says
+public record Holds(List<Hold> processes, boolean isSafeMode, long safeModeEndedAtMs) {
+  public static final Holds NONE = new Holds(List.of(), false, 0);
   private static final RecordForm<Holds> FORM = RecordForm.of(Holds.class);
 
   /// Stored like a cluster setting, but each partition has its own value.

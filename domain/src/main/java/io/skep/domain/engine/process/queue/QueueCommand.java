@@ -23,4 +23,14 @@ public sealed interface QueueCommand extends Command {
 
   /// Replaces the partition's holds.
   record HoldProcesses(List<Hold> holds) implements QueueCommand {}
+
+  /// Pauses all processes of the partition, unless an operator has ended safe mode since the broker
+  /// found its reason for it.
+  ///
+  /// @param knownEndMs the [Holds#safeModeEndedAtMs] that the broker knew then
+  record EnterSafeMode(long knownEndMs) implements QueueCommand {}
+
+  /// An operator's command. It also withdraws the requests of brokers that do not lead yet, so it
+  /// has an effect on a partition that is not in safe mode.
+  record EndSafeMode() implements QueueCommand {}
 }

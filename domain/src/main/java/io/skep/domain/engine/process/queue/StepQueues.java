@@ -31,9 +31,19 @@ public final class StepQueues {
 
   /// Stores the choice of the leader. The engine runs [QueueCommand.TakeTurns] itself.
   public static void process(QueueCommand command, Turn turn) {
-    boolean isSafeMode = Holds.of(turn.state()).isSafeMode();
-    if (command instanceof QueueCommand.HoldProcesses(var holds))
-      turn.append(new SettingChanged<>(-1, Holds.SETTING, new Holds(holds, isSafeMode)));
+    Holds old = Holds.of(turn.state());
+    long endedAtMs = old.safeModeEndedAtMs();
+    Holds changed =
+        switch (command) {
+          case QueueCommand.HoldProcesses(var holds) ->
+              new Holds(holds, old.isSafeMode(), endedAtMs);
+          case QueueCommand.EnterSafeMode(long knownEndMs) ->
+              endedAtMs > knownEndMs ? old : new Holds(old.processes(), true, endedAtMs);
+          case QueueCommand.EndSafeMode _ ->
+              new Holds(old.processes(), false, Math.max(endedAtMs + 1, turn.nowMs()));
+          case QueueCommand.TakeTurns _ -> old;
+        };
+    if (!changed.equals(old)) turn.append(new SettingChanged<>(-1, Holds.SETTING, changed));
   }
 
   /// Postpones steps, and drops those whose element has ended.
