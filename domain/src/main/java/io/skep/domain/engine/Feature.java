@@ -534,7 +534,8 @@ public enum Feature {
   DATES_OF_WITHHELD_WORK(18, Scope.VERSION),
 
   /// Postponed steps and due timers are queued by process. The leader chooses their order and can
-  /// hold a process, and each process has a budget of expression steps in a log entry.
+  /// hold a process, and each process has a budget of expression steps and new elements in a log
+  /// entry.
   PROCESS_QUEUES(18),
 
   /// An operator can pause all work of a process.

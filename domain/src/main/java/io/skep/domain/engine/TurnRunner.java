@@ -217,7 +217,7 @@ final class TurnRunner {
       turn.endStep();
     }
     if (gate != null) gate.store();
-    if (turn.expressionSteps() > 0) state.loads().checkBudgets();
+    state.loads().checkBudgets();
     if (next == null) {
       if (efforts != null) efforts.settle(List.of());
       return true;

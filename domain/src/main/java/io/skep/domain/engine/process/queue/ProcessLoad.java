@@ -7,6 +7,7 @@ public final class ProcessLoad {
   long instances;
   long elements;
   long waits;
+  long elementsBeforeEntry;
   long records;
   long expressionSteps;
   long variableBytes;
@@ -57,7 +58,8 @@ public final class ProcessLoad {
     return hasBackgroundWork;
   }
 
-  /// Whether earlier turns of this entry have used up its budget of expression steps.
+  /// Whether earlier turns of this entry have used up its budget of expression steps or of new
+  /// elements.
   public boolean isExhausted() {
     return isExhausted;
   }

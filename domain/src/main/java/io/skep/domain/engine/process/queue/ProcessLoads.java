@@ -21,6 +21,10 @@ public final class ProcessLoads {
   /// log entry are postponed. That is a third of what one expression may take.
   static final long ENTRY_BUDGET_STEPS = 1_000_000;
 
+  /// The same after it has grown by this many elements. Otherwise an entry with a thousand starts
+  /// of a loop would fill the heap before any hold could act.
+  private static final long ENTRY_BUDGET_ELEMENTS = 5_000;
+
   private final Journal journal;
   private final Map<ProcessName, ProcessLoad> byName = new LinkedHashMap<>();
   private final Long2ObjectHashMap<ProcessLoad> byDefinition = new Long2ObjectHashMap<>();
@@ -122,17 +126,21 @@ public final class ProcessLoads {
   }
 
   private ProcessLoad touch(ProcessLoad load) {
-    if (!load.isTouched) touched.add(load);
+    if (load.isTouched) return load;
+    touched.add(load);
+    load.elementsBeforeEntry = load.elements;
     load.isTouched = true;
     return load;
   }
 
-  /// Marks the processes that have exceeded their budget. Called after a turn with expressions, so
-  /// that a single command always runs as far as it would without a budget.
+  /// Marks the processes that have exceeded their budget. Called after each turn, so that a single
+  /// command always runs as far as it would without a budget.
   public void checkBudgets() {
     for (int i = 0; i < touched.size(); i++) {
       ProcessLoad load = touched.get(i);
-      load.isExhausted = load.expressionSteps > ENTRY_BUDGET_STEPS;
+      load.isExhausted =
+          load.expressionSteps > ENTRY_BUDGET_STEPS
+              || load.elements - load.elementsBeforeEntry > ENTRY_BUDGET_ELEMENTS;
       hasExhausted |= load.isExhausted;
     }
   }

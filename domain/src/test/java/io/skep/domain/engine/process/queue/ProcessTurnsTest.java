@@ -249,6 +249,28 @@ class ProcessTurnsTest {
   }
 
   @Test
+  void shouldLimitHowFarManyStartsGrowAProcessInOneEntry() {
+    // given
+    deploy(loop("loop", 400));
+    deploy(ModelBuilder.process("modest").start("start").task("work"));
+    var commands = new ArrayList<>(Collections.nCopies(40, start("loop")));
+    commands.addAll(Collections.nCopies(1_000, start("modest")));
+
+    // when
+    entry(commands.toArray(Command[]::new));
+
+    // then
+    assertEquals(13 * 401, elementsOf("loop"));
+    assertEquals(1_000, elementsOf("modest"));
+
+    // when
+    settle();
+
+    // then
+    assertEquals(40 * 401, elementsOf("loop"));
+  }
+
+  @Test
   void shouldEndTheTimersOfAProcessInAnEntryAtItsBudget() {
     // given
     deploy(
