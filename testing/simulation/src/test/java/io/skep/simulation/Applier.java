@@ -96,11 +96,13 @@ final class Applier {
     if (applying || checkpointDue || appliedIndex >= readyIndex) return;
     applying = true;
     machine.schedule(
-        random.nextLong(3 + machine.slowMs()),
+        random.nextLong(3 + machine.slowMs()) + machine.workLeftMs(),
         () -> {
           applying = false;
-          for (int i = 0; i < ENTRIES_AT_ONCE && appliedIndex < readyIndex && !checkpointDue; i++)
+          for (int i = 0; i < ENTRIES_AT_ONCE && appliedIndex < readyIndex && !checkpointDue; i++) {
             apply();
+            if (machine.workLeftMs() > 0) break;
+          }
           applySoon();
         });
   }

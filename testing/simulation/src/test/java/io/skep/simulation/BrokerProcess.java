@@ -121,9 +121,9 @@ final class BrokerProcess implements Surroundings.Server {
             store,
             cluster.clockJumps(),
             new Operator(),
-            NoMetrics.create(),
+            new EngineTime(),
             new WatchedDisk(),
-            new LargeHeap());
+            new Heap());
     Broker broker =
         DaggerBrokerProcess_Broker.factory().create(ports, cluster.partitionSettings(nodeId), DISK);
     this.partitions = Plants.receiver(broker.partitions(), cluster.bugs(), cluster.codec());
@@ -229,7 +229,22 @@ final class BrokerProcess implements Surroundings.Server {
     }
   }
 
-  static final class LargeHeap implements HeapMemory {
+  /// Only a leader reports elements, so only its engine takes time.
+  private final class EngineTime implements NoMetrics {
+    @Override
+    public void element(int partitionId, String action, String type) {
+      machine.work(cluster.elementNanos());
+    }
+  }
+
+  private final class Heap extends LargeHeap {
+    @Override
+    public long usedBytes() {
+      return (long) (maxBytes() * cluster.usedHeap());
+    }
+  }
+
+  static class LargeHeap implements HeapMemory {
     @Override
     public long maxBytes() {
       return 1L << 30;

@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.DoubleSupplier;
 import java.util.stream.IntStream;
 
 /// All processes, the network between them and the disks under them.
@@ -63,6 +64,8 @@ final class Cluster implements Surroundings {
   private final Set<Integer> started = new TreeSet<>();
   private int moved;
   private boolean hasRightClocks;
+  private long elementNanos;
+  private DoubleSupplier usedHeap = () -> 0;
 
   Cluster(int brokerCount, int partitionCount, SplittableRandom random, Set<Bug> bugs) {
     this.brokerCount = brokerCount;
@@ -94,6 +97,23 @@ final class Cluster implements Surroundings {
   void setClocksRight() {
     hasRightClocks = true;
     for (Machine machine : machines()) machine.jump(-machine.wrongByMs());
+  }
+
+  /// Gives the brokers limited resources. Until then, they need neither time nor memory.
+  ///
+  /// @param elementNanos how long a leader takes to activate or to end an element
+  /// @param usedHeap the used part of each broker's heap, 0 to 1
+  void limit(long elementNanos, DoubleSupplier usedHeap) {
+    this.elementNanos = elementNanos;
+    this.usedHeap = usedHeap;
+  }
+
+  long elementNanos() {
+    return elementNanos;
+  }
+
+  double usedHeap() {
+    return usedHeap.getAsDouble();
   }
 
   int brokerCount() {

@@ -19,6 +19,7 @@ final class Machine implements Clock, Scheduler {
 
   private long wrongByMs;
   private long slowMs;
+  private long busyUntilNanos;
   private boolean up = true;
   private boolean paused;
 
@@ -68,6 +69,16 @@ final class Machine implements Clock, Scheduler {
     return slowMs;
   }
 
+  /// Lets the engine take time, which the monotonic clock shows at once.
+  void work(long nanos) {
+    busyUntilNanos = nanoTime() + nanos;
+  }
+
+  /// How long the engine needs for the [#work] that it has begun.
+  long workLeftMs() {
+    return nanoTime() / 1_000_000 - timeline.nowMs();
+  }
+
   /// Somebody sets the clock.
   void jump(long ms) {
     wrongByMs += ms;
@@ -92,7 +103,7 @@ final class Machine implements Clock, Scheduler {
 
   @Override
   public long nanoTime() {
-    return timeline.nowMs() * 1_000_000;
+    return Math.max(busyUntilNanos, timeline.nowMs() * 1_000_000);
   }
 
   @Override

@@ -242,6 +242,12 @@ final class Models implements ProcessReader {
     return resources.file(id + ".bpmn", model);
   }
 
+  /// A file with processes of a test's own.
+  Resource file(String name, List<ModelBuilder> processes) {
+    return resources.file(
+        name, processes.stream().map(ModelBuilder::build).toArray(ProcessModel[]::new));
+  }
+
   /// What drawn processes have decided.
   Resource decisionFile() {
     return resources.file("decisions.dmn", FakeDecisions.decisions("decisions", DECISION));

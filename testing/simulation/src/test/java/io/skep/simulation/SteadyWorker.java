@@ -20,30 +20,37 @@ final class SteadyWorker implements JobActivation.Receiver, JobStreaming.Receive
   private static final List<String> TENANTS = List.of(Clients.TENANT);
 
   private final GatewayProcess gateway;
+  private final String type;
+  private final int maxJobs;
   private final LongSupplier workMs;
   private final SplittableRandom random;
 
   SteadyWorker(
       GatewayProcess gateway, boolean streams, LongSupplier workMs, SplittableRandom random) {
+    this(gateway, Models.JOB_TYPE, 8, streams, workMs, random);
+  }
+
+  /// @param maxJobs the most that one poll asks for
+  SteadyWorker(
+      GatewayProcess gateway,
+      String type,
+      int maxJobs,
+      boolean streams,
+      LongSupplier workMs,
+      SplittableRandom random) {
+    this.type = type;
+    this.maxJobs = maxJobs;
     this.workMs = workMs;
     this.gateway = gateway;
     this.random = random;
-    var terms =
-        new Terms(
-            Models.JOB_TYPE, "steady", TIMEOUT_MS, List.of(), TENANTS, 1_000_000, null, false);
+    var terms = new Terms(type, "steady", TIMEOUT_MS, List.of(), TENANTS, 1_000_000, null, false);
     gateway.machine.run(streams ? () -> gateway.streams.open(terms, this) : this::poll);
   }
 
   private void poll() {
     gateway.jobs.activate(
         new ActivateJobs(
-            Models.JOB_TYPE,
-            "steady",
-            TIMEOUT_MS,
-            1 + random.nextInt(8),
-            List.of(),
-            TENANTS,
-            1_000_000),
+            type, "steady", TIMEOUT_MS, 1 + random.nextInt(maxJobs), List.of(), TENANTS, 1_000_000),
         POLL_MS,
         this);
   }
