@@ -92,6 +92,10 @@ export const ROUTES = new Map<string, Route>([
     { title: 'Replay', load: () => import('../pages/replay/ReplayPage'), needs: [needs.REPLAY], under: 'processes' },
   ],
   [
+    'usage',
+    { title: 'Usage by process', load: () => import('../pages/usage/UsagePage'), needs: INSTANCES, under: 'processes' },
+  ],
+  [
     'rollout',
     {
       title: 'Rollout',

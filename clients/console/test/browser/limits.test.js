@@ -76,3 +76,37 @@ test('should pause the jobs of a process, and say so on its instances', async ()
   await click(page, 'Resume jobs');
   await until(async () => (await take()).length === 1);
 });
+
+test('should show what each process takes, and pause and resume a whole process', async () => {
+  await start('d');
+  const page = await skep.open('#/processes');
+  await page.getByRole('link', { name: 'Usage', exact: true }).click();
+  const row = page.getByRole('row', { name: /^order/ });
+  await click(row, 'Pause');
+  await confirm(page, 'Pause');
+  await row.getByText('Paused since').waitFor();
+  await assert.rejects(start('e'), /it is paused/);
+  await (await skep.open('#/')).getByText('No instance starts or advances').waitFor();
+  await (await skep.open('#/processes')).getByRole('link', { name: 'Process paused' }).waitFor();
+
+  await page.bringToFront();
+  await click(row, 'Resume');
+  await row.getByRole('button', { name: 'Pause' }).waitFor();
+  await start('e');
+
+  await page.route('**/v2/process-usage', async (route) => {
+    const json = await (await route.fetch()).json();
+    json.items[0].heldOnPartitions = [1, 3];
+    await route.fulfill({ json: { ...json, missingPartitions: [2] } });
+  });
+  await click(page, 'Pause a process');
+  await page.getByLabel('Process ID').fill('order');
+  await confirm(page, 'Pause');
+  await row.getByText('Paused since').waitFor();
+  await row.getByText('Held on partitions 1, 3').waitFor();
+  await page.getByText('there was no answer from partition 2').waitFor();
+  await expectAccessible(page);
+  await screenshots(page, 'usage');
+  await page.unrouteAll({ behavior: 'ignoreErrors' });
+  await skep.broker.api('DELETE', 'processes/order/pause');
+});

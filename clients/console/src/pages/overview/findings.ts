@@ -1,6 +1,15 @@
 // Reads what needs attention, as far as the user may open the page where it is resolved.
 import { get, search, unlessForbidden } from '../../api/client';
-import type { BatchOperation, Cluster, JobTypeSetting, RolloutStatus, Task, Webhooks, Workers } from '../../api/types';
+import type {
+  BatchOperation,
+  Cluster,
+  JobTypeSetting,
+  ProcessUsage,
+  RolloutStatus,
+  Task,
+  Webhooks,
+  Workers,
+} from '../../api/types';
 import { to } from '../../app/address';
 import { mayOpen } from '../../app/entrance';
 import { useLive } from '../../app/live';
@@ -10,6 +19,7 @@ import { batchName } from '../../ui/BatchLine';
 import { count, counted } from '../../ui/format';
 import { troublesOf } from '../cluster/troubles';
 import { startTimersOf, usePausedStartTimers } from '../timers/paused';
+import { partitions, useUsage } from '../usage/usage';
 import { describeLimit, type NamedType, settingOf, useJobSettings } from '../workers/settings';
 import { isUnserved } from '../workers/unserved';
 import { WEBHOOK_STATES } from '../workers/webhook-states';
@@ -45,7 +55,15 @@ const usePolled = <T>(page: string, read: (signal: AbortSignal) => Promise<T>) =
 
 /** Faults come first. */
 export function useFindings(rollouts: RolloutStatus[]): Kind[] {
-  const kinds = [...useCluster(), ...useJobs(), ...useWebhooks(), ...useTasks(), ...useProcesses(), ...useOperations()];
+  const kinds = [
+    ...useCluster(),
+    ...useRestraints(),
+    ...useJobs(),
+    ...useWebhooks(),
+    ...useTasks(),
+    ...useProcesses(),
+    ...useOperations(),
+  ];
   return [...kinds, rollingOut(rollouts)].sort((a, b) => Number(!a.isFault) - Number(!b.isFault));
 }
 
@@ -96,6 +114,23 @@ function useJobs(): Kind[] {
         detail: 'Workers receive no jobs of this process',
       })),
     },
+  ];
+}
+
+function useRestraints(): Kind[] {
+  const items = useUsage(true).data?.items ?? [];
+  const finding = (one: ProcessUsage, detail: string) => ({
+    name: one.processDefinitionId,
+    tenantId: one.tenantId,
+    detail,
+  });
+  const held = items
+    .filter((one) => one.heldOnPartitions.length)
+    .map((one) => finding(one, `It cannot grow on ${partitions(one.heldOnPartitions)}, because memory is short`));
+  const paused = items.filter((one) => one.pausedSince).map((one) => finding(one, 'No instance starts or advances'));
+  return [
+    { state: 'Held', isFault: true, all: to('usage'), findings: held },
+    { state: 'Process paused', all: to('usage'), findings: paused },
   ];
 }
 

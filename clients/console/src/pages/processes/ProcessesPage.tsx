@@ -51,6 +51,11 @@ export default function ProcessesPage() {
               aria-label="Filter by name"
               onInput={(event) => setSought(event.currentTarget.value)}
             />
+            {mayOpen('usage') && (
+              <a class="button" href={to('usage')}>
+                Usage
+              </a>
+            )}
             {mayOpen('replay') && (
               <a class="button" href={to('replay')}>
                 Replay a change

@@ -18,13 +18,13 @@ const pathOf = ({ processDefinitionId, tenantId }: PausedProcess) =>
 export function PausedProcesses({ pausedProcesses }: { pausedProcesses: PausedProcess[] }) {
   const { run, busy } = useCommand();
   return (
-    <Section title="Paused processes">
+    <Section title="Processes with paused jobs">
       {!pausedProcesses.length && <p class="quiet">No process has paused jobs.</p>}
       {pausedProcesses.length > 0 && (
-        <Table label="Paused processes">
+        <Table label="Processes with paused jobs">
           <thead>
             <tr>
-              <th>Process with paused jobs</th>
+              <th>Process</th>
               <th>
                 <span class="hidden">Actions</span>
               </th>

@@ -20,6 +20,7 @@ import io.skep.adapter.rest.command.JobRoutes;
 import io.skep.adapter.rest.command.JobTypeRoutes;
 import io.skep.adapter.rest.command.MessageRoutes;
 import io.skep.adapter.rest.command.NoteRoutes;
+import io.skep.adapter.rest.command.ProcessUsageRoutes;
 import io.skep.adapter.rest.command.RolloutRoutes;
 import io.skep.adapter.rest.command.SecretRoutes;
 import io.skep.adapter.rest.command.TimerRoutes;
@@ -114,6 +115,10 @@ public interface RestModule {
   @Binds
   @IntoSet
   RouteTable.Source jobTypes(JobTypeRoutes routes);
+
+  @Binds
+  @IntoSet
+  RouteTable.Source processUsage(ProcessUsageRoutes routes);
 
   @Binds
   @IntoSet

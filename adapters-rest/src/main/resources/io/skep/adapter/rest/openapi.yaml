@@ -3022,6 +3022,7 @@ paths:
       tags: [jobs]
       operationId: pauseProcess
       summary: Pause job activation for a process
+      description: Its instances still start and advance. To stop those too, use `/v2/processes/{processDefinitionId}/pause`.
       responses:
         '204': {description: 'All partitions have applied the change, or five seconds have passed.'}
         default: {$ref: '#/components/responses/Problem'}
@@ -3031,6 +3032,37 @@ paths:
       summary: Resume job activation for a process
       responses:
         '204': {description: 'All partitions have applied the change, or five seconds have passed.'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/processes/{processDefinitionId}/pause:
+    parameters:
+      - {name: processDefinitionId, in: path, required: true, schema: {type: string}}
+      - {name: tenantId, in: query, description: Required if multi-tenancy is enabled., schema: {type: string}}
+    put:
+      tags: [jobs]
+      operationId: pauseWholeProcess
+      summary: Pause all work of a process, in all its versions
+      description: >-
+        Skep extension. Its instances enter no further element, its timers wait, its jobs are not activated, and direct starts fail with the code
+        `PROCESS_PAUSED`. Messages, signals and cancellations still work. While some brokers run release 0.5, the request fails with the code `UPGRADE_PENDING`.
+      responses:
+        '204': {description: 'All partitions have applied the change, or five seconds have passed.'}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      tags: [jobs]
+      operationId: resumeWholeProcess
+      summary: Resume a paused process
+      description: Skep extension. Separate pauses of its jobs and start timers stay in force.
+      responses:
+        '204': {description: 'All partitions have applied the change, or five seconds have passed.'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/process-usage:
+    get:
+      tags: [jobs]
+      operationId: getProcessUsage
+      summary: List the time, active elements and bytes of each process, and whether it is held or paused
+      description: Skep extension. Needs no history, and is also answered while a partition is stalled.
+      responses:
+        '200': {description: The processes whose instances the caller may read., content: {application/json: {schema: {$ref: '#/components/schemas/ProcessUsageList'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/workers:
     get:
@@ -5695,6 +5727,28 @@ components:
       properties:
         processDefinitionId: {type: string}
         tenantId: {type: string}
+    ProcessUsage:
+      type: object
+      description: What all versions of a process take. Totals count from the time at which each partition's leader began to lead.
+      required: [processDefinitionId, tenantId, timePercent, timeMs, instances, activeElements, variableBytes, heldOnPartitions, pausedSince]
+      properties:
+        processDefinitionId: {type: string}
+        tenantId: {type: string}
+        timePercent: {type: integer, format: int32, description: 'Its share of the last few seconds on the partition where that share is highest, 0 to 100.'}
+        timeMs: {type: integer, format: int64, description: The total time of the engines in milliseconds.}
+        instances: {type: integer, format: int64, description: 'Running instances, including called ones.'}
+        activeElements: {type: integer, format: int64, description: Active element instances within them.}
+        variableBytes: {type: integer, format: int64, description: The total size of the variables written.}
+        heldOnPartitions: {type: array, items: {type: integer, format: int32}, description: The partitions that keep it from growing because their heap is short.}
+        pausedSince: {type: [string, 'null'], format: date-time, description: Null unless the whole process is paused.}
+    ProcessUsageList:
+      type: object
+      required: [items, missingPartitions, safeModePartitions, isTruncated]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/ProcessUsage'}, description: 'Held and paused processes come first. Then they are sorted by timePercent and by size. Processes that have taken nothing are left out.'}
+        missingPartitions: {type: array, items: {type: integer, format: int32}, description: 'The partitions whose leader did not answer within two seconds, or runs release 0.5. Their figures are missing.'}
+        safeModePartitions: {type: array, items: {type: integer, format: int32}, description: 'The partitions that are in safe mode, on which all processes wait.'}
+        isTruncated: {type: boolean, description: 'Whether a partition has more than 2,000 processes, and has left out the lightest.'}
     PhysicalTenantBackup:
       type: object
       required: [physicalTenantId, state, failureReason, details]
@@ -5774,6 +5828,7 @@ components:
             - `JOB_LEASED`: The job is leased, and the request has no `jobLeaseToken`.
             - `MESSAGE_QUEUE_FULL`: The queue of a subscription is full. Retry later, or publish the message with a time to live.
             - `NO_RECEIVER`: No selected instance waits for the message, and it starts no process.
+            - `PROCESS_PAUSED`: The process is paused, and no instance was started. Retry after it is resumed, also with the same idempotency key.
             - `RESPONSE_NOT_STORED`: The request with this idempotency key has run once, but its response is not available.
             - `SHARED_CORRELATION_KEY`: The message could reach an instance that is not selected, because it has the same correlation key.
             - `TASK_LISTENER_RUNNING`: The user task waits for a listener. Retry later, with a new idempotency key if you use one.
@@ -6668,7 +6723,7 @@ components:
         elementId: {type: string, description: 'The element that is waiting, or the process ID.'}
         eventId: {type: string, description: 'The event that the element is waiting for. If the relation is OWN, the same as elementId.'}
         relation: {type: string, enum: [OWN, ALTERNATIVE, ATTACHED], description: 'ALTERNATIVE is an event of an event-based gateway. ATTACHED is a boundary event, or the start event of an event sub-process.'}
-        code: {type: string, description: 'One of INCIDENT, JOB_NOT_ACTIVATED, JOB_ACTIVATED, JOB_TIMED_OUT, JOB_FAILED, JOB_BACKOFF, JOB_NO_RETRIES, JOB_ERROR_THROWN, JOB_PAUSED, USER_TASK_UNASSIGNED, USER_TASK_ASSIGNED, USER_TASK_LISTENER, USER_TASK, CHILD_INSTANCE, MESSAGE, TIMER, SIGNAL, CONDITION, AD_HOC_ACTIVATION, BUFFERED_MESSAGES, CHILD_ELEMENTS, JOINING_GATEWAY, SUSPENDED. Later releases can add codes.'}
+        code: {type: string, description: 'One of INCIDENT, JOB_NOT_ACTIVATED, JOB_ACTIVATED, JOB_TIMED_OUT, JOB_FAILED, JOB_BACKOFF, JOB_NO_RETRIES, JOB_ERROR_THROWN, JOB_PAUSED, USER_TASK_UNASSIGNED, USER_TASK_ASSIGNED, USER_TASK_LISTENER, USER_TASK, CHILD_INSTANCE, MESSAGE, TIMER, SIGNAL, CONDITION, AD_HOC_ACTIVATION, BUFFERED_MESSAGES, CHILD_ELEMENTS, JOINING_GATEWAY, SUSPENDED, PROCESS_PAUSED, PROCESS_HELD, SAFE_MODE. Later releases can add codes.'}
         text: {type: string, description: 'Completes the sentence "It waits for". The wording can change.'}
         details: {type: array, items: {type: string}, description: 'Further facts, such as the retries of a job.'}
         time: {type: [string, 'null'], description: 'The ISO 8601 time that occurs in the text or the details, so that a client can replace it with a local time.'}

@@ -303,6 +303,11 @@ final class LimitsPage {
         "domain",
         "VariableSizeLimit.MAX_VALUE_BYTES",
         INCIDENT);
+    fixed(
+        "[paused processes](../operate/noisy-processes.md#pausing-a-process)",
+        "domain",
+        "Pauses.MAX_PROCESSES",
+        "409");
     fixed("nesting depth of call activities", "domain", "Calls.MAX_DEPTH", INCIDENT);
     fixed("steps between wait states", "domain", "Runaways.MAX_STEPS", INCIDENT);
     byHeap("new element instances and tokens between wait states", Runaways.MAX_ELEMENTS);

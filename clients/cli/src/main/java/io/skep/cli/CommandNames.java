@@ -66,6 +66,15 @@ public final class CommandNames {
                   "Shows the number of instances and incidents over time")
               .formerly("throughput"),
           command(
+              "process list-usage",
+              "definition.Usage",
+              "Lists the time, active elements and bytes of each process"),
+          command(
+              "process pause",
+              "definition.ProcessPause$Begin",
+              "Stops all starts, steps, timers and jobs of a process"),
+          command("process resume", "definition.ProcessPause$End", "Resumes a paused process"),
+          command(
               "process list-rollouts",
               "rollout.ListRollouts",
               "Lists rollouts, and staged and rolled-back versions"),

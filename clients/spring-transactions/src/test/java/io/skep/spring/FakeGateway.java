@@ -92,6 +92,7 @@ public final class FakeGateway implements AutoCloseable {
     boolean isFromGateway = response.body().startsWith("{");
     if (request.key() != null
         && isFromGateway
+        && !response.body().contains("PROCESS_PAUSED")
         && List.of(200, 400, 404, 409).contains(response.status()))
       byKey.put(request.key(), response);
     return response;

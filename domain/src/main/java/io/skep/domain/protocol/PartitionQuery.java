@@ -204,6 +204,15 @@ public sealed interface PartitionQuery extends PartitionRequest {
   /// [QueryResult.UpgradeOriginRead]. A broker that is too old for it refuses it as malformed.
   record ReadUpgradeOrigin(int partitionId) implements PartitionQuery {}
 
+  /// Asks what each process takes of a partition, and which are held or paused. The leader answers
+  /// with [QueryResult.ProcessUsageRead], also while its engine is busy. A broker that is too old
+  /// for it refuses it as malformed.
+  ///
+  /// @param tenantIds whose figures are wanted; empty for all tenants
+  /// @param withFigures whether any figures are wanted
+  record ReadProcessUsage(int partitionId, List<String> tenantIds, boolean withFigures)
+      implements PartitionQuery {}
+
   /// Asks for one page of documents, see [StateSearch#documents]. Answered with
   /// [QueryResult.DocumentsListed]. A broker that is too old for it refuses it as malformed.
   record ListDocuments(String afterId, List<String> tenantIds) implements PartitionQuery {

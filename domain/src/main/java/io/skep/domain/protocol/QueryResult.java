@@ -16,6 +16,8 @@ import io.skep.domain.engine.process.deployment.rollout.ReleaseStatus;
 import io.skep.domain.engine.process.job.type.JobTypeSetting;
 import io.skep.domain.engine.process.job.type.JobTypeUsage;
 import io.skep.domain.engine.process.job.type.PausedProcess;
+import io.skep.domain.engine.process.queue.Hold;
+import io.skep.domain.engine.process.queue.Pause;
 import io.skep.domain.search.HistoryGap;
 import io.skep.domain.search.HistoryState;
 import java.util.List;
@@ -175,6 +177,20 @@ public sealed interface QueryResult extends PartitionResponse {
 
   /// The rules of a partition's [io.skep.domain.engine.process.deployment.UpgradeOrigin].
   record UpgradeOriginRead(@Nullable ModelRules rules) implements QueryResult {}
+
+  /// What the processes take of a partition.
+  ///
+  /// @param figures the heaviest first, without processes that have taken nothing
+  /// @param isTruncated whether the lightest were left out
+  /// @param holds of all tenants
+  /// @param pauses of all tenants
+  record ProcessUsageRead(
+      List<ProcessFigures> figures,
+      boolean isTruncated,
+      List<Hold> holds,
+      boolean isSafeMode,
+      List<Pause> pauses)
+      implements QueryResult {}
 
   /// One page of documents; empty after the last page.
   record DocumentsListed(List<Document> documents) implements QueryResult {}

@@ -39,7 +39,10 @@ public record WaitReason(Code code, String text, List<String> details, @Nullable
     BUFFERED_MESSAGES,
     CHILD_ELEMENTS,
     JOINING_GATEWAY,
-    SUSPENDED
+    SUSPENDED,
+    PROCESS_PAUSED,
+    PROCESS_HELD,
+    SAFE_MODE
   }
 
   public static final WaitReason INCIDENT = of(Code.INCIDENT, "its incident to be resolved");
@@ -60,6 +63,11 @@ public record WaitReason(Code code, String text, List<String> details, @Nullable
   public static final WaitReason JOINING_GATEWAY =
       of(Code.JOINING_GATEWAY, "a branch that has not arrived at a joining gateway");
   public static final WaitReason SUSPENDED = of(Code.SUSPENDED, "the instance to be resumed");
+  public static final WaitReason PROCESS_PAUSED =
+      of(Code.PROCESS_PAUSED, "its paused process to be resumed");
+  public static final WaitReason PROCESS_HELD =
+      of(Code.PROCESS_HELD, "free memory, because its partition holds the process");
+  public static final WaitReason SAFE_MODE = of(Code.SAFE_MODE, "its partition to leave safe mode");
 
   public WaitReason {
     details = List.copyOf(details);
@@ -158,6 +166,11 @@ public record WaitReason(Code code, String text, List<String> details, @Nullable
   /// Adds that the job was once activated with a lease.
   public WaitReason leased() {
     return and(code, "only workers with leases can activate it");
+  }
+
+  /// Adds that a job is kept from workers because its whole process is paused.
+  public WaitReason pausedWithProcess() {
+    return and(Code.JOB_PAUSED, "its process is paused");
   }
 
   /// Adds the pauses and the limit that keep a job from workers.

@@ -6,6 +6,7 @@ import io.skep.port.in.query.ChangeWatch;
 import io.skep.port.in.query.ClusterOrigin;
 import io.skep.port.in.query.DefinitionFiles;
 import io.skep.port.in.query.HistoryStatuses;
+import io.skep.port.in.query.ProcessUsages;
 import io.skep.port.in.query.Queries;
 
 /// Binds the ports that read the history.
@@ -16,6 +17,9 @@ public interface QueryModule {
 
   @Binds
   ClusterOrigin origin(ClusterOriginUseCase useCase);
+
+  @Binds
+  ProcessUsages processUsages(ProcessUsagesUseCase useCase);
 
   @Binds
   DefinitionFiles files(DefinitionFilesUseCase useCase);

@@ -236,12 +236,9 @@ final class JobSelectionUseCase implements JobSelection {
                       .formatted(command.type())));
       }
       for (var paused : overview.pausedProcesses())
-        conditions.add(
-            new Condition.Any(
-                List.of(
-                    outside(paused.tenantId()),
-                    JobFields.PROCESS_DEFINITION_ID.compare(
-                        Operator.NOT_EQUAL, paused.bpmnProcessId()))));
+        conditions.add(outside(paused.tenantId(), paused.bpmnProcessId()));
+      for (var paused : jobTypes.pausedEntirely().toCompletableFuture().join())
+        conditions.add(outside(paused.tenantId(), paused.bpmnProcessId()));
       return new Condition.All(conditions);
     }
 
@@ -318,6 +315,13 @@ final class JobSelectionUseCase implements JobSelection {
 
   private static Condition outside(String tenantId) {
     return JobFields.TENANT_ID.compare(Operator.NOT_EQUAL, tenantId);
+  }
+
+  private static Condition outside(String tenantId, String bpmnProcessId) {
+    return new Condition.Any(
+        List.of(
+            outside(tenantId),
+            JobFields.PROCESS_DEFINITION_ID.compare(Operator.NOT_EQUAL, bpmnProcessId)));
   }
 
   private static ReadingException rejected(Rejection rejection) {

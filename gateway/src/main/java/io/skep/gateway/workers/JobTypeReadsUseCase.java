@@ -5,8 +5,13 @@ import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.process.job.type.JobTypeSetting;
 import io.skep.domain.engine.process.job.type.JobTypeUsage;
 import io.skep.domain.engine.process.job.type.PausedProcess;
+import io.skep.domain.engine.process.queue.Pause;
+import io.skep.domain.engine.process.queue.ProcessName;
 import io.skep.domain.protocol.PartitionQuery.ReadJobTypes;
+import io.skep.domain.protocol.PartitionQuery.ReadProcessUsage;
 import io.skep.domain.protocol.QueryResult.JobTypesRead;
+import io.skep.domain.protocol.QueryResult.ProcessUsageRead;
+import io.skep.domain.view.WaitReason;
 import io.skep.port.in.CommandGateway;
 import io.skep.port.in.TenantScope;
 import io.skep.port.in.query.JobTypeReads;
@@ -17,6 +22,7 @@ import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -72,6 +78,34 @@ final class JobTypeReadsUseCase implements JobTypeReads {
     for (JobTypeSetting setting : settings)
       types.add(new JobType(setting, sums.computeIfAbsent(setting.queue(), JobTypeUsage::none)));
     return new Overview(types, paused, isComplete);
+  }
+
+  @Override
+  public CompletionStage<List<ProcessName>> pausedEntirely() {
+    return askForRestraints(Routing.DEPLOYMENT_PARTITION)
+        .thenApply(
+            reply ->
+                reply instanceof Reply.Answered(ProcessUsageRead read)
+                    ? read.pauses().stream().map(Pause::process).toList()
+                    : List.of());
+  }
+
+  @Override
+  public CompletionStage<Optional<WaitReason>> restraintOf(ProcessName process, int partitionId) {
+    return askForRestraints(partitionId).thenApply(reply -> restraintIn(reply, process));
+  }
+
+  static Optional<WaitReason> restraintIn(Reply reply, ProcessName process) {
+    if (!(reply instanceof Reply.Answered(ProcessUsageRead read))) return Optional.empty();
+    if (read.pauses().stream().anyMatch(pause -> pause.process().equals(process)))
+      return Optional.of(WaitReason.PROCESS_PAUSED);
+    if (read.isSafeMode()) return Optional.of(WaitReason.SAFE_MODE);
+    boolean isHeld = read.holds().stream().anyMatch(hold -> hold.process().equals(process));
+    return isHeld ? Optional.of(WaitReason.PROCESS_HELD) : Optional.empty();
+  }
+
+  private CompletableFuture<Reply> askForRestraints(int partitionId) {
+    return commands.ask(new ReadProcessUsage(partitionId, List.of(), false), COUNT_TIMEOUT_MS);
   }
 
   private CompletableFuture<Reply> ask(int partitionId, long timeoutMs) {

@@ -21,6 +21,7 @@ import io.skep.domain.protocol.PartitionQuery.ReadDefinition;
 import io.skep.domain.protocol.PartitionQuery.ReadHistoryStatus;
 import io.skep.domain.protocol.PartitionQuery.ReadJobTypes;
 import io.skep.domain.protocol.PartitionQuery.ReadLayout;
+import io.skep.domain.protocol.PartitionQuery.ReadProcessUsage;
 import io.skep.domain.protocol.PartitionQuery.ReadRollouts;
 import io.skep.domain.protocol.PartitionQuery.ReadUpgradeOrigin;
 import io.skep.domain.protocol.PartitionQuery.ReportPollers;
@@ -35,6 +36,8 @@ import io.skep.partition.document.ReplicaDocuments;
 import io.skep.partition.jobs.WorkerQueries;
 import io.skep.partition.state.EngineTurns;
 import io.skep.partition.state.PartitionOrigin;
+import io.skep.partition.usage.UsageQueries;
+import io.skep.port.out.Reply;
 import org.jspecify.annotations.Nullable;
 
 /// Builds one replica from the assemblies of its parts. Nothing is started here.
@@ -114,7 +117,7 @@ final class ReplicaAssembly {
   private RequestHandlers handlers(int id, PartitionEnvironment env) {
     var backups = new BackupRequests(env.backupCalls());
     var searches = new StateSearches(env.feed());
-    return new RequestHandlers(id, log.sequencer, turns)
+    return new RequestHandlers(id, log.sequencer, new StateReads(id, turns, env.scheduler()))
         .on(ManageBackups.class, backups::answer)
         .on(RecordErasure.class, backups::recordErasure)
         .fromConfirmedState(FindResponses.class, searches::findResponses)
@@ -126,6 +129,7 @@ final class ReplicaAssembly {
                 new SavedViewsListed(state.savedViews().page(query.selection(), query.afterKey())))
         .fromConfirmedState(ReadRollouts.class, ReplicaAssembly::readRollouts)
         .fromState(ReadUpgradeOrigin.class, (_, state) -> upgradeOrigin(state))
+        .onLeader(ReadProcessUsage.class, (query, to) -> to.onReply(usage(query)))
         .on(CopyHistory.class, history.copies::give)
         .on(ReadHistoryStatus.class, history.copies::tell)
         .on(QueryHistory.class, history.queries::answer)
@@ -143,6 +147,10 @@ final class ReplicaAssembly {
         // The broker answers these itself if it leads the partition.
         .on(ReadLayout.class, (_, listener) -> listener.onReply(log.sequencer.notLeader()))
         .on(ReportPollers.class, (_, listener) -> listener.onReply(log.sequencer.notLeader()));
+  }
+
+  private Reply usage(ReadProcessUsage query) {
+    return new Reply.Answered(UsageQueries.answer(query, leader.usage, leader.holder.holds()));
   }
 
   /// A partition records its origin only with its first command after the upgrade.

@@ -5,7 +5,6 @@ import io.skep.domain.engine.State;
 import io.skep.domain.protocol.PartitionRequest;
 import io.skep.domain.protocol.PartitionResponse;
 import io.skep.partition.log.Sequencer;
-import io.skep.partition.state.EngineTurns;
 import io.skep.port.out.Reply;
 import java.util.HashMap;
 import java.util.Map;
@@ -17,14 +16,14 @@ import java.util.function.BiFunction;
 final class RequestHandlers {
   private final int partitionId;
   private final Sequencer sequencer;
-  private final EngineTurns turns;
+  private final StateReads reads;
   private final Map<Class<?>, BiConsumer<PartitionRequest, Reply.Listener>> byType =
       new HashMap<>();
 
-  RequestHandlers(int partitionId, Sequencer sequencer, EngineTurns turns) {
+  RequestHandlers(int partitionId, Sequencer sequencer, StateReads reads) {
     this.partitionId = partitionId;
     this.sequencer = sequencer;
-    this.turns = turns;
+    this.reads = reads;
   }
 
   /// Registers the only handler of a type. Call it before the first request.
@@ -49,7 +48,7 @@ final class RequestHandlers {
   /// Registers an answer that the leader reads from its state, between two entries.
   <R extends PartitionRequest> RequestHandlers fromState(
       Class<R> type, BiFunction<R, State, PartitionResponse> read) {
-    return onLeader(type, (request, to) -> to.onReply(read(request, read)));
+    return onLeader(type, (request, to) -> reads.answer(state -> read.apply(request, state), to));
   }
 
   /// Registers an answer that the leader reads from its state after a quorum has confirmed its
@@ -62,19 +61,13 @@ final class RequestHandlers {
           var _ =
               sequencer
                   .confirmLead()
-                  .thenApply(isLeading -> isLeading ? read(request, read) : sequencer.notLeader())
                   .whenComplete(
-                      (reply, failure) -> to.onReply(failure == null ? reply : failed(failure)));
+                      (isLeading, failure) -> {
+                        if (failure != null) to.onReply(StateReads.failed(failure));
+                        else if (isLeading) reads.answer(state -> read.apply(request, state), to);
+                        else to.onReply(sequencer.notLeader());
+                      });
         });
-  }
-
-  private <R> Reply read(R request, BiFunction<R, State, PartitionResponse> read) {
-    return new Reply.Answered(turns.read(engine -> read.apply(request, engine.state())));
-  }
-
-  private static Reply failed(Throwable failure) {
-    return new Reply.Refused(
-        Reply.Reason.INTERNAL, "Expected to read the state, but: " + failure.getMessage(), -1);
   }
 
   Set<Class<?>> types() {

@@ -20,6 +20,7 @@ import io.skep.port.out.RecordSink;
 import io.skep.port.out.StoredState;
 import io.skep.port.out.history.HistoryFeed;
 import java.io.IOException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
@@ -122,6 +123,22 @@ public final class EngineTurns {
     turn.lock();
     try {
       return look.apply(engine);
+    } finally {
+      turn.unlock();
+    }
+  }
+
+  /// Runs the work like [#inTurn] if the engine becomes free in time, and returns whether it did.
+  public boolean tryInTurn(long waitMs, Runnable work) {
+    try {
+      if (!turn.tryLock(waitMs, TimeUnit.MILLISECONDS)) return false;
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
+    try {
+      work.run();
+      return true;
     } finally {
       turn.unlock();
     }

@@ -4,7 +4,9 @@ import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.process.element.ElementCommand.ContinueFollowUps;
+import io.skep.domain.engine.process.queue.Pauses;
 import io.skep.domain.engine.process.queue.ProcessLoad;
+import io.skep.domain.engine.process.queue.ProcessLoads;
 import io.skep.domain.engine.process.queue.ProcessName;
 import io.skep.domain.engine.process.queue.QueueCommand.TakeTurns;
 import io.skep.domain.engine.process.timer.TimerCommand.TriggerDue;
@@ -16,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /// Keeps the [ProcessUsage] of each process while this replica leads, and derives the order of the
 /// processes' turns from it. Any thread can read it without the engine's lock.
@@ -32,6 +35,10 @@ public final class UsageMeter implements LeaderDuty {
   private final Map<ProcessName, ProcessUsage> usages = new ConcurrentHashMap<>();
   private final Set<ProcessName> busy = ConcurrentHashMap.newKeySet();
   private volatile boolean hasQueues;
+  private volatile Pauses pauses = Pauses.NONE;
+
+  /// The table that the usages refer to. A purge replaces it.
+  private @Nullable ProcessLoads measured;
 
   public UsageMeter(Clock clock) {
     this.clock = clock;
@@ -40,6 +47,8 @@ public final class UsageMeter implements LeaderDuty {
   @Override
   public void prepare(Engine engine) {
     stop();
+    measured = engine.state().loads();
+    pauses = Pauses.of(engine.state());
     long nowNanos = clock.nanoTime();
     for (ProcessLoad load : engine.state().loads().all())
       usages.put(
@@ -55,8 +64,11 @@ public final class UsageMeter implements LeaderDuty {
   }
 
   /// Divides the time of a log entry among its processes. Requires the engine's lock.
+  @SuppressWarnings("ReferenceEquality")
   public void applied(Engine engine, long entryNanos) {
+    if (engine.state().loads() != measured) prepare(engine);
     hasQueues = Feature.PROCESS_QUEUES.isIn(engine.state().logicVersion());
+    pauses = Pauses.of(engine.state());
     List<ProcessLoad> loads = engine.state().loads().touched();
     if (loads.isEmpty()) return;
     long nowNanos = clock.nanoTime();
@@ -105,6 +117,11 @@ public final class UsageMeter implements LeaderDuty {
   public List<ProcessUsage> all() {
     long nowNanos = clock.nanoTime();
     return usages.values().stream().map(usage -> usage.at(nowNanos)).toList();
+  }
+
+  /// The pauses as of the last entry that this replica has applied as the leader.
+  public Pauses pauses() {
+    return pauses;
   }
 
   /// The command that runs what is due.

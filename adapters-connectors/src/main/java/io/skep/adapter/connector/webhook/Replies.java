@@ -1,6 +1,7 @@
 package io.skep.adapter.connector.webhook;
 
 import io.skep.domain.engine.Rejection;
+import io.skep.domain.problem.ProblemCode;
 import io.skep.http.Problem;
 import io.skep.port.in.document.DocumentException;
 import io.skep.port.out.Reply;
@@ -52,6 +53,11 @@ final class Replies {
   }
 
   static Problem of(Rejection rejection) {
+    // Senders repeat a request after a 503, and drop it after a 409.
+    if (rejection.code() == ProblemCode.PROCESS_PAUSED)
+      return Problem.of(
+              503, "Expected to start the webhook's process, but it is paused: try again later")
+          .withCode(rejection.code());
     return switch (rejection.reason()) {
       case EXCEEDED_BATCH_RECORD_SIZE -> Problem.of(413, rejection.message());
       case INVALID_ARGUMENT -> Problem.of(422, rejection.message());

@@ -13,7 +13,11 @@ record BundlePage(String file, String path, UnaryOperator<String> redaction) {
   static final BundlePage INFO = json("version.json", "/actuator/info");
 
   /// Read once, from the REST API.
-  static final List<BundlePage> OF_CLUSTER = List.of(TOPOLOGY, json("cluster.json", "/v2/cluster"));
+  static final List<BundlePage> OF_CLUSTER =
+      List.of(
+          TOPOLOGY,
+          json("cluster.json", "/v2/cluster"),
+          json("process-usage.json", "/v2/process-usage"));
 
   /// Read from each Monitoring API, in this order. One thread serves that port, so the pages that
   /// depend on nothing come first.

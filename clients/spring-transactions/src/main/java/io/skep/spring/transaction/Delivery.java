@@ -103,6 +103,11 @@ final class Delivery {
       tables.postpone(row, backoffMs(row.attempts()), failure.mayHaveRun(), reason);
       throw failure;
     }
+    if (failure.isRejection(409) && failure.hasCode("PROCESS_PAUSED")) {
+      // It waits without a limit, and does not delay the commands of other processes.
+      tables.postpone(row, backoffMs(row.attempts()), false, reason);
+      return false;
+    }
     if (Requests.isTooEarly(row.command(), failure) && mayWait(row.waits())) {
       // After about three minutes, the pause grows from 5 to 30 seconds.
       int pauses = Math.max(1, Math.min(6, row.waits() / 20));

@@ -102,6 +102,29 @@ class OutboxTest extends OutboxFixture {
   }
 
   @Test
+  void shouldKeepTheStartOfAPausedProcessPendingAndSendOtherCommands() {
+    // given
+    var paused =
+        new Response(
+            409,
+            "{\"status\":409,\"detail\":\"paused\",\"code\":\"PROCESS_PAUSED\",\"title\":\"INVALID_STATE\"}");
+    gateway.handler = request -> request.body().contains("order") ? paused : OK;
+    commit(Command.start("order", Map.of("n", 1)));
+    commit(numbered("a", 2));
+
+    // when
+    outbox.start();
+    AWAIT.until("repeats", () -> gateway.received.size() > 3 && executedNumbers().contains(2));
+
+    // then
+    assertEquals(List.of(), outbox.rejected());
+    assertEquals(1, outbox.pendingCount());
+    gateway.handler = _ -> OK;
+    awaitIdle();
+    assertEquals(List.of(2, 1), executedNumbers());
+  }
+
+  @Test
   void shouldSendAtOnceWithoutTransaction() {
     // given
     gateway.handler = _ -> new Response(200, "{\"processInstanceKey\":\"" + KEY + "\"}");

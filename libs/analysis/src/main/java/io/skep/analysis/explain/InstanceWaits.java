@@ -82,7 +82,8 @@ final class InstanceWaits {
     waiters.put(waiter.key, waiter);
   }
 
-  Report report(JobWaits jobs, AttachedEvents events) {
+  /// @param restraint the pause, hold or safe mode that applies to the process; `null` if none does
+  Report report(JobWaits jobs, AttachedEvents events, @Nullable WaitReason restraint) {
     if (waiters.isEmpty()) return new Report(List.of(), false);
     readIncidents();
     read(
@@ -106,6 +107,7 @@ final class InstanceWaits {
     var all = new ArrayList<Wait>();
     for (Waiter waiter : waiters.values()) {
       if (isSuspended && waiter.key == instance.id()) waiter.add(WaitReason.SUSPENDED, null);
+      if (restraint != null && isRestrained(waiter, restraint)) waiter.add(restraint, null);
       addStructure(waiter);
       if (waiter.isSubscribed)
         events
@@ -262,9 +264,19 @@ final class InstanceWaits {
           .add(String.valueOf(group.values().getLast()));
   }
 
+  /// Queued steps are not in the history, so an element without another reason is taken to have
+  /// one. A hold does not stop an instance that waits for something else.
+  private boolean isRestrained(Waiter waiter, WaitReason restraint) {
+    if (waiter.key == instance.id() && restraint.code() != WaitReason.Code.PROCESS_HELD)
+      return true;
+    return !waiter.hasOwnReason()
+        && waiter.children.isEmpty()
+        && waiter.type != BpmnElementType.CALL_ACTIVITY;
+  }
+
   /// Adds what follows from the element's type if it has no reason of its own.
   private static void addStructure(Waiter waiter) {
-    if (waiter.waits.stream().anyMatch(each -> each.relation() != Relation.ATTACHED)) return;
+    if (waiter.hasOwnReason()) return;
     if (!waiter.children.isEmpty()) {
       waiter.add(WaitReason.CHILD_ELEMENTS, null);
       return;
@@ -345,6 +357,10 @@ final class InstanceWaits {
           type == BpmnElementType.EVENT_BASED_GATEWAY ? Relation.ALTERNATIVE : Relation.ATTACHED;
       Relation relation = eventId.equals(elementId) ? Relation.OWN : other;
       waits.add(new Wait(key, elementId, eventId, relation, reason, subject));
+    }
+
+    boolean hasOwnReason() {
+      return waits.stream().anyMatch(each -> each.relation() != Relation.ATTACHED);
     }
 
     boolean has(Entity entity, String eventId) {

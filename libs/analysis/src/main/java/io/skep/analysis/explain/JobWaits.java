@@ -20,10 +20,12 @@ import org.jspecify.annotations.Nullable;
 final class JobWaits {
   private final long nowMs;
   private final Supplier<Overview> readControls;
+  private final boolean isProcessPaused;
   private @Nullable Overview controls;
 
   /// @param readControls gives the pauses and limits; called at most once
-  JobWaits(long nowMs, Supplier<Overview> readControls) {
+  JobWaits(long nowMs, boolean isProcessPaused, Supplier<Overview> readControls) {
+    this.isProcessPaused = isProcessPaused;
     this.nowMs = nowMs;
     this.readControls = readControls;
   }
@@ -33,6 +35,7 @@ final class JobWaits {
     WaitReason reason = ofState(job, retries).withRetries(retries);
     if (reason.needsWorker()) {
       if (requireNonNullElse(JobFields.IS_LEASED.of(job), false)) reason = reason.leased();
+      if (isProcessPaused) reason = reason.pausedWithProcess();
       reason = withControls(reason, job);
     }
     long priority = requireNonNullElse(JobFields.PRIORITY.of(job), 0L);

@@ -1,11 +1,16 @@
 package io.skep.analysis.explain;
 
+import static java.util.Objects.requireNonNull;
+
 import io.skep.analysis.memory.AnalysisMemory;
 import io.skep.analysis.memory.AnalysisMemory.Share;
 import io.skep.analysis.past.HistoryReader;
+import io.skep.domain.cluster.Routing;
+import io.skep.domain.engine.process.queue.ProcessName;
 import io.skep.domain.expression.ProcessReader;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.ProcessInstanceFields;
+import io.skep.domain.view.WaitReason;
 import io.skep.domain.view.field.Hit;
 import io.skep.port.in.TenantScope;
 import io.skep.port.in.query.JobTypeReads;
@@ -19,6 +24,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /// Computes each report on a thread of its own. A report is small, so it does not queue behind
 /// explanations.
@@ -61,13 +67,30 @@ final class WaitReasonsUseCase implements WaitReasons {
             Hit instance = reader.one(Entity.PROCESS_INSTANCE, processInstanceKey);
             if (ProcessInstanceFields.END_DATE.of(instance) != null)
               return new Report(List.of(), false);
+            WaitReason restraint = restraintOf(instance);
             var jobs =
-                new JobWaits(clock.nowMs(), () -> withJobControls ? controls(scope) : NO_CONTROLS);
+                new JobWaits(
+                    clock.nowMs(),
+                    WaitReason.PROCESS_PAUSED.equals(restraint),
+                    () -> withJobControls ? controls(scope) : NO_CONTROLS);
             var events = new AttachedEvents(reader, language::get, instance);
-            return new InstanceWaits(reader, instance, elementInstanceKeys).report(jobs, events);
+            return new InstanceWaits(reader, instance, elementInstanceKeys)
+                .report(jobs, events, restraint);
           }
         },
         Thread::startVirtualThread);
+  }
+
+  private @Nullable WaitReason restraintOf(Hit instance) {
+    var process =
+        new ProcessName(
+            requireNonNull(ProcessInstanceFields.TENANT_ID.of(instance)),
+            requireNonNull(ProcessInstanceFields.PROCESS_DEFINITION_ID.of(instance)));
+    return jobTypes
+        .restraintOf(process, Routing.ofKey(instance.id()))
+        .toCompletableFuture()
+        .join()
+        .orElse(null);
   }
 
   private Overview controls(TenantScope scope) {

@@ -80,7 +80,7 @@ class SupportCommandsTest {
     Map<String, String> files = unzip(file);
     assertEquals(
         "[README.txt, broker-0/configuration.json, broker-0/health.json, broker-0/metrics.txt,"
-            + " broker-0/partitions.json, broker-0/threads.txt, broker-0/version.json, cluster.json, topology.json]",
+            + " broker-0/partitions.json, broker-0/threads.txt, broker-0/version.json, cluster.json, process-usage.json, topology.json]",
         files.keySet().toString(),
         printed);
     assertContains("FaultyZone.provideRules", files.get("broker-0/threads.txt"));

@@ -66,6 +66,10 @@ final class WebhookBroker implements AutoCloseable {
     return send("POST /inbound/" + context, body, headers).statusCode();
   }
 
+  HttpResponse<String> rest(String call) {
+    return send(cluster.restPort(0), call, "");
+  }
+
   String metrics() {
     return send(cluster.monitoringPort(0), "GET /metrics", "").body();
   }

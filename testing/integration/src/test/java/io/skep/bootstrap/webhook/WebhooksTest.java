@@ -102,6 +102,22 @@ class WebhooksTest {
   }
 
   @Test
+  void shouldHaveItsSenderRepeatARequestWhileTheProcessIsPaused() {
+    // given
+    broker.deploy(process("paused-process", noneStart("paused", "paused")));
+    assertEquals(204, broker.rest("PUT /v2/processes/paused-process/pause").statusCode());
+
+    // when
+    int whilePaused = broker.status("paused", "{}", "Idempotency-Key: delivery-9");
+    broker.rest("DELETE /v2/processes/paused-process/pause");
+
+    // then
+    assertEquals(503, whilePaused);
+    assertEquals(200, broker.status("paused", "{}", "Idempotency-Key: delivery-9"));
+    broker.job("paused");
+  }
+
+  @Test
   void shouldStartOnceForARepeatedMessageId() {
     // given
     broker.deploy(
