@@ -12,9 +12,11 @@ import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Events;
 import io.skep.domain.engine.ModelBuilder;
 import io.skep.domain.engine.Rejection;
+import io.skep.domain.engine.admin.setting.SettingCommand.SetProcessPaused;
 import io.skep.domain.engine.process.instance.InstanceCommand.CancelProcessInstance;
 import io.skep.domain.engine.process.message.MessageCommand.PublishMessage;
 import io.skep.domain.engine.process.queue.Holds;
+import io.skep.domain.engine.process.queue.ProcessName;
 import io.skep.domain.engine.process.queue.QueueCommand.EndSafeMode;
 import io.skep.domain.engine.process.queue.QueueCommand.EnterSafeMode;
 import io.skep.domain.engine.process.queue.QueueCommand.HoldProcesses;
@@ -54,6 +56,23 @@ class SafeModeTest {
 
   private boolean isSafeMode() {
     return Holds.of(partition.state(0)).isSafeMode();
+  }
+
+  @Test
+  void shouldAcceptAPauseThatOutlastsSafeMode() {
+    // given
+    start();
+    electInSafeMode(1);
+    var pause = new SetProcessPaused(new ProcessName(TENANT, "order"), true);
+
+    // when
+    assertInstanceOf(Answer.Done.class, partition.run(pause));
+    partition.run(new EndSafeMode());
+
+    // then
+    assertEquals(List.of(), partition.jobs("first"));
+    assertTrue(pause.kind().endsWork(), "exempt from backpressure");
+    partition.assertReplicasAgree();
   }
 
   @Test
