@@ -19,18 +19,14 @@ public final class InFlightLimit {
   /// Steps from nothing to the initial limit.
   private static final int STEPS = 10;
 
-  /// Refusing clients does not shorten a process's postponed steps or timers. For this long after
-  /// such work, late answers lower the limit only to [#BESIDE_BACKGROUND_WORK].
-  private static final long BACKGROUND_NANOS = 5_000_000_000L;
-
-  static final int BESIDE_BACKGROUND_WORK = 250;
+  /// From here down, late answers lower the limit only if two thirds of it are used. Otherwise the
+  /// cause is not the number of commands but, for example, a costly process, and other clients
+  /// would be refused in vain.
+  static final int MODEST = 250;
 
   private final LimitSettings settings;
   private final int step;
   private volatile int limit;
-  private volatile boolean hasBackgroundWork;
-  private volatile long backgroundAtNanos;
-
   private boolean begun;
   private long windowBegan;
   private long latencySum;
@@ -45,12 +41,6 @@ public final class InFlightLimit {
 
   public int current() {
     return limit;
-  }
-
-  /// A busy process has run steps or timers that no client waits for. From any thread.
-  public void backgroundWorkRan(long nowNanos) {
-    backgroundAtNanos = nowNanos;
-    hasBackgroundWork = true;
   }
 
   /// A command was run. By one thread at a time.
@@ -73,9 +63,8 @@ public final class InFlightLimit {
   private void adapt(long nowNanos) {
     int now = limit;
     if (latencySum / samples > settings.latency().toNanos()) {
-      boolean isBeside = hasBackgroundWork && nowNanos - backgroundAtNanos < BACKGROUND_NANOS;
-      int least = Math.max(settings.min(), isBeside ? Math.min(now, BESIDE_BACKGROUND_WORK) : 0);
-      limit = Math.max(least, (int) (now * settings.backoffRatio()));
+      int lower = Math.max(settings.min(), (int) (now * settings.backoffRatio()));
+      limit = 3L * mostInFlight >= 2L * now ? lower : Math.max(lower, Math.min(now, MODEST));
     } else {
       // Nothing speaks for one more step as long as this limit is not needed.
       int next = mostInFlight * 2L >= now ? now + step : now;

@@ -149,8 +149,6 @@ final class EntryApplier {
       leader.usage.applied(turns.engine(), nanos);
       leader.holder.applied(turns.engine());
       leader.pace.applied(turns.engine());
-      if (leader.usage.ranBusyInBackground(turns.engine()))
-        log.limit.backgroundWorkRan(clock.nanoTime());
     }
     leader.answers.prompt();
     if (sequencer.isLeading()) leader.leadership.continueWork(turns.engine(), withheld::add);

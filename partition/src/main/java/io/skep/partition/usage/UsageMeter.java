@@ -105,14 +105,6 @@ public final class UsageMeter implements LeaderDuty {
     if (usage.recentNanos() >= BUSY_NANOS) busy.add(load.name());
   }
 
-  /// Whether a busy process has run postponed steps or timers in the last entry. Requires the
-  /// engine's lock.
-  public boolean ranBusyInBackground(Engine engine) {
-    for (ProcessLoad load : engine.state().loads().touched())
-      if (load.hasBackgroundWork() && busy.contains(load.name())) return true;
-    return false;
-  }
-
   /// The usage of all processes now, in no order; empty on a follower.
   public List<ProcessUsage> all() {
     long nowNanos = clock.nanoTime();

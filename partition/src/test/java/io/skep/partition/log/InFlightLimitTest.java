@@ -160,22 +160,20 @@ class InFlightLimitTest {
   }
 
   @Test
-  void shouldNotRefuseAModestClientBecauseOfBackgroundWork() {
+  void shouldNotRefuseAModestClientWhoseAnswersAreLate() {
     // given
     var beside =
         new InFlightLimit(new LimitSettings(1_000, 20, 1_000, Duration.ofMillis(200), 0.9));
 
     // when: 50 commands a second are late for a minute
-    for (; nowNanos < 60_000 * MS; nowNanos += 20 * MS) {
-      beside.backgroundWorkRan(nowNanos);
-      beside.ran(1_000 * MS, 50, nowNanos);
-    }
+    for (; nowNanos < 60_000 * MS; nowNanos += 20 * MS) beside.ran(1_000 * MS, 50, nowNanos);
 
     // then
-    assertEquals(InFlightLimit.BESIDE_BACKGROUND_WORK, beside.current());
+    assertEquals(InFlightLimit.MODEST, beside.current());
 
-    // when: they stay late without that work
-    for (; nowNanos < 120_000 * MS; nowNanos += 20 * MS) beside.ran(1_000 * MS, 50, nowNanos);
+    // when: so many come that they use up the limit
+    for (; nowNanos < 120_000 * MS; nowNanos += 20 * MS)
+      beside.ran(1_000 * MS, beside.current(), nowNanos);
 
     // then
     assertEquals(20, beside.current());

@@ -310,7 +310,7 @@ public final class BrokerKeys {
           "20",
           "Minimum limit for algorithm aimd. Commands are written to disk in batches, so a"
               + " lower limit barely reduces latency. If it exceeds maxLimit, maxLimit applies."
-              + " While a busy process runs postponed steps or timers, the limit does not fall below 250");
+              + " Below 250, the limit falls only while two thirds of it are used");
   public static final Key<Integer> AIMD_MAX_LIMIT =
       Key.of(
           BROKER + "backpressure.aimd.maxLimit",
