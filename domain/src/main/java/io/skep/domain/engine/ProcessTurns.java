@@ -39,6 +39,7 @@ final class ProcessTurns {
   ///
   /// @param busy the busiest last
   void continueSteps(List<ProcessName> busy, long seed) {
+    state.loads().renewBudgets();
     if (!state.backlog().isEmpty()) runner.continueBacklog(seed);
     QueuedInstances queued = state.elements().queued();
     beginAllowance();
@@ -67,6 +68,7 @@ final class ProcessTurns {
   /// @param busy the busiest last
   void triggerDue(List<ProcessName> busy, long seed) {
     long nowMs = state.clock().at(runner.nowMs());
+    state.loads().renewBudgets();
     beginAllowance();
     for (int rank = -1; rank < busy.size() && isAllowed(); rank++) {
       int wanted = rank;

@@ -132,11 +132,11 @@ public final class UsageMeter implements LeaderDuty {
     if (busy.isEmpty() || !hasQueues) return List.of();
     long nowNanos = clock.nanoTime();
     var recent = new ArrayList<ProcessUsage>();
-    for (ProcessName process : busy) {
-      ProcessUsage usage = usages.get(process);
+    for (var each = busy.iterator(); each.hasNext(); ) {
+      ProcessUsage usage = usages.get(each.next());
       if (usage != null && usage.at(nowNanos).recentNanos() >= BUSY_NANOS)
         recent.add(usage.at(nowNanos));
-      else busy.remove(process);
+      else each.remove();
     }
     return recent.stream()
         .sorted(Comparator.comparingDouble(ProcessUsage::recentNanos))

@@ -105,7 +105,7 @@ class UsageMeterTest {
   }
 
   @Test
-  void shouldTellGrowthInTheBackgroundFromGrowthByClientsAndForgetBoth() {
+  void shouldSeparateGrowthInTheBackgroundFromGrowthByClientsAndForgetBoth() {
     // given
     entry(MS, start("loop", 2_000));
     long byClient = usage("loop").size();

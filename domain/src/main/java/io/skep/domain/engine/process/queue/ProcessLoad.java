@@ -7,7 +7,8 @@ public final class ProcessLoad {
   long instances;
   long elements;
   long waits;
-  long elementsBeforeEntry;
+  long elementsBeforeBudget;
+  long stepsBeforeBudget;
   long records;
   long expressionSteps;
   long variableBytes;

@@ -128,7 +128,7 @@ public final class ProcessLoads {
   private ProcessLoad touch(ProcessLoad load) {
     if (load.isTouched) return load;
     touched.add(load);
-    load.elementsBeforeEntry = load.elements;
+    load.elementsBeforeBudget = load.elements;
     load.isTouched = true;
     return load;
   }
@@ -139,10 +139,22 @@ public final class ProcessLoads {
     for (int i = 0; i < touched.size(); i++) {
       ProcessLoad load = touched.get(i);
       load.isExhausted =
-          load.expressionSteps > ENTRY_BUDGET_STEPS
-              || load.elements - load.elementsBeforeEntry > ENTRY_BUDGET_ELEMENTS;
+          load.expressionSteps - load.stepsBeforeBudget > ENTRY_BUDGET_STEPS
+              || load.elements - load.elementsBeforeBudget > ENTRY_BUDGET_ELEMENTS;
       hasExhausted |= load.isExhausted;
     }
+  }
+
+  /// Gives all processes a new budget for their queues or timers, which new commands could
+  /// otherwise keep from ever running.
+  public void renewBudgets() {
+    for (int i = 0; i < touched.size(); i++) {
+      ProcessLoad load = touched.get(i);
+      load.stepsBeforeBudget = load.expressionSteps;
+      load.elementsBeforeBudget = load.elements;
+      load.isExhausted = false;
+    }
+    hasExhausted = false;
   }
 
   /// Whether any process [is exhausted][ProcessLoad#isExhausted].
@@ -161,6 +173,7 @@ public final class ProcessLoads {
       ProcessLoad load = touched.get(i);
       load.records = 0;
       load.expressionSteps = 0;
+      load.stepsBeforeBudget = 0;
       load.variableBytes = 0;
       load.hasBackgroundWork = false;
       load.isExhausted = false;

@@ -249,6 +249,20 @@ class ProcessTurnsTest {
   }
 
   @Test
+  void shouldContinueQueuedStepsAlthoughNewCommandsUseUpEachBudget() {
+    // given
+    deploy(costly(ModelBuilder.process("costly").start("start")).task("work"));
+    var commands = new ArrayList<>(Collections.nCopies(30, start("costly")));
+    commands.add(new ContinueFollowUps());
+
+    // when
+    entry(commands.toArray(Command[]::new));
+
+    // then
+    assertEquals(30, timesEntered("work"));
+  }
+
+  @Test
   void shouldLimitHowFarManyStartsGrowAProcessInOneEntry() {
     // given
     deploy(loop("loop", 400));
