@@ -1,7 +1,6 @@
 package io.skep.partition.usage;
 
 import static io.skep.partition.replica.SimulatedPartition.TENANT;
-import static io.skep.partition.replica.SimulatedPartition.create;
 import static io.skep.partition.replica.SimulatedPartition.oneTask;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -38,7 +37,9 @@ class ProcessHolderTest {
     partition.deploy(oneTask());
     partition.deploy(
         ModelBuilder.process("loop").start("start").each(Each.times(1_200)).task("item"));
-    var created = assertInstanceOf(Answer.InstanceCreated.class, partition.run(create("loop")));
+    var created =
+        assertInstanceOf(
+            Answer.InstanceCreated.class, partition.run(SimulatedPartition.create("loop")));
     definitionKey = created.processDefinitionKey();
     instanceKey = created.processInstanceKey();
     world.heaps.get(0).room.start();
@@ -64,13 +65,14 @@ class ProcessHolderTest {
   }
 
   private void assertStarts(String processId) {
-    assertInstanceOf(Answer.InstanceCreated.class, partition.run(create(processId)));
+    assertInstanceOf(
+        Answer.InstanceCreated.class, partition.run(SimulatedPartition.create(processId)));
   }
 
   @Test
   void shouldRefuseTheHeldProcessByIdAndByKeyAndNameItInTheLog() {
     String because = "to start process 'loop', but partition 1 holds it";
-    assertRefused(create("loop"), because);
+    assertRefused(SimulatedPartition.create("loop"), because);
     assertRefused(
         new CreateProcessInstance("", -1, definitionKey, JsonObject.empty(), null, TENANT),
         because);
@@ -88,7 +90,7 @@ class ProcessHolderTest {
 
     use(890, 4);
 
-    assertRefused(create("order"), "creates no instances");
+    assertRefused(SimulatedPartition.create("order"), "creates no instances");
   }
 
   @Test
@@ -118,7 +120,7 @@ class ProcessHolderTest {
     use(SHORT_MB, 5);
 
     // then
-    assertRefused(create("loop"), "holds it");
+    assertRefused(SimulatedPartition.create("loop"), "holds it");
 
     // when
     use(SHORT_MB, 7);

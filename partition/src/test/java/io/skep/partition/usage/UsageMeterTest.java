@@ -62,7 +62,7 @@ class UsageMeterTest {
   void shouldDivideTheTimeOfAnEntryByWork() {
     entry(100 * MS, start("large", 200), start("small", 1));
 
-    assertEquals(100 * MS, usage("large").nanos() + usage("small").nanos(), 2);
+    assertEquals(100e6, (double) (usage("large").nanos() + usage("small").nanos()), 2);
     assertTrue(usage("large").nanos() > 90 * MS);
     assertEquals(1, usage("large").instances());
     assertEquals(201, usage("large").elements());

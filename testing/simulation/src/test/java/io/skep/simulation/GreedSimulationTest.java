@@ -3,6 +3,7 @@ package io.skep.simulation;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -25,7 +26,7 @@ class GreedSimulationTest {
   @ParameterizedTest(name = "-Dseed={0}")
   @MethodSource("seeds")
   void shouldHoldAGreedyProcessAndFinishItBesideAModestOne(long seed) {
-    Greed greed = Greed.values()[Math.floorMod(seed, Greed.values().length)];
+    Greed greed = List.of(Greed.values()).get(Math.floorMod(seed, Greed.values().length));
     new GreedRun(greed, new SplittableRandom(seed), true).play();
   }
 
