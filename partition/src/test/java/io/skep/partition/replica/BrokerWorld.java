@@ -51,6 +51,9 @@ public final class BrokerWorld {
   /// What operators should look into.
   public final List<String> errors = new ArrayList<>();
 
+  /// What operators are told besides.
+  public final List<String> notes = new ArrayList<>();
+
   /// Where brokers send to, to be set before they do. At first messages stay in [#sent].
   public BrokerClient network = sent;
 
@@ -177,7 +180,9 @@ public final class BrokerWorld {
 
   private final class Operator implements OperatorLog {
     @Override
-    public void info(String message) {}
+    public void info(String message) {
+      notes.add(message);
+    }
 
     @Override
     public void warn(String message) {

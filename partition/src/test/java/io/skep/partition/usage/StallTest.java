@@ -12,6 +12,7 @@ import io.skep.partition.replica.BrokerWorld;
 import io.skep.partition.replica.PartitionReplica;
 import io.skep.partition.replica.SimulatedPartition;
 import io.skep.port.in.LoadReport.Stall;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -60,10 +61,13 @@ class StallTest {
   }
 
   @Test
-  void shouldStayHealthyDuringASlowEntry() {
+  void shouldLogASlowEntryOnceAndStayHealthy() {
     evaluateFor(EntryWatch.STALL_MS - 1);
 
     assertNull(seen);
     assertTrue(wasHealthy);
+    List<String> lines = world.notes.stream().filter(line -> line.contains("is slow")).toList();
+    assertEquals(1, lines.size(), lines::toString);
+    assertTrue(lines.getFirst().contains("element 'join' of process 'match'"), lines::toString);
   }
 }
