@@ -11,8 +11,6 @@ import io.skep.threads.RegularLook;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
@@ -48,8 +46,7 @@ public final class HeapRoom {
 
   private final StateSize state;
 
-  /// The IDs of the partitions that hold a process.
-  private final Set<Integer> holding = ConcurrentHashMap.newKeySet();
+  private final BrokerHolds holds = new BrokerHolds();
 
   private volatile boolean isTight;
   private final SharedDefinitions definitions;
@@ -160,15 +157,13 @@ public final class HeapRoom {
     return isTight || isFullOfLargeState(0) ? HeapPressure.TIGHT : HeapPressure.NORMAL;
   }
 
-  /// Records whether a partition that this broker leads holds a process.
-  public void holding(int partitionId, boolean holds) {
-    if (holds) holding.add(partitionId);
-    else holding.remove(partitionId);
+  public BrokerHolds holds() {
+    return holds;
   }
 
   /// Whether any partition that this broker leads holds a process.
   public boolean isHolding() {
-    return !holding.isEmpty();
+    return holds.isHolding();
   }
 
   /// What there has to be for messages and signals to be taken.

@@ -2,6 +2,7 @@ package io.skep.partition.usage;
 
 import io.skep.domain.engine.process.queue.Hold;
 import io.skep.domain.engine.process.queue.ProcessName;
+import io.skep.partition.resources.BrokerHolds.Demand;
 import io.skep.partition.resources.HeapPressure;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,9 +23,14 @@ final class HoldChoice {
 
   /// The holds that should be in force.
   ///
+  /// @param elsewhere the demand of the broker's other partitions
   /// @param nowMs epoch milliseconds
   static List<Hold> of(
-      List<Hold> current, List<ProcessUsage> usages, HeapPressure pressure, long nowMs) {
+      List<Hold> current,
+      List<ProcessUsage> usages,
+      Demand elsewhere,
+      HeapPressure pressure,
+      long nowMs) {
     if (pressure == HeapPressure.NORMAL) return List.of();
     var holds = new ArrayList<>(current);
     // While the heap is only tight, a hold ends once the growth is forgotten.
@@ -42,17 +48,17 @@ final class HoldChoice {
       if (usage.backgroundGrowth() >= FAST_GROWTH
           || (pressure == HeapPressure.FULL && usage.growth() >= 1)) add(usage, holds, nowMs);
     if (pressure != HeapPressure.TIGHT && holds.isEmpty())
-      for (ProcessUsage usage : causes(candidates)) add(usage, holds, nowMs);
+      for (ProcessUsage usage : causes(candidates, elsewhere)) add(usage, holds, nowMs);
     return List.copyOf(holds);
   }
 
   /// The processes that grow fastest, or else one that is larger than all others together.
-  private static List<ProcessUsage> causes(List<ProcessUsage> fastestFirst) {
+  private static List<ProcessUsage> causes(List<ProcessUsage> fastestFirst, Demand elsewhere) {
     if (fastestFirst.isEmpty()) return List.of();
-    double fastest = fastestFirst.getFirst().growth();
+    double fastest = Math.max(fastestFirst.getFirst().growth(), elsewhere.fastestGrowth());
     if (fastest >= MIN_ELEMENTS / 10.0)
       return fastestFirst.stream().filter(usage -> usage.growth() >= fastest / 2).toList();
-    long total = fastestFirst.stream().mapToLong(ProcessUsage::size).sum();
+    long total = elsewhere.size() + fastestFirst.stream().mapToLong(ProcessUsage::size).sum();
     return fastestFirst.stream().filter(usage -> usage.size() > total / 2).toList();
   }
 

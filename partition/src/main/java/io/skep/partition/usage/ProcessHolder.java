@@ -11,6 +11,7 @@ import io.skep.domain.engine.process.queue.ProcessName;
 import io.skep.domain.engine.process.queue.QueueCommand.HoldProcesses;
 import io.skep.partition.leader.DueTrigger;
 import io.skep.partition.leader.LeaderDuty;
+import io.skep.partition.resources.BrokerHolds.Demand;
 import io.skep.partition.resources.HeapPressure;
 import io.skep.partition.resources.HeapRoom;
 import io.skep.port.out.Clock;
@@ -40,6 +41,11 @@ public final class ProcessHolder implements LeaderDuty {
 
   private volatile Holds holds = Holds.NONE;
   private volatile Map<Long, ProcessName> heldVersions = Map.of();
+
+  /// The holds on their way to the log. Their starts are refused already, so others need not be.
+  private volatile List<Hold> proposed = List.of();
+
+  private volatile HeapPressure lastPressure = HeapPressure.NORMAL;
   private volatile boolean mayHold;
   private volatile long nextChoiceNanos;
   private volatile long keepsUntilNanos;
@@ -73,7 +79,9 @@ public final class ProcessHolder implements LeaderDuty {
     mayHold = false;
     holds = Holds.NONE;
     heldVersions = Map.of();
-    heap.holding(partitionId, false);
+    proposed = List.of();
+    heap.holds().setHolding(partitionId, false);
+    heap.holds().report(partitionId, Demand.NONE);
   }
 
   /// Called after each log entry, with the engine's lock held.
@@ -104,7 +112,7 @@ public final class ProcessHolder implements LeaderDuty {
             "Partition %d no longer holds %s".formatted(partitionId, hold.process().describe()));
     heldVersions = versions;
     holds = now;
-    heap.holding(partitionId, !now.processes().isEmpty());
+    heap.holds().setHolding(partitionId, !now.processes().isEmpty());
   }
 
   /// Proposes other holds if the heap requires it. Call it once a second, from any thread.
@@ -112,14 +120,31 @@ public final class ProcessHolder implements LeaderDuty {
     long nowNanos = clock.nanoTime();
     List<Hold> current = holds.processes();
     HeapPressure pressure = heap.pressure();
-    if (!mayHold || nowNanos - nextChoiceNanos < 0) return;
+    if (!mayHold || (pressure == lastPressure && nowNanos - nextChoiceNanos < 0)) return;
+    lastPressure = pressure;
     if (pressure == HeapPressure.NORMAL && current.isEmpty()) return;
     if (pressure.compareTo(HeapPressure.SHORT) < 0 && nowNanos - keepsUntilNanos < 0)
       pressure = HeapPressure.SHORT;
     nextChoiceNanos = nowNanos + CHOICE_NANOS;
-    List<Hold> wanted = HoldChoice.of(current, usage.all(), pressure, clock.nowMs());
-    if (!wanted.equals(current) && isProposing.compareAndSet(false, true))
-      proposer.propose(new HoldProcesses(wanted), _ -> isProposing.set(false));
+    List<ProcessUsage> usages = usage.all();
+    Demand demand = Demand.NONE;
+    for (ProcessUsage each : usages) demand = demand.and(new Demand(each.growth(), each.size()));
+    heap.holds().report(partitionId, demand);
+    Demand elsewhere = heap.holds().beside(partitionId);
+    List<Hold> wanted = HoldChoice.of(current, usages, elsewhere, pressure, clock.nowMs());
+    if (!wanted.equals(current) && isProposing.compareAndSet(false, true)) propose(wanted);
+  }
+
+  private void propose(List<Hold> wanted) {
+    proposed = wanted;
+    if (!wanted.isEmpty()) heap.holds().setHolding(partitionId, true);
+    proposer.propose(
+        new HoldProcesses(wanted),
+        _ -> {
+          heap.holds().setHolding(partitionId, !holds.processes().isEmpty());
+          proposed = List.of();
+          isProposing.set(false);
+        });
   }
 
   /// The holds of the partition while this replica leads it. From any thread.
@@ -129,9 +154,12 @@ public final class ProcessHolder implements LeaderDuty {
 
   /// The process that a command would start, if it is held; otherwise `null`. From any thread.
   public @Nullable ProcessName heldBy(CreateProcessInstance start) {
-    if (holds.processes().isEmpty()) return null;
+    // The heap may have become short since the last entry.
+    if (heap.pressure() != lastPressure) choose();
+    if (holds.processes().isEmpty() && proposed.isEmpty()) return null;
     var named = new ProcessName(start.tenantId(), start.bpmnProcessId());
-    if (holds.find(named) != null) return named;
+    if (holds.find(named) != null
+        || proposed.stream().anyMatch(hold -> hold.process().equals(named))) return named;
     ProcessName byKey = heldVersions.get(start.processDefinitionKey());
     return byKey != null && byKey.tenantId().equals(named.tenantId()) ? byKey : null;
   }

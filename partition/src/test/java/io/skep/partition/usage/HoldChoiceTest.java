@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.skep.domain.engine.process.queue.Hold;
 import io.skep.domain.engine.process.queue.ProcessName;
+import io.skep.partition.resources.BrokerHolds.Demand;
 import io.skep.partition.resources.HeapPressure;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -26,7 +27,7 @@ class HoldChoiceTest {
   }
 
   private static List<String> held(List<Hold> current, HeapPressure heap, ProcessUsage... usages) {
-    return HoldChoice.of(current, List.of(usages), heap, NOW_MS).stream()
+    return HoldChoice.of(current, List.of(usages), Demand.NONE, heap, NOW_MS).stream()
         .map(hold -> hold.process().bpmnProcessId())
         .toList();
   }
@@ -47,7 +48,7 @@ class HoldChoiceTest {
 
     assertEquals(
         List.of(new Hold(name("loop"), 20_000, NOW_MS)),
-        HoldChoice.of(List.of(), List.of(startedByClients, loop), TIGHT, NOW_MS));
+        HoldChoice.of(List.of(), List.of(startedByClients, loop), Demand.NONE, TIGHT, NOW_MS));
   }
 
   @Test
@@ -55,7 +56,9 @@ class HoldChoiceTest {
     ProcessUsage resting = usage("loop", 20_000, 10, 10);
 
     assertEquals(List.of(), held(holdOf("loop"), TIGHT, resting));
-    assertEquals(holdOf("loop"), HoldChoice.of(holdOf("loop"), List.of(resting), SHORT, NOW_MS));
+    assertEquals(
+        holdOf("loop"),
+        HoldChoice.of(holdOf("loop"), List.of(resting), Demand.NONE, SHORT, NOW_MS));
   }
 
   @Test
@@ -68,6 +71,17 @@ class HoldChoiceTest {
     assertEquals(
         List.of("fast"),
         held(List.of(), SHORT, usage("large", 500_000, 200, 0), usage("fast", 5_000, 2_000, 0)));
+  }
+
+  @Test
+  void shouldNotHoldAProcessForWhatHappensOnAnotherPartition() {
+    List<ProcessUsage> modest = List.of(usage("modest", 5_000, 700, 0));
+    List<ProcessUsage> resting = List.of(usage("modest", 5_000, 0, 0));
+
+    assertEquals(
+        List.of(), HoldChoice.of(List.of(), modest, new Demand(9_000, 9_000), SHORT, NOW_MS));
+    assertEquals(
+        List.of(), HoldChoice.of(List.of(), resting, new Demand(0, 90_000), SHORT, NOW_MS));
   }
 
   @Test

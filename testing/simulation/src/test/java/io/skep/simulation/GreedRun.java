@@ -43,9 +43,6 @@ final class GreedRun {
   /// An election, a request that times out, and a job that times out.
   private static final long RECOVERY_MS = 20_000;
 
-  /// A short heap refuses all starts until the hold is in the log, which takes up to two turns.
-  private static final int MAX_REFUSALS = 4;
-
   private static final long START_INTERVAL_MS = 1_000;
   private static final long TIMEOUT_MS = 6_000;
   private static final long MAX_MS = 400_000;
@@ -63,7 +60,6 @@ final class GreedRun {
   private long calmSinceMs;
   private boolean startsModest = true;
   private int modestStarts;
-  private int refusals;
 
   /// @param seesHeap `false` plants a bug: the brokers take their heap for empty, and hold nothing
   GreedRun(Greed greed, SplittableRandom random, boolean seesHeap) {
@@ -181,10 +177,9 @@ final class GreedRun {
     send(
         EngineFixture.createCommand(GreedWatch.MODEST, "{}"),
         reply -> {
-          if (!(reply instanceof Reply.Refused refused && refused.message().contains("memory")))
-            refusals = 0;
-          else if (++refusals > MAX_REFUSALS && nowMs() > calmSinceMs)
-            fail("the modest process is refused: " + refused.message());
+          if (reply instanceof Reply.Refused refused
+              && refused.message().contains("memory")
+              && nowMs() > calmSinceMs) fail("the modest process is refused: " + refused.message());
         });
   }
 
