@@ -31,9 +31,12 @@ public final class LargeValues {
   private static final int VARIABLE_KEY =
       Table.of(Entity.VARIABLE_VALUE).column(VariableValueFields.VARIABLE_KEY);
 
-  /// A text of this length is stored once for all root instances, such as a signal's receivers. It
-  /// fills a page anyway, so the place of its key hardly matters.
+  /// A text of this length that another root instance has just written is stored once for all
+  /// further ones, such as a signal's receivers. It fills a page anyway, so the place of its key
+  /// hardly matters.
   private static final int ANY_ROOT_CHARS = 4_096;
+
+  private static final int RECENT_TEXTS = 256;
 
   private final Connection connection;
   private final SharedTexts texts;
@@ -49,6 +52,9 @@ public final class LargeValues {
   /// Texts by key that are stored after the replaced ones are deleted. They then reuse those pages,
   /// which would otherwise be written as zeros and stay in the file.
   private final Map<String, String> deferred = new LinkedHashMap<>();
+
+  /// By hash, the root instance that first wrote each recent long text.
+  private final LinkedHashMap<String, Long> firstRoots = new LinkedHashMap<>(16, 0.75f, true);
 
   private boolean isSharing;
 
@@ -123,13 +129,23 @@ public final class LargeValues {
     long rootKey = number(Entity.PROCESS_INSTANCE, instanceKey, ROOT, batch);
     String hash = hashes.computeIfAbsent(text, SharedTexts::hash);
     long ownerKey = rootKey == 0 ? instanceKey : rootKey;
-    String key = SharedTexts.key(text.length() < ANY_ROOT_CHARS ? ownerKey : 0, hash);
+    String key =
+        SharedTexts.key(
+            text.length() >= ANY_ROOT_CHARS && isOfAnotherRoot(hash, ownerKey) ? 0 : ownerKey,
+            hash);
     // A variable that a survey has not reached has no row, so nothing would ever delete its text.
     if (instanceKey == 0 && !row.isNew()) return key.getBytes(US_ASCII);
     // The next row may need a former value as its base.
     if (column == SharedColumn.FORMER_VALUE) store(key, text);
     else deferred.put(key, text);
     return key.getBytes(US_ASCII);
+  }
+
+  /// Other texts keep their root instance, so that the size of an instance can be measured.
+  private boolean isOfAnotherRoot(String hash, long rootKey) {
+    Long first = firstRoots.putIfAbsent(hash, rootKey);
+    if (firstRoots.size() > RECENT_TEXTS) firstRoots.pollFirstEntry();
+    return first != null && first != rootKey;
   }
 
   /// Reads the column that links an entity's item to its instance or root; 0 if it is empty.

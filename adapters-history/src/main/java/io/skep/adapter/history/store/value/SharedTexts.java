@@ -24,7 +24,7 @@ import java.util.TreeSet;
 ///
 /// A key is ASCII: `~`, the key of the root instance in 16 hexadecimal digits, and a hash of the
 /// text. The root comes first so that the writes of one family are close together. It is 0 for a
-/// long text in the live file, which all instances share.
+/// long text in the live file that several root instances share.
 public record SharedTexts(Connection connection) {
   public static final String TABLE = "shared_text";
 
