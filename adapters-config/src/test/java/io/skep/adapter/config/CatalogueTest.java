@@ -54,6 +54,7 @@ class CatalogueTest {
           entry("choice", "fixed"),
           entry("list of addresses", "sample:4711"),
           entry("list of names", "sample"),
+          entry("list of commands", "1:4711:2:9f3c01ab"),
           entry("list of guards", "masks"),
           entry("list of hosts", "https://a.example.com,http://b:8000"),
           entry("list of categories", "ADMIN"),

@@ -59,7 +59,7 @@ class CommandLineTest {
     "launch, 'Unknown command ''launch'''",
     "deplyo a.bpmn, 'Unknown command ''deplyo''. Did you mean ''deploy''?'",
     "pause-job, 'Unknown command ''pause-job''. Did you mean ''job pause''?'",
-    "pause 7, 'Put a noun before ''pause'': operation, job, timer'",
+    "pause 7, 'Put a noun before ''pause'': process, operation, job, timer'",
     "--address host:8080 status, 'Put ''status'' first, and its options after it'",
     "config node, 'Unknown role ''node''. Use broker or gateway'",
     "broker gateway, 'Remove ''gateway''. Only options can follow ''broker'''",

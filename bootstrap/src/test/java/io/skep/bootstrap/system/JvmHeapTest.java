@@ -2,7 +2,7 @@ package io.skep.bootstrap.system;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.lang.ref.Reference;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
 class JvmHeapTest {
@@ -12,17 +12,17 @@ class JvmHeapTest {
   void shouldTellWhatCollectionsLeave() {
     // given
     var heap = new JvmHeap();
+    var more = new AtomicReference<>(new byte[BYTES]);
     System.gc();
     long before = heap.usedBytes();
 
-    // when
-    byte[] more = new byte[BYTES];
+    // when: the garbage of other tests can only add to what is freed
+    more.set(null);
     System.gc();
 
     // then
-    long grown = heap.usedBytes() - before;
-    assertTrue(grown > BYTES / 2, () -> "grown by " + grown);
+    long freed = before - heap.usedBytes();
+    assertTrue(freed > BYTES / 2, () -> "freed " + freed);
     assertTrue(heap.usedBytes() < heap.maxBytes());
-    Reference.reachabilityFence(more);
   }
 }

@@ -21,8 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Tag("cli")
 class DeleteVersionsTest {
-  private static final String DELETE = "process delete-versions ";
-
   @RegisterExtension final CliFixture skep = new CliFixture();
 
   @TempDir Path folder;
@@ -69,19 +67,20 @@ class DeleteVersionsTest {
     List<String> before = remaining();
 
     // when
-    String preview = skep.ok(DELETE + "--process order --keep 2 --dry-run");
-    String unconfirmed = skep.run(DELETE + "--process order --keep 2").err();
+    String preview = skep.ok("process delete-versions --process order --keep 2 --dry-run");
+    String unconfirmed = skep.run("process delete-versions --process order --keep 2").err();
 
     // then
     assertContains("keep: 1 running instance", preview);
     assertContains("Would delete 2 of 3 old versions", preview);
     assertContains("Delete 2 versions? Add --yes to confirm", unconfirmed);
-    assertContains("or --all", skep.run(DELETE + "--keep 2 --yes").err());
-    assertContains("--keep of 1 or more", skep.run(DELETE + "--all --keep 0 --yes").err());
+    assertContains("or --all", skep.run("process delete-versions --keep 2 --yes").err());
+    assertContains(
+        "--keep of 1 or more", skep.run("process delete-versions --all --keep 0 --yes").err());
     assertEquals(before, remaining());
 
     // when
-    String result = skep.ok(DELETE + "--process order --keep 2 --yes");
+    String result = skep.ok("process delete-versions --process order --keep 2 --yes");
 
     // then
     assertContains("Deleted 2 of 3 old versions", result);
@@ -104,8 +103,8 @@ class DeleteVersionsTest {
     }
 
     // when
-    JsonNode ofPay = skep.json(DELETE + "--process pay --keep 1 --yes").get("items");
-    skep.ok(DELETE + "--all --keep 1 --yes");
+    JsonNode ofPay = skep.json("process delete-versions --process pay --keep 1 --yes").get("items");
+    skep.ok("process delete-versions --all --keep 1 --yes");
 
     // then
     assertEquals(List.of("KEEP", "KEEP"), ofPay.findValuesAsText("action"));
