@@ -94,7 +94,7 @@ class DefinitionFilesTest {
 
     // then it is there as text and in Base64
     assertEachVersionHasTheFile();
-    assertTrue(storedBytes() < 3 * XML.length(), "bytes: " + storedBytes());
+    assertTrue(storedBytes() < 3L * XML.length(), "bytes: " + storedBytes());
 
     // when
     engine.process(new PurgePartition(List.of()));
@@ -118,7 +118,7 @@ class DefinitionFilesTest {
 
     // then
     assertEachVersionHasTheFile();
-    assertTrue(storedBytes() < 3 * XML.length(), "bytes: " + storedBytes());
+    assertTrue(storedBytes() < 3L * XML.length(), "bytes: " + storedBytes());
   }
 
   @Test
@@ -129,6 +129,6 @@ class DefinitionFilesTest {
 
     // then
     assertEachVersionHasTheFile();
-    assertTrue(storedBytes() > PROCESSES * XML.length());
+    assertTrue(storedBytes() > (long) PROCESSES * XML.length());
   }
 }

@@ -137,7 +137,7 @@ class SharedFilesTest {
       assertEquals(keys.get(6), state.processes().tagged("p7", "t7", TENANT).key());
       replica.process(new BroadcastSignal("go", JsonObject.empty(), TENANT));
       replica.assertRuns("p" + i);
-      assertEquals(2 * i, state.jobs().countActivatable("work"));
+      assertEquals(2L * i, state.jobs().countActivatable("work"));
     }
   }
 

@@ -38,6 +38,7 @@ final class DefinitionItems {
   /// The file of the last deployed process, which the next one may have too.
   private @Nullable ReadFile last;
 
+  @SuppressWarnings("ArrayRecordComponent") // never compared
   private record ReadFile(
       byte[] content,
       ModelDescription description,

@@ -46,7 +46,7 @@ final class TimesByDefinition {
     }
   }
 
-  /// @return whether the timer was not there
+  /// Adds a timer, and returns whether it was not there.
   boolean add(long atMs, long key, long definitionKey) {
     Times times = byDefinition.get(definitionKey);
     if (times == null) {
@@ -58,7 +58,7 @@ final class TimesByDefinition {
     return true;
   }
 
-  /// @return whether the timer was there
+  /// Removes a timer, and returns whether it was there.
   boolean remove(long atMs, long key, long definitionKey) {
     Times times = byDefinition.get(definitionKey);
     if (times == null || !times.change(atMs, key, false)) return false;

@@ -41,6 +41,8 @@ public final class QueuedInstances {
     return all.pairs.isEmpty();
   }
 
+  /// Adds an instance to a queue.
+  ///
   /// @param isRestrained whether a hold or a pause has stopped all steps of the instance
   public void add(long queue, long processInstanceKey, boolean isRestrained) {
     all.add(queue, processInstanceKey);
