@@ -13,6 +13,7 @@ import io.skep.domain.engine.process.element.ElementEvent.FollowUpsLeft;
 import io.skep.domain.engine.process.element.ElementEvent.FollowUpsTaken;
 import io.skep.domain.engine.process.element.ElementEvent.StepsDequeued;
 import io.skep.domain.engine.process.element.ElementEvent.StepsQueued;
+import io.skep.domain.engine.process.element.Place;
 import io.skep.domain.engine.process.element.limits.StepBudget;
 import io.skep.domain.engine.process.element.limits.StepFaults;
 import io.skep.domain.engine.process.job.quota.Quotas;
@@ -217,6 +218,8 @@ final class TurnRunner {
       turn.endStep();
     }
     if (gate != null) gate.store();
+    Place last = next == null || turn.isContinuing() ? null : turn.running();
+    if (last != null) state.loads().endGrowth(last.definition().deployed());
     state.loads().checkBudgets();
     if (next == null) {
       if (efforts != null) efforts.settle(List.of());

@@ -145,6 +145,12 @@ public final class ProcessLoads {
     }
   }
 
+  /// Uses up the budget of a process that has grown in this entry, because one of its turns was too
+  /// long to finish. Its other loops would also only begin, and all be in memory at once.
+  public void endGrowth(DeployedProcess version) {
+    touch(of(version)).elementsBeforeBudget -= ENTRY_BUDGET_ELEMENTS;
+  }
+
   /// Gives all processes a new budget for their queues or timers, which new commands could
   /// otherwise keep from ever running.
   public void renewBudgets() {

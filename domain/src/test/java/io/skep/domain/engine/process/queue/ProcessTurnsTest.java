@@ -263,6 +263,24 @@ class ProcessTurnsTest {
   }
 
   @Test
+  void shouldBeginOnlyOneLongLoopOfAProcessInAnEntry() {
+    // given
+    deploy(loop("loop", 600));
+
+    // when
+    entry(Collections.nCopies(10, start("loop")).toArray(Command[]::new));
+
+    // then
+    assertTrue(elementsOf("loop") < 600, () -> elementsOf("loop") + " elements");
+
+    // when
+    settle();
+
+    // then
+    assertEquals(10 * 601, elementsOf("loop"));
+  }
+
+  @Test
   void shouldLimitHowFarManyStartsGrowAProcessInOneEntry() {
     // given
     deploy(loop("loop", 400));
