@@ -68,10 +68,15 @@ class PermissionChangeIT {
               });
       byte[] model = Bpmn.convertToString(Models.oneTask("order", "pack")).getBytes(UTF_8);
       admin.upload("/v2/deployments", "resources", "order.bpmn", model);
-      admin.post("/v2/process-instances", "{\"processDefinitionId\":\"order\"}");
+      // A stream gets no job that was created before it has reached the broker.
       Await.within(Duration.ofMinutes(1))
+          .every(500)
           .until(
-              job::isDone, () -> "Expected a job on the stream\n" + gateway.log() + broker.log());
+              () -> {
+                admin.post("/v2/process-instances", "{\"processDefinitionId\":\"order\"}");
+                return job.isDone();
+              },
+              () -> "Expected a job on the stream\n" + gateway.log() + broker.log());
       job.get();
 
       // when
