@@ -95,7 +95,7 @@ function Row({ usage }: { usage: ProcessUsage }) {
       <td class="number wide-only">{span(usage.timeMs)}</td>
       <td class="number wide-only">{count(usage.instances)}</td>
       <td class="number">{count(usage.activeElements)}</td>
-      <td class="number wide-only">{size(usage.variableBytes)}</td>
+      <td class="number wide-only">{usage.variableBytes === null ? '–' : size(usage.variableBytes)}</td>
       <td class="row-actions">
         {pausedSince ? (
           <Button

@@ -80,7 +80,8 @@ class MaskPropertyTest {
       Pattern.compile("\"(auditLog|variableValue)Key\":\"\\d+");
 
   private static final Pattern TIMES =
-      Pattern.compile("\\d{4}-\\d\\d-\\d\\dT[\\d:.]+|\\b\\d{13}\\b|(Ms|duration\\\\?)\":[\\d.]+");
+      Pattern.compile(
+          "\\d{4}-\\d\\d-\\d\\dT[\\d:.]+|\\b\\d{13}\\b|(Ms|timePercent|duration\\\\?)\":[\\d.]+");
 
   private static final Pattern CURSORS = Pattern.compile("Cursor\":\"[^\"]*");
 

@@ -38,7 +38,10 @@ public final class ProcessUsageRoutes implements RouteTable.Source {
         .get(
             "/v2/process-usage",
             ReadCall.of(
-                request -> usages.report(request.tenants()).thenApply(ProcessUsageRoutes::json)))
+                request ->
+                    usages
+                        .report(request.tenants())
+                        .thenApply(report -> json(report, request.tenants().masked().isEmpty()))))
         .requiring(Operation.SUSPEND_INSTANCE)
         .put(PAUSE, CommandCall.done(commands, request -> pause(request, true)))
         .delete(PAUSE, CommandCall.done(commands, request -> pause(request, false)));
@@ -50,16 +53,18 @@ public final class ProcessUsageRoutes implements RouteTable.Source {
         isPaused);
   }
 
-  private static Response json(ProcessUsages.Report report) {
+  /// @param showsBytes `false` for a caller with masks, to whom they would reveal the size of
+  ///   values
+  private static Response json(ProcessUsages.Report report, boolean showsBytes) {
     var out = new JsonWriter().open().openArray("items");
-    for (ProcessUsages.Item item : report.items()) write(item, out);
+    for (ProcessUsages.Item item : report.items()) write(item, showsBytes, out);
     out.closeArray();
     write("missingPartitions", report.missingPartitions(), out);
     write("safeModePartitions", report.safeModePartitions(), out);
     return Response.json(out.bool("isTruncated", report.isTruncated()).close());
   }
 
-  private static void write(ProcessUsages.Item item, JsonWriter out) {
+  private static void write(ProcessUsages.Item item, boolean showsBytes, JsonWriter out) {
     ProcessFigures figures = item.figures();
     out.open()
         .text("processDefinitionId", figures.process().bpmnProcessId())
@@ -67,8 +72,9 @@ public final class ProcessUsageRoutes implements RouteTable.Source {
         .number("timePercent", figures.timePercent())
         .number("timeMs", figures.nanos() / 1_000_000)
         .number("instances", figures.instances())
-        .number("activeElements", figures.elements())
-        .number("variableBytes", figures.variableBytes());
+        .number("activeElements", figures.elements());
+    if (showsBytes) out.number("variableBytes", figures.variableBytes());
+    else out.nothing("variableBytes");
     write("heldOnPartitions", item.heldOn(), out);
     Pause pause = item.pause();
     if (pause == null) out.nothing("pausedSince");

@@ -46,7 +46,7 @@ public final class Usage implements Runnable {
           String.format(Locale.ROOT, "%.1f s", item.timeMs() / 1e3),
           item.instances(),
           item.activeElements(),
-          size(item.variableBytes()));
+          item.hasVariableBytes() ? size(item.variableBytes()) : "-");
     if (items.stream().anyMatch(item -> !item.tenantId().equals("<default>")))
       table.optionalColumn("TENANT", items.stream().map(ProcessUsage::tenantId).toList());
     table.optionalColumn("STATE", items.stream().map(Usage::state).toList());
