@@ -64,7 +64,14 @@ class SupportCommandsTest {
             stalled.complete(true);
             released.join();
           });
-      Thread client = Thread.startVirtualThread(() -> skep.post("/v2/process-instances", start));
+      // An evaluation always runs on the partition's thread. A single broker can run a start on
+      // the network thread, and a stall there would also stop the REST API.
+      String evaluation =
+          "{'tenantId':'<default>','expression':'=date and time(due)','variables':"
+              + zone.variables(PLANTED)
+              + "}";
+      Thread client =
+          Thread.startVirtualThread(() -> skep.post("/v2/expression/evaluation", evaluation));
       Await.within(Duration.ofMinutes(1)).until("a stall", stalled::isDone);
 
       // when
