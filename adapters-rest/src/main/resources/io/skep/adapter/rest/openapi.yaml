@@ -5738,7 +5738,7 @@ components:
         timeMs: {type: integer, format: int64, description: The total time of the engines in milliseconds.}
         instances: {type: integer, format: int64, description: 'Running instances, including called ones.'}
         activeElements: {type: integer, format: int64, description: Active element instances within them.}
-        variableBytes: {type: [integer, 'null'], format: int64, description: The total size of the variables written. Null if variables are masked for the caller.}
+        variableBytes: {type: [integer, 'null'], format: int64, description: The total size of the variables written. Null if variables are masked, even for a caller who may reveal them.}
         heldOnPartitions: {type: array, items: {type: integer, format: int32}, description: The partitions that keep it from growing because their heap is short.}
         pausedSince: {type: [string, 'null'], format: date-time, description: Null unless the whole process is paused.}
     ProcessUsageList:

@@ -13,6 +13,7 @@ import io.skep.domain.protocol.ProcessFigures;
 import io.skep.http.JsonWriter;
 import io.skep.http.Response;
 import io.skep.port.in.CommandGateway;
+import io.skep.port.in.TenantScope;
 import io.skep.port.in.access.Operation;
 import io.skep.port.in.query.ProcessUsages;
 import jakarta.inject.Inject;
@@ -41,7 +42,7 @@ public final class ProcessUsageRoutes implements RouteTable.Source {
                 request ->
                     usages
                         .report(request.tenants())
-                        .thenApply(report -> json(report, request.tenants().masked().isEmpty()))))
+                        .thenApply(report -> json(report, showsBytes(request.tenants())))))
         .requiring(Operation.SUSPEND_INSTANCE)
         .put(PAUSE, CommandCall.done(commands, request -> pause(request, true)))
         .delete(PAUSE, CommandCall.done(commands, request -> pause(request, false)));
@@ -53,8 +54,12 @@ public final class ProcessUsageRoutes implements RouteTable.Source {
         isPaused);
   }
 
-  /// @param showsBytes `false` for a caller with masks, to whom they would reveal the size of
-  ///   values
+  /// The bytes would reveal the size of masked values. For a caller with `REVEAL`, each refresh of
+  /// the console would need an audit entry.
+  private static boolean showsBytes(TenantScope scope) {
+    return scope.masked().isEmpty() && scope.guard().personal().isEmpty();
+  }
+
   private static Response json(ProcessUsages.Report report, boolean showsBytes) {
     var out = new JsonWriter().open().openArray("items");
     for (ProcessUsages.Item item : report.items()) write(item, showsBytes, out);
