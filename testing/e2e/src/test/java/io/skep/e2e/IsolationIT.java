@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.camunda.zeebe.model.bpmn.Bpmn;
 import io.camunda.zeebe.model.bpmn.BpmnModelInstance;
 import io.skep.harness.Await;
@@ -107,7 +108,7 @@ class IsolationIT {
     for (int i = 0; i < LOOPS; i++) loops.add(patiently(() -> start("mailing", "{}")));
 
     // then
-    await("jobs", "mailing", "CREATED", LOOPS * ITEMS);
+    PATIENTLY.until("all jobs of the loops, or a hold", this::haveLoopsStoppedGrowing);
 
     // when
     for (String key : loops)
@@ -144,7 +145,20 @@ class IsolationIT {
     return api.post("/v2/process-instances", body).path("processInstanceKey").asText();
   }
 
-  /// Waits until a search finds its last expected item. Totals are counted only up to a limit.
+  private boolean haveLoopsStoppedGrowing() {
+    assertBrokersAreAlive();
+    for (JsonNode item : patiently(() -> api.get("/v2/process-usage")).json().path("items"))
+      if (item.path("processDefinitionId").asText().equals("mailing"))
+        return item.path("activeElements").asLong() >= (long) LOOPS * ITEMS
+            || !item.path("heldOnPartitions").isEmpty();
+    return false;
+  }
+
+  private void assertBrokersAreAlive() {
+    for (SkepProcess broker : cluster.brokers()) assertTrue(broker.isAlive(), broker::log);
+  }
+
+  /// Waits until a search finds its last expected item.
   private void await(String resource, String process, String state, int count) {
     String search =
         """
@@ -154,7 +168,7 @@ class IsolationIT {
     PATIENTLY.until(
         "%d %s of %s".formatted(count, resource, process),
         () -> {
-          for (SkepProcess broker : cluster.brokers()) assertTrue(broker.isAlive(), broker::log);
+          assertBrokersAreAlive();
           return !patiently(() -> api.post("/v2/" + resource + "/search", search))
               .path("items")
               .isEmpty();
