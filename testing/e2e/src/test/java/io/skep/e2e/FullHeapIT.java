@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,6 +34,9 @@ class FullHeapIT {
 
   /// How long it may take to fill the heap, also beside other tests.
   private static final long MOST_NANOS = 420_000_000_000L;
+
+  private static final Pattern ONLY_HEAP_FAILS =
+      Pattern.compile("\"missing\":\\[\"heap: [^\"]*\"]");
 
   @TempDir Path directory;
 
@@ -96,9 +100,13 @@ class FullHeapIT {
     }
   }
 
+  /// The broker stays ready and live. Only the check `heap` may fail.
   private static void assertHealthy(SkepProcess skep) {
+    for (String probe : List.of("/ready", "/actuator/health/liveness"))
+      assertEquals(200, skep.page(probe).statusCode(), skep::log);
     var health = skep.page("/health");
-    assertEquals(200, health.statusCode(), () -> health.body() + "\n" + skep.log());
+    boolean isOnlyHeap = ONLY_HEAP_FAILS.matcher(health.body()).find();
+    assertTrue(health.statusCode() == 200 || isOnlyHeap, () -> health.body() + "\n" + skep.log());
   }
 
   /// Publishes messages that nobody waits for and that are kept for an hour.
@@ -140,7 +148,7 @@ class FullHeapIT {
   }
 
   private static void awaitRefusal(SkepProcess skep) {
-    String reason = "of a heap of %d MB to be in use".formatted(HEAP_MB);
+    String reason = "holds it because it grows while the heap is short";
     try (ZeebeClient client = skep.client()) {
       Await.within(Duration.ofNanos(MOST_NANOS))
           .every(50)
