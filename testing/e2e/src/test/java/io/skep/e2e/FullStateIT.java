@@ -265,7 +265,15 @@ class FullStateIT {
               .formatted(i);
       var response = patiently(() -> api.send("POST", "/v2/messages/publication", duplicate));
       assertEquals(409, response.status(), response::toString);
-      patiently(() -> api.post("/v2/messages/correlation", paid.formatted("s" + i)));
+      // A message also starts a held process. Its instance subscribes when the hold has ended.
+      String message = paid.formatted("s" + i);
+      Await.within(Duration.ofMinutes(1))
+          .every(200)
+          .until(
+              () ->
+                  patiently(() -> api.send("POST", "/v2/messages/correlation", message)).status()
+                      == 200,
+              broker::log);
     }
     patiently(() -> api.post("/v2/messages/correlation", paid.formatted("k" + rounds / 2)));
     String begin = "{\"name\": \"begin-process-0\", \"variables\": {\"key\": \"last\"}}";
