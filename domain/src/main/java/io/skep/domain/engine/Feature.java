@@ -548,8 +548,7 @@ public enum Feature {
   /// A large value of a signal is stored once for all receivers on a partition.
   SIGNAL_VALUES_STORED_ONCE(18),
 
-  /// A BPMN file with several processes is stored and sent once, and an unchanged deployment sends
-  /// no files.
+  /// A BPMN file with several processes is stored and sent once.
   FILES_STORED_ONCE(18),
   ;
 

@@ -12,6 +12,7 @@ import io.skep.domain.engine.admin.scale.ScaleCommand.SetPartitionCount;
 import io.skep.domain.engine.admin.scale.ScaleCommand.ShareDefinitions;
 import io.skep.domain.engine.kernel.outbox.Mailbox;
 import io.skep.domain.engine.kernel.outbox.OutboxCommand.ReceiveMessages;
+import io.skep.domain.engine.kernel.outbox.OutboxCommand.RefuseMessage;
 import io.skep.domain.engine.kernel.store.Aggregates;
 import io.skep.domain.engine.process.deployment.DeployedProcess;
 import io.skep.domain.engine.process.deployment.DeploymentCommand.DeleteResource;
@@ -175,7 +176,7 @@ class SharedFilesTest {
   }
 
   @Test
-  void shouldSendEachFileOnceAndNothingOfAnUnchangedDeployment() {
+  void shouldSendEachFileOnceForEachDeployment() {
     // given
     var first = new Replica(1, 2);
     var second = new Replica(2, 2);
@@ -184,15 +185,31 @@ class SharedFilesTest {
 
     // when
     first.process(deployment);
-    int sent = first.mail().size();
     first.process(deployment);
     first.restart();
     second.process(new ReceiveMessages(1, 1, first.mail()));
     second.restart();
 
     // then
-    assertCopies(1, bytesOf(first.mail()));
-    assertTrue(bytesOf(first.mail().subList(sent, first.mail().size())) < 50);
+    assertCopies(2, bytesOf(first.mail()));
+    assertCopies(1, second.storedBytes());
+    second.assertRuns("p39");
+  }
+
+  @Test
+  void shouldRepairAPartitionThatHasRefusedAFileWhenItIsDeployedAgain() {
+    // given
+    var first = new Replica(1, 2);
+    var second = new Replica(2, 2);
+    var deployment = new DeployResources(List.of(landscape), TENANT);
+    first.process(deployment);
+    second.process(new RefuseMessage(1, 1, first.mail().getFirst(), "a fault"));
+
+    // when
+    first.process(deployment);
+    second.process(new ReceiveMessages(1, 1, first.mail()));
+
+    // then
     assertCopies(1, second.storedBytes());
     second.assertRuns("p39");
   }

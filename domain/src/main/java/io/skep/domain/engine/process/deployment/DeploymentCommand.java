@@ -72,7 +72,7 @@ public sealed interface DeploymentCommand extends Command {
   /// Brings what partition 1 deployed to another partition. A message between partitions.
   ///
   /// @param processes with the keys and versions that partition 1 gave them. One whose file has no
-  ///   content has the file of the one before it. Empty if the deployment has changed nothing
+  ///   content has the file of the one before it
   record DistributeDeployment(long deploymentKey, List<DeployedProcess> processes)
       implements DeploymentCommand {
     private static final CommandKind KIND =

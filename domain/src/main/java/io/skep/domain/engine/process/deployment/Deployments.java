@@ -122,12 +122,9 @@ public final class Deployments {
             command.tenantId(),
             resources.stream().map(DeployedResource::withoutContent).toList(),
             stages);
-    // A message goes out even if nothing has changed: once it is acknowledged, so is all that went
-    // before it.
-    List<Command> messages =
-        unchanged && turn.has(Feature.FILES_STORED_ONCE)
-            ? List.of(new DistributeDeployment(deploymentKey, List.of()))
-            : Distributions.messages(deploymentKey, processes, resources, turn);
+    // Unchanged files are sent too, so that deploying again repairs a partition that has refused
+    // them. Once they are acknowledged, so is all that went before them.
+    List<Command> messages = Distributions.messages(deploymentKey, processes, resources, turn);
     Distributions.begin(deploymentKey, answer, messages, turn);
   }
 
