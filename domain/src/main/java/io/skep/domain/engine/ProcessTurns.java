@@ -121,7 +121,9 @@ final class ProcessTurns {
       ElementInstance process = state.elements().get(key);
       if (process == null || !StepQueues.mayRun(process, state)) continue;
       if (!isAllowed() || loadOf(process.definition().key()).isExhausted()) return false;
-      runner.continueQueue(key, seed ^ runner.position());
+      long lastKeyBefore = state.lastKey();
+      if (!runner.continueQueue(key, seed ^ runner.position())
+          && StepQueues.hasResult(key, lastKeyBefore, state)) return false;
     }
     return true;
   }

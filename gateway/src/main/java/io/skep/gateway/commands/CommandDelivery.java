@@ -273,7 +273,7 @@ final class CommandDelivery {
     }
     String cause =
         isForWork()
-            ? "Expected to continue the process instance, but it is waiting for another partition to report buffered messages: try again"
+            ? "Expected to continue the process instance, but it is waiting for another partition to report buffered messages, or its process is busy with costly expressions: try again"
             : "Expected to reach the partition of the correlation key or business id, but its slot is moving, or uniqueness was just enabled and not all partitions have reported their instances yet: try again";
     if (command instanceof Command own && Recoveries.canDelay(own.itself()))
       cause =

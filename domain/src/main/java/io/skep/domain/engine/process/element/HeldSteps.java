@@ -4,7 +4,9 @@ import io.skep.domain.encoding.StateReader;
 import io.skep.domain.encoding.StateWriter;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.kernel.store.KeptCommand;
+import io.skep.domain.engine.process.element.ElementCommand.EnterEvent;
 import io.skep.domain.engine.process.variable.PendingResults;
+import io.skep.domain.engine.process.variable.VariableTable;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -16,12 +18,19 @@ import java.util.List;
 /// @param before the earlier steps, `null` if there are none
 /// @param storesValuesOnce whether the steps are stored with [PendingResults]. It is set when a
 ///   step is added, so that the bytes do not depend on the time of a checkpoint
-public record HeldSteps(Command last, HeldSteps before, boolean storesValuesOnce) {
+/// @param eventBytes an estimate of the events among the steps, with their variables
+public record HeldSteps(Command last, HeldSteps before, boolean storesValuesOnce, long eventBytes) {
+  private static final int BYTES_PER_EVENT = 200;
+
   /// The empty list, for a suspended instance with no held step yet.
-  static final HeldSteps NONE = new HeldSteps(null, null, false);
+  static final HeldSteps NONE = new HeldSteps(null, null, false, 0);
 
   HeldSteps and(Command next, boolean storesValuesOnce) {
-    return new HeldSteps(next, this, storesValuesOnce);
+    long bytes =
+        next instanceof EnterEvent event
+            ? BYTES_PER_EVENT + VariableTable.bytesOf(event.variables())
+            : 0;
+    return new HeldSteps(next, this, storesValuesOnce, eventBytes + bytes);
   }
 
   /// The steps, oldest first.

@@ -31,6 +31,7 @@ import io.skep.domain.engine.process.job.JobDecisionCommand.ChangeJob;
 import io.skep.domain.engine.process.job.JobDecisionCommand.UpdateJob;
 import io.skep.domain.engine.process.job.JobEvent.*;
 import io.skep.domain.engine.process.message.CatchUps;
+import io.skep.domain.engine.process.queue.StepGate;
 import io.skep.domain.engine.process.usertask.TaskEntry;
 import io.skep.domain.engine.process.usertask.TaskListenerCommand.ContinueTask;
 import io.skep.domain.engine.process.usertask.TaskListeners;
@@ -153,7 +154,7 @@ public final class Jobs {
     JsonObject variables = command.variables();
     JobResult result = command.result() == null ? JobResult.NONE : command.result();
     Job job = findWorkable(key, command.leaseToken(), "complete", turn);
-    if (job == null) return;
+    if (job == null || StepGate.defers(job, turn)) return;
     String problem = problemOf(job.origin(), variables, result, turn);
     if (problem != null) {
       turn.reject(

@@ -11,6 +11,10 @@ public record Hold(ProcessName process, long maxElements, long sinceMs) {
   /// have run. If they fill the limit and little else can end, it may grow to twice the limit.
   boolean isReachedBy(ProcessLoad load) {
     return load.elements() >= maxElements
-        && (load.waits() * 10 >= maxElements || load.elements() / 2 >= maxElements);
+        && (load.waits() * 10 >= maxElements || isDoubledBy(load));
+  }
+
+  boolean isDoubledBy(ProcessLoad load) {
+    return load.elements() / 2 >= maxElements;
   }
 }

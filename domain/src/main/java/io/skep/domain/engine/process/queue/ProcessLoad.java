@@ -13,6 +13,7 @@ public final class ProcessLoad {
   long expressionSteps;
   long variableBytes;
   boolean hasBackgroundWork;
+  boolean isOutOfSteps;
   boolean isExhausted;
   boolean isTouched;
 

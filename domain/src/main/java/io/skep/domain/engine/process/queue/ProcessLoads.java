@@ -138,9 +138,9 @@ public final class ProcessLoads {
   public void checkBudgets() {
     for (int i = 0; i < touched.size(); i++) {
       ProcessLoad load = touched.get(i);
+      load.isOutOfSteps = load.expressionSteps - load.stepsBeforeBudget > ENTRY_BUDGET_STEPS;
       load.isExhausted =
-          load.expressionSteps - load.stepsBeforeBudget > ENTRY_BUDGET_STEPS
-              || load.elements - load.elementsBeforeBudget > ENTRY_BUDGET_ELEMENTS;
+          load.isOutOfSteps || load.elements - load.elementsBeforeBudget > ENTRY_BUDGET_ELEMENTS;
       hasExhausted |= load.isExhausted;
     }
   }
@@ -158,6 +158,7 @@ public final class ProcessLoads {
       ProcessLoad load = touched.get(i);
       load.stepsBeforeBudget = load.expressionSteps;
       load.elementsBeforeBudget = load.elements;
+      load.isOutOfSteps = false;
       load.isExhausted = false;
     }
     hasExhausted = false;
@@ -182,6 +183,7 @@ public final class ProcessLoads {
       load.stepsBeforeBudget = 0;
       load.variableBytes = 0;
       load.hasBackgroundWork = false;
+      load.isOutOfSteps = false;
       load.isExhausted = false;
       load.isTouched = false;
     }

@@ -1,6 +1,8 @@
 package io.skep.domain.engine.process.queue;
 
 import io.skep.domain.engine.State;
+import io.skep.domain.engine.process.element.ElementInstance;
+import io.skep.domain.engine.process.element.model.Container;
 
 /// Decides which work of a process has to wait because of a pause or a [Hold].
 public final class Restraints {
@@ -21,6 +23,18 @@ public final class Restraints {
   static boolean isBlocked(ProcessLoad load, State state) {
     Hold hold = Holds.of(state).find(load.name());
     return (hold != null && hold.isReachedBy(load)) || isPaused(load.name(), state);
+  }
+
+  /// Whether a held process may enter an element of a scope, although it is at its limit. The
+  /// boundary events of a sub-process count as [waits][ProcessLoad#waits]. If such sub-processes
+  /// stayed empty, they could fill the limit and end only by those events.
+  static boolean allowsFirstElement(ElementInstance scope, ProcessLoad load, State state) {
+    if (scope.hasChildren() || !(scope.element() instanceof Container)) return false;
+    Hold hold = Holds.of(state).find(load.name());
+    if (hold == null || hold.isDoubledBy(load) || isPaused(load.name(), state)) return false;
+    for (var at = scope; at.scopeKey() != 0; at = state.elements().get(at.scopeKey()))
+      if (at.partCount() > 0) return true;
+    return false;
   }
 
   /// Whether a due timer of a version may fire. A timer that fires once does so under a hold, since

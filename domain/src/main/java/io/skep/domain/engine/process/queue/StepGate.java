@@ -1,5 +1,6 @@
 package io.skep.domain.engine.process.queue;
 
+import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
@@ -10,6 +11,9 @@ import io.skep.domain.engine.process.element.ElementEvent.StepsQueued;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.ElementState;
 import io.skep.domain.engine.process.element.ElementStep;
+import io.skep.domain.engine.process.element.Part;
+import io.skep.domain.engine.process.element.model.Container;
+import io.skep.domain.engine.process.element.multiinstance.MultiInstance;
 import io.skep.domain.engine.process.message.CatchUpCommand.ContinueCatchUp;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -19,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Queues the steps of one turn whose process is paused, held, or has used up its budget.
 ///
-/// A pause or a hold stops a token before its next element. Work that was done still completes its
-/// element, so that no boundary event can overtake it. A cancellation always passes.
+/// A token stops before its next element. Work that was done still completes its element, so that
+/// no boundary event can overtake it. A cancellation always passes.
 public final class StepGate {
   private final Turn turn;
   private final long lastKeyBefore;
@@ -40,6 +44,25 @@ public final class StepGate {
   public static @Nullable StepGate ifNeeded(Turn turn) {
     boolean isNeeded = turn.state().loads().hasExhausted() || Restraints.exist(turn.state());
     return isNeeded && turn.has(Feature.PROCESS_QUEUES) ? new StepGate(turn) : null;
+  }
+
+  /// Makes the gateway resend the completion of a job or user task whose expressions do not fit
+  /// into this log entry. In a queue, its acknowledged result could be lost to an interruption.
+  ///
+  /// @return whether the command has been answered
+  public static boolean defers(Part work, Turn turn) {
+    if (!turn.state().loads().hasExhausted() || !turn.has(Feature.PROCESS_QUEUES)) return false;
+    if (!isTooCostly(turn.state().elements().get(work.elementInstanceKey()), turn)) return false;
+    turn.answer(new Answer.Redirected(turn.state().partitionId()));
+    return true;
+  }
+
+  /// Whether completing an element may evaluate expressions, for which its process has no budget.
+  private static boolean isTooCostly(ElementInstance at, Turn turn) {
+    if (!turn.state().loads().of(at.definition().key()).isOutOfSteps) return false;
+    ElementInstance scope = turn.state().elements().get(at.scopeKey());
+    return at.element().node().outputs() != null
+        || (scope != null && scope.element() instanceof MultiInstance);
   }
 
   /// Whether a step must not run now. In that case, [#store] queues it.
@@ -63,9 +86,14 @@ public final class StepGate {
   ///   steps that end elements overtake it, because they make room
   private boolean mustWait(
       Command step, ElementInstance at, ProcessLoad load, boolean isBehindOthers) {
-    if (load.isExhausted()) return isBehindOthers || !(step instanceof TerminateElement);
+    if (load.isExhausted()) {
+      if (step instanceof CompleteElement && at.key() <= lastKeyBefore)
+        return at.element() instanceof Container || isTooCostly(at, turn);
+      return isBehindOthers || !(step instanceof TerminateElement);
+    }
     if (step instanceof ElementStep.Entering || step instanceof ContinueLoop)
-      return isBehindOthers || Restraints.isBlocked(load, turn.state());
+      return (isBehindOthers || Restraints.isBlocked(load, turn.state()))
+          && !Restraints.allowsFirstElement(at, load, turn.state());
     // A sequential loop enters its next iteration without a step, and a catch-up fires timers.
     boolean advances =
         step instanceof ContinueCatchUp

@@ -4,6 +4,7 @@ import io.skep.domain.engine.Command;
 import io.skep.domain.engine.State;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.kernel.setting.SettingChanged;
+import io.skep.domain.engine.process.element.ElementCommand.CompleteElement;
 import io.skep.domain.engine.process.element.ElementEvent.FollowUpsLeft;
 import io.skep.domain.engine.process.element.ElementEvent.StepsQueued;
 import io.skep.domain.engine.process.element.ElementInstance;
@@ -136,6 +137,19 @@ public final class StepQueues {
     return process.state() == ElementState.TERMINATING
         || !Restraints.isBlocked(state.loads().of(process.definition().key()), state)
         || !(process.isQueueRestrained() || Holds.of(state).isSafeMode());
+  }
+
+  /// Whether the queue of a process instance has variables with which an element completes.
+  ///
+  /// @param upToKey later elements do not count, so that a loop cannot keep this true
+  public static boolean hasResult(long processInstanceKey, long upToKey, State state) {
+    ElementInstance process = state.elements().get(processInstanceKey);
+    if (process == null || process.queuedSteps() == null) return false;
+    for (Command step : process.queuedSteps().commands())
+      if (step instanceof CompleteElement(long key, var variables)
+          && key <= upToKey
+          && !variables.isEmpty()) return true;
+    return false;
   }
 
   /// The keys of an element's process instance, and of the instances called within the element, if

@@ -18,6 +18,7 @@ import io.skep.domain.engine.process.job.JobEvent.JobAssigned;
 import io.skep.domain.engine.process.job.JobKind;
 import io.skep.domain.engine.process.job.JobResult;
 import io.skep.domain.engine.process.message.CatchUps;
+import io.skep.domain.engine.process.queue.StepGate;
 import io.skep.domain.engine.process.usertask.TaskListenerCommand.ContinueTask;
 import io.skep.domain.engine.process.usertask.UserTaskCommand.*;
 import io.skep.domain.engine.process.usertask.UserTaskCommand.SaveTaskDraft;
@@ -46,7 +47,8 @@ public final class UserTasks {
       return;
     }
     if (refusesWhileWaiting(task, turn)) return;
-    if (command instanceof CompleteUserTask && CatchUps.defers(task, turn)) return;
+    if (command instanceof CompleteUserTask
+        && (CatchUps.defers(task, turn) || StepGate.defers(task, turn))) return;
     boolean isDone =
         switch (command) {
           case AssignUserTask assign -> assign(task, assign, turn);

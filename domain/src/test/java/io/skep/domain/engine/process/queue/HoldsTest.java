@@ -169,6 +169,31 @@ class HoldsTest {
   }
 
   @Test
+  void shouldNotFillTheLimitWithSubProcessesThatWaitOnlyForTheirDeadlines() {
+    // given
+    partition.deploy(
+        ModelBuilder.process("order")
+            .start("start")
+            .subProcess("scope")
+            .start("scope-start")
+            .subProcess("inner")
+            .start("inner-start")
+            .task("work")
+            .endSubProcess()
+            .endSubProcess()
+            .interruptedBy("late", Events.after("PT1H")));
+    hold("order", 2);
+
+    // when
+    for (int i = 0; i < 5; i++) partition.create("order");
+    partition.restart();
+
+    // then
+    assertEquals(5, workOff("order", 4));
+    partition.assertNothingLeft();
+  }
+
+  @Test
   void shouldStopALoopOfSubProcessesThatAllWaitThemselves() {
     // given
     partition.deploy(

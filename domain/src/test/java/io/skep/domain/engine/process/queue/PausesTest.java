@@ -6,6 +6,7 @@ import static io.skep.domain.engine.EngineFixture.json;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
@@ -78,6 +79,40 @@ class PausesTest {
     assertFalse(JobWaits.isWorthAsking("pack", partition.state()));
     assertEquals(List.of("pack"), set("order", false).availableJobTypes());
     assertEquals("order", partition.activate("pack").bpmnProcessId());
+  }
+
+  @Test
+  void shouldLimitTheMessagesThatWaitInAnInstanceAndDeliverTheOthersLater() {
+    // given
+    partition.limitTo(16);
+    partition.deploy(
+        ModelBuilder.process("order")
+            .start("start")
+            .task("pack")
+            .accompaniedBy("changed", Events.message("change", "id"))
+            .task("note"));
+    long key = partition.create("order", "{\"id\":\"a\"}");
+    set("order", true);
+    String status = "{\"status\":\"%s\"}".formatted("x".repeat(500_000));
+
+    // when
+    for (int i = 0; i < 6; i++) {
+      partition.publish("change", "a", status, Duration.ofHours(1));
+      partition.restart();
+    }
+
+    // then
+    assertEquals(4, partition.state().elements().get(key).queuedSteps().commands().size());
+    var incident = partition.incident();
+    assertTrue(incident.message().contains("paused or held"), incident.message());
+
+    // when
+    set("order", false);
+    partition.resolve(incident.key());
+    partition.settle();
+
+    // then
+    assertEquals(6, partition.elements("note").size());
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.skep.domain.engine.process.queue;
 
 import static io.skep.domain.engine.EngineFixture.TENANT;
 import static io.skep.domain.engine.EngineFixture.createCommand;
+import static io.skep.domain.engine.EngineFixture.json;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -28,6 +29,7 @@ import io.skep.domain.engine.process.incident.IncidentEvent.IncidentCreated;
 import io.skep.domain.engine.process.job.JobCommand.CompleteJob;
 import io.skep.domain.engine.process.queue.QueueCommand.HoldProcesses;
 import io.skep.domain.engine.process.queue.QueueCommand.TakeTurns;
+import io.skep.domain.engine.process.signal.SignalCommand.BroadcastSignal;
 import io.skep.domain.engine.process.timer.TimerCommand.TriggerDue;
 import io.skep.domain.expression.Expression;
 import io.skep.domain.expression.FakeExpression;
@@ -39,6 +41,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The order in which processes get their turns. Without the fixture, which has no log entries and
 /// would take long to check large instances.
@@ -378,6 +381,104 @@ class ProcessTurnsTest {
     settle();
 
     // then
+    assertEquals(1, timesEntered("done"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"loop", "compute"})
+  void shouldKeepTheResultOfAJobWhoseProcessHasUsedUpItsBudget(String spentOn) {
+    // given
+    ModelBuilder model =
+        ModelBuilder.process("order")
+            .start("start")
+            .task("first")
+            .interruptedBy("stopped", Events.signal("stop"))
+            .at("first")
+            .task("second");
+    deploy(model);
+    create("order");
+    long job = engine.state().jobs().nextActivatable(List.of("first")).key();
+    deploy(
+        spentOn.equals("loop")
+            ? loop("order", 600)
+            : costly(ModelBuilder.process("order").start("start")));
+    var commands = new ArrayList<>(Collections.nCopies(20, start("order")));
+    commands.add(new CompleteJob(job, json("{\"result\":1}")));
+
+    // when
+    assertInstanceOf(Answer.Done.class, entry(commands.toArray(Command[]::new)));
+    assertEquals(0, timesEntered("second"));
+    entry(new BroadcastSignal("stop", JsonObject.empty(), TENANT));
+    settle();
+
+    // then
+    assertEquals(0, timesEntered("stopped"));
+    assertEquals(1, timesEntered("second"));
+  }
+
+  @Test
+  void shouldHaveCostlyCompletionsBeyondTheBudgetSentAgain() {
+    // given
+    deploy(
+        ModelBuilder.process("order")
+            .start("start")
+            .task("work")
+            .outputs(costing(2 * ProcessLoads.ENTRY_BUDGET_STEPS))
+            .end("done"));
+    create("order");
+    create("order");
+    Command[] completions =
+        entered.stream()
+            .filter(place -> place.element().id().equals("work"))
+            .map(place -> engine.state().elements().get(place.key()).partKey(0))
+            .map(job -> new CompleteJob(job, JsonObject.empty()))
+            .toArray(Command[]::new);
+
+    // when
+    Answer second = entry(completions);
+
+    // then
+    assertEquals(new Answer.Redirected(1), second);
+    assertEquals(1, engine.state().jobs().size());
+
+    // when
+    entry(completions[1]);
+
+    // then
+    assertEquals(2, timesEntered("done"));
+  }
+
+  @Test
+  void shouldNotLetATimerOvertakeAResultBehindALongStep() {
+    // given: both results of the signal wait in the queue
+    deploy(
+        ModelBuilder.process("order")
+            .start("start")
+            .parallel("split")
+            .waitFor("first", Events.signal("go"))
+            .outputs(costing(4 * ProcessLoads.ENTRY_BUDGET_STEPS))
+            .at("split")
+            .subProcess("scope")
+            .start("scope-start")
+            .waitFor("second", Events.signal("go"))
+            .outputs(costing(1))
+            .endSubProcess()
+            .end("done")
+            .at("scope")
+            .interruptedBy("late", Events.after("PT1S")));
+    create("order");
+    deploy(costly(ModelBuilder.process("order").start("start")));
+    var commands = new ArrayList<>(Collections.nCopies(20, start("order")));
+    commands.add(new BroadcastSignal("go", json("{\"price\":1}"), TENANT));
+    entry(commands.toArray(Command[]::new));
+
+    // when
+    nowMs += 2_000;
+    while (engine.nextDueAtMs() < nowMs) entry(new TriggerDue());
+    settle();
+
+    // then
+    assertEquals(0, timesEntered("late"));
     assertEquals(1, timesEntered("done"));
   }
 

@@ -71,10 +71,12 @@ public final class InstanceSizeLimit {
       if (isMessage) turn.append(new StepsStopped(process.key(), process.stoppedBy(), reopen));
       return true;
     }
-    if (surelyFits(holder, variables, turn)) return false;
-    long growth =
-        isOnce ? growth(holder, variables, false, turn) : VariableTable.bytesOf(variables);
-    String excess = excess(holder, growth, turn);
+    String excess = isOnce ? null : excessOfQueue(process, variables, turn);
+    if (excess == null && !surelyFits(holder, variables, turn)) {
+      long growth =
+          isOnce ? growth(holder, variables, false, turn) : VariableTable.bytesOf(variables);
+      excess = excess(holder, growth, turn);
+    }
     if (excess == null) return false;
     // A buffered message can be delivered again. Storing a signal would need the missing space.
     List<Command> retry =
@@ -95,6 +97,16 @@ public final class InstanceSizeLimit {
     }
     turn.append(new StepsStopped(process.key(), incidentKey, retry));
     return true;
+  }
+
+  /// Events wait in their instance during a pause or a hold, so their handlers cannot end.
+  private static @Nullable String excessOfQueue(
+      ElementInstance process, JsonObject variables, Turn turn) {
+    if (process.queuedSteps() == null || process.queuedSteps().eventBytes() == 0) return null;
+    long limit = turn.limits().instanceBytes();
+    if (process.queuedSteps().eventBytes() + VariableTable.bytesOf(variables) <= limit) return null;
+    return "Expected at most %d bytes of messages and signals to wait in process instance '%d' while its process is paused or held. Resume the process, or wait for the hold to end."
+        .formatted(limit, process.key());
   }
 
   /// Checks variables that are set at the element instance of a job.
