@@ -100,8 +100,8 @@ final class BrokerStatusUseCase implements NodeStatus {
         .and(Check.ofGuards(membership.guards()));
   }
 
-  /// Alive while it answers, its connections are served and Raft is open. Whoever asks restarts
-  /// what is not alive, and no restart would make a recovery shorter or a disk larger.
+  /// Alive while it answers, its connections are served and Raft is open. A supervisor restarts a
+  /// broker that fails this check, which would not shorten a recovery or free disk space.
   @Override
   public Report liveness() {
     // An event loop may be waiting for a stalled partition, and a restart would repeat its entry.

@@ -7,8 +7,8 @@ import java.util.function.Function;
 
 /// Meters by the value of a label that comes from outside, such as a tenant's ID. Each meter is
 /// made once and found by one look-up from then on. After so many values all further ones share a
-/// meter: a label without bound fills the memory of this process and of whoever scrapes it. So do
-/// very long values, which share it as well.
+/// meter: a label without bound fills the memory of this process and of Prometheus. So do very long
+/// values, which share it as well.
 final class BoundedMeters<M> {
   static final String OTHER = "other";
   static final int MOST_CHARS = 256;
