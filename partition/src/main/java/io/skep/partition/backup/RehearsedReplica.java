@@ -51,7 +51,7 @@ final class RehearsedReplica implements Replica {
     long differing = outcomes.firstDifference(stamp.outcomes());
     if (differing >= 0)
       throw new IllegalStateException(
-          "Expected log entry %d of partition %d to have the digest that the cluster recorded, but its result differs here. Use the version of Skep, the JDK and the JVM options of the brokers"
+          "Expected log entry %d of partition %d to have the digest that the cluster recorded, but its result differs here. Use the version of Skep, the JDK and the JVM options of the brokers, and their skep.broker.data.skipCommands if they have skipped a command"
               .formatted(differing, partitionId));
   }
 
