@@ -7,6 +7,8 @@ const MODEL = `<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL"
   xmlns:zeebe="http://camunda.org/schema/zeebe/1.0" id="d" targetNamespace="t">
   <process id="order" isExecutable="true"><startEvent id="start"/>
     <serviceTask id="pay"><extensionElements><zeebe:taskDefinition type="pay/out"/></extensionElements></serviceTask>
+    <boundaryEvent id="late" attachedToRef="pay">
+      <timerEventDefinition><timeDuration>P1D</timeDuration></timerEventDefinition></boundaryEvent>
     <sequenceFlow id="to-pay" sourceRef="start" targetRef="pay"/></process></definitions>`;
 
 const skep = useConsole({ prepare: (broker) => deploy(broker, { 'order.bpmn': MODEL }) });
@@ -88,6 +90,7 @@ test('should show what each process takes, and pause and resume a whole process'
   await assert.rejects(start('e'), /it is paused/);
   await (await skep.open('#/')).getByText('No instance starts or advances').waitFor();
   await (await skep.open('#/processes')).getByRole('link', { name: 'Process paused' }).waitFor();
+  await (await skep.open('#/timers')).getByRole('link', { name: 'Process paused' }).first().waitFor();
 
   await page.bringToFront();
   await click(row, 'Resume');

@@ -19,6 +19,7 @@ import { typedFilter } from '../../ui/TextFilters';
 import { Time } from '../../ui/Time';
 import { SavedViews } from '../../views/SavedViews';
 import { Progress } from '../instances/batch';
+import { useUsage } from '../usage/usage';
 import { ManyTimers, TimerActions } from './TimerActions';
 
 const TYPES: Record<Timer['type'], string> = {
@@ -93,6 +94,9 @@ export default function TimersPage() {
 
 function TimerList({ timers }: { timers: Timer[] }) {
   const nowMs = useNow();
+  const paused = useUsage(true).data?.items.filter((one) => one.pausedSince);
+  const isProcessPaused = ({ processDefinitionId, tenantId }: Timer) =>
+    paused?.some((one) => one.processDefinitionId === processDefinitionId && one.tenantId === tenantId);
   return (
     <Table label="Timers">
       <thead>
@@ -119,6 +123,10 @@ function TimerList({ timers }: { timers: Timer[] }) {
               <Time iso={timer.dueDate} />{' '}
               {timer.isSuspended ? (
                 <State state={timer.type === 'START_EVENT' ? 'PAUSED' : 'SUSPENDED'} kind="paused" />
+              ) : isProcessPaused(timer) ? (
+                <a class="state paused" href={to('usage')}>
+                  Process paused
+                </a>
               ) : (
                 <span class="quiet">{fromNow(timer.dueDate, nowMs)}</span>
               )}

@@ -156,7 +156,11 @@ final class Api {
                   ? detail
                       + ". Check the address, and upgrade the server if it runs an earlier release than this command"
                   : detail;
-          case 503 -> isRateLimited(response) ? detail : detail + ". Try again in a moment";
+          // Safe mode does not end by itself.
+          case 503 ->
+              isRateLimited(response) || detail.contains("safe mode")
+                  ? detail
+                  : detail + ". Try again in a moment";
           default -> detail;
         });
   }

@@ -6,12 +6,15 @@ import io.skep.api.Search;
 import io.skep.api.model.AuditLog;
 import io.skep.api.model.ProcessDefinition;
 import io.skep.api.model.ProcessInstance;
+import io.skep.api.model.ProcessUsage;
+import io.skep.api.model.ProcessUsageList;
 import io.skep.api.model.Timer;
 import io.skep.cli.output.Problem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
@@ -58,6 +61,22 @@ public record Lookups(Server server) {
     return among(search, "processDefinitionKey", definitionKeys, Timer::new)
         .map(Timer::processDefinitionKey)
         .collect(Collectors.toSet());
+  }
+
+  /// Returns a test of whether a process is paused as a whole. It takes a process ID and a tenant
+  /// ID.
+  public BiPredicate<String, String> pausedProcesses() {
+    try {
+      Set<List<String>> paused =
+          new ProcessUsageList(server.get("/process-usage"))
+              .items().stream()
+                  .filter(ProcessUsage::hasPausedSince)
+                  .map(item -> List.of(item.processDefinitionId(), item.tenantId()))
+                  .collect(Collectors.toSet());
+      return (process, tenant) -> paused.contains(List.of(process, tenant));
+    } catch (Problem.Refusal _) {
+      return (_, _) -> false;
+    }
   }
 
   /// Returns the keys of those process definitions that are staged or rolled back.

@@ -80,12 +80,14 @@ public final class Processes implements Runnable {
     List<String> keys = items.stream().map(ProcessDefinition::processDefinitionKey).toList();
     Set<String> paused = lookups.withPausedStartTimers(keys.stream());
     Set<String> withheld = allVersions ? lookups.withheld(keys.stream()) : Set.of();
+    var isPaused = lookups.pausedProcesses();
     var states = new ArrayList<String>();
     for (var item : items) {
       var state = new StringJoiner(", ");
       if (item.state().equals("DELETED")) state.add("DELETED");
       if (item.state().equals("DRAINING")) state.add("DELETED, INSTANCES STILL RUNNING");
       if (withheld.contains(item.processDefinitionKey())) state.add("STAGED OR ROLLED BACK");
+      if (isPaused.test(item.processDefinitionId(), item.tenantId())) state.add("PROCESS PAUSED");
       if (paused.contains(item.processDefinitionKey())) state.add("START TIMERS PAUSED");
       if (controls.isProcessPaused(item.processDefinitionId(), item.tenantId()))
         state.add("JOBS PAUSED");

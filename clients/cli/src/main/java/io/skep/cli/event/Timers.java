@@ -3,9 +3,11 @@ package io.skep.cli.event;
 import io.skep.api.Search;
 import io.skep.api.model.Timer;
 import io.skep.api.model.TimerPage;
+import io.skep.cli.connection.Lookups;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Table;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -58,12 +60,19 @@ public final class Timers implements Runnable {
           timer.processInstanceKey(),
           fires(timer),
           timer.timerKey());
-    table.optionalColumn("STATE", answer.items().stream().map(Timers::state).toList());
+    if (!output.isJson()) table.optionalColumn("STATE", states(answer.items()));
     output.page(answer, answer.page(), table, "No matching timers");
   }
 
-  private static String state(Timer timer) {
-    if (!timer.isSuspended()) return "";
+  private List<String> states(List<Timer> timers) {
+    var isPaused = new Lookups(server).pausedProcesses();
+    return timers.stream()
+        .map(timer -> state(timer, isPaused.test(timer.processDefinitionId(), timer.tenantId())))
+        .toList();
+  }
+
+  private static String state(Timer timer, boolean isProcessPaused) {
+    if (!timer.isSuspended()) return isProcessPaused ? "PROCESS PAUSED" : "";
     return timer.type().equals("START_EVENT") ? "PAUSED" : "SUSPENDED";
   }
 

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 
+import io.skep.cli.StubServer.Response;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -76,6 +77,33 @@ class NoisyProcessCommandsTest {
     assertEquals(1, skep.activate("pay", "'timeout':600000").size());
     assertContains("is not paused", skep.ok("process resume order"));
     assertContains("none with this ID was deployed", skep.fails("process pause ordr"));
+  }
+
+  @Test
+  void shouldMarkAPausedProcessAndItsTimersInLists() {
+    String wait = Models.catchEvent("wait", Models.timer("timeDuration", "P1D"));
+    for (String id : List.of("paused", "running")) {
+      skep.deploy(process(id, wait));
+      skep.start(id);
+    }
+
+    skep.ok("process pause paused");
+
+    for (String noun : List.of("process", "timer"))
+      eventually(
+          () -> {
+            List<String> rows = rows(skep.ok(noun + " list"));
+            assertEquals(3, rows.size());
+            for (String row : rows)
+              assertEquals(row.contains("paused "), row.endsWith("PROCESS PAUSED"), row);
+          });
+  }
+
+  @Test
+  void shouldNotAdviseToRepeatARequestThatSafeModeHasRefused() {
+    skep.proxy.once("GET /v2/process-usage", _ -> Response.problem(503, "It is in safe mode"));
+
+    assertEquals("It is in safe mode", skep.fails("process list-usage").strip());
   }
 
   @Test
