@@ -37,12 +37,16 @@ public final class Instance implements Runnable {
   /// More would push the incidents off the screen.
   private static final int SHOWN_ROWS = 30;
 
+  /// The wait reasons of a very large instance would take minutes to read.
+  private static final int READ_ELEMENTS = 500;
+
   @Parameters(
       paramLabel = "KEY",
       description = "Process instance key, or the business ID of one instance")
   private String keyOrBusinessId;
 
   private long key;
+  private boolean isPartlyRead;
 
   @Option(
       names = "--all",
@@ -63,11 +67,7 @@ public final class Instance implements Runnable {
   public void run() {
     ProcessInstance instance = InstanceLookup.find(keyOrBusinessId, server);
     key = Long.parseLong(instance.processInstanceKey());
-    var active =
-        of("element-instances")
-            .where("state", "ACTIVE")
-            .sorted("startDate", "ASC")
-            .all(server, ElementInstance::new);
+    List<ElementInstance> active = activeElements();
     var incidents =
         new Search("process-instances/" + key + "/incidents")
             .where("state", "ACTIVE")
@@ -97,9 +97,28 @@ public final class Instance implements Runnable {
         triggers,
         new Table("OTHER TRIGGER", "AT", "ON"),
         item -> List.of(item.description(), item.elementId(), item.attachedTo()));
+    if (isPartlyRead)
+      output.say(
+          "%nThe instance has over %d active elements. This shows the oldest, and those with incidents.",
+          READ_ELEMENTS);
     showVariables(variables, active);
     showNotes(notes.stream().filter(note -> !isReason(note)).toList());
     if (explanation != null) showExplanation(explanation);
+  }
+
+  private List<ElementInstance> activeElements() {
+    if (isAll || output.isJson()) return active().all(server, ElementInstance::new);
+    var oldest = active().stream(server, ElementInstance::new).limit(READ_ELEMENTS + 1).toList();
+    isPartlyRead = oldest.size() > READ_ELEMENTS;
+    if (!isPartlyRead) return oldest;
+    var failed = active().where("hasIncident", true).stream(server, ElementInstance::new);
+    return Stream.concat(
+            failed.limit(READ_ELEMENTS), oldest.stream().filter(item -> !item.hasIncident()))
+        .toList();
+  }
+
+  private Search active() {
+    return of("element-instances").where("state", "ACTIVE").sorted("startDate", "ASC");
   }
 
   private static boolean isReason(Note note) {
@@ -245,10 +264,11 @@ public final class Instance implements Runnable {
     Function<Variable, List<String>> row =
         item -> {
           String scope = item.scopeKey();
+          boolean hasEnded = !isPartlyRead && !running.contains(scope);
           return List.of(
               item.name(),
               item.value() + (item.isTruncated() ? "… (--all shows the rest)" : ""),
-              isOfProcess(item) ? "" : running.contains(scope) ? scope : scope + " (ended)");
+              isOfProcess(item) ? "" : hasEnded ? scope + " (ended)" : scope);
         };
     var table = new Table("VARIABLE", "VALUE", "SCOPE");
     variables.stream()
@@ -279,6 +299,9 @@ public final class Instance implements Runnable {
   private <T> void showFirst(List<T> items, Consumer<List<T>> show) {
     int shown = isAll ? items.size() : Math.min(items.size(), SHOWN_ROWS);
     show.accept(items.subList(0, shown));
-    if (shown < items.size()) output.say("and %,d more; --all shows them", items.size() - shown);
+    if (shown < items.size())
+      output.say(
+          "and %s%,d more; --all shows them",
+          isPartlyRead ? "at least " : "", items.size() - shown);
   }
 }

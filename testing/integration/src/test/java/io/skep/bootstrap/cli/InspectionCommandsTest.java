@@ -127,6 +127,24 @@ class InspectionCommandsTest {
   }
 
   @Test
+  void shouldReadOnlyTheOldestElementsOfALargeInstanceAndThoseWithIncidents() {
+    skep.deploy(process("order", forEach(task("send"))));
+    String key = skep.start("order -s count=900");
+    eventually(() -> assertEquals(900, skep.list("jobs --limit 900", "jobKey").size()));
+    List<String> jobs = skep.list("jobs --limit 900", "jobKey");
+    for (int i : new int[] {0, 450, 899}) skep.ok("fail " + jobs.get(i) + " -m Refused");
+    eventually(() -> assertEquals(3, skep.list("incidents", "incidentKey").size()));
+    skep.proxy.requests.clear();
+
+    String out = skep.ok("instance " + key);
+
+    assertEquals(6, skep.proxy.sent("GET */wait-reasons").size());
+    assertEquals(3, out.lines().filter(line -> line.matches("send +its incident.*")).count(), out);
+    assertContains("The instance has over 500 active elements", out);
+    assertFalse(out.contains("(ended)"), out);
+  }
+
+  @Test
   void shouldShowIncidentsFirstAndInFull() {
     skep.deploy(process("order", forEach(task("send"))));
     String key = skep.start("order -s count=100");
