@@ -131,7 +131,7 @@ final class IndexWriter implements AutoCloseable {
 
   private Runnable onStep = () -> {};
 
-  /// Whether the turns start at the beginning of the log.
+  /// Whether the turns start at the beginning of the log, and none was dropped as already indexed.
   private boolean isFromStart = true;
 
   private List<HistoryGap> gaps;
@@ -273,7 +273,10 @@ final class IndexWriter implements AutoCloseable {
     seen = turn.position();
     // A replayed turn has its original time, so a later time means a different log.
     if (seen <= written && turn.timeMs() > writtenMs) forget();
-    if (seen <= gathered) return;
+    if (seen <= gathered) {
+      isFromStart &= turn.events().isEmpty();
+      return;
+    }
     if (survey == null && seen > surveyedUpTo) indexer.surveying(false);
     if (!turn.events().isEmpty()) share(Feature.PACKED_HISTORY.isIn(turn.logicVersion()));
     // Rows are deleted at the end of a transaction, which must not affect newly adopted rows.

@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -219,6 +220,27 @@ class LocalHistoryTest {
 
     // then
     assertEquals(2, fixture.all(Entity.PROCESS_INSTANCE).size());
+  }
+
+  @Test
+  void shouldAskForTheWholeLogAgainIfAReplayDiffersInTheMiddle() throws InterruptedException {
+    // given
+    engine.deploy(order());
+    engine.create("order");
+    assertEquals(1, fixture.all(Entity.PROCESS_INSTANCE).size());
+    fixture.restart();
+    var replay = new EngineFixture();
+    fixture.follow(replay);
+
+    // when
+    replay.deploy(order());
+    replay.pass(Duration.ofSeconds(1));
+    replay.create("order");
+
+    // then
+    String failure = String.valueOf(fixture.failures.poll(10, TimeUnit.SECONDS));
+    assertTrue(failure.contains("it is the history of another log"), failure);
+    assertEquals(0, fixture.history().inspect(1).toCompletableFuture().join().position());
   }
 
   @Test
