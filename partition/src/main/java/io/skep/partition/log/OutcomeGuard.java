@@ -36,7 +36,9 @@ public final class OutcomeGuard {
           what
               + ": an expression, a model or a calendar is evaluated differently. The log is intact. Start with the version of"
               + " Skep, the JDK and the JVM options that ran before; or, if another replica is the leader, let this replica"
-              + " fetch the partition from it; or, to accept the different result, set "
+              + " fetch the partition from it; or, if this is a restored log in which a command was skipped, restore it again with "
+              + CommandSkips.KEY
+              + "; or, to accept the different result, set "
               + KEY
               + "=true for one start");
     }

@@ -107,7 +107,7 @@ public final class SafeMode implements LeaderDuty {
     if (adds == Command.Adds.NOTHING || adds == Command.Adds.IDENTITY_DATA) return null;
     return new Reply.Refused(
         Reply.Reason.RESOURCE_EXHAUSTED,
-        "Expected partition %d to accept new work, but it is in safe mode: try again after an operator has ended it"
+        "Expected partition %d to accept new work, but it is in safe mode: try again after an operator has run `skep cluster resume`"
             .formatted(partitionId),
         -1);
   }
