@@ -31,9 +31,11 @@ class ExpiredRowsTest {
     try (var fixture = new HistoryFixture(directory)) {
       fixture.engine.deploy(ModelBuilder.process("quick").start("start").end("end"));
       fixture.engine.deploy(ModelBuilder.process("order").start("start").task("pay").end("end"));
-      String variables = "{\"text\":\"%s\"}".formatted("x".repeat(7_000));
-      for (int i = 0; i < ENDED; i++) fixture.engine.create("quick", variables);
-      for (int i = 0; i < RUNNING; i++) fixture.engine.create("order", variables);
+      // The texts differ, because the history stores equal ones once.
+      String variables = "{\"text\":\"" + "x".repeat(7_000) + "%d\"}";
+      for (int i = 0; i < ENDED; i++) fixture.engine.create("quick", variables.formatted(i));
+      for (int i = 0; i < RUNNING; i++)
+        fixture.engine.create("order", variables.formatted(ENDED + i));
       assertEquals(ENDED + RUNNING, fixture.all(Entity.PROCESS_INSTANCE).size());
     }
   }

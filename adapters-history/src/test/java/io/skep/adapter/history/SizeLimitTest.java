@@ -51,11 +51,16 @@ class SizeLimitTest {
     var fixture = new HistoryFixture(settings(directory, keepInstances, size));
     fixture.engine.deploy(ModelBuilder.process("order").start("start").task("pay").end("end"));
     for (int i = 0; i < ENDED; i++) {
-      keys.add(fixture.engine.create("order", "{\"text\":\"%s\"}".formatted("x".repeat(500_000))));
+      keys.add(fixture.engine.create("order", nextText()));
       fixture.engine.work("pay");
     }
     keys.add(fixture.engine.create("order"));
     return fixture;
+  }
+
+  /// 0.5 MB that no other instance has, because the history stores equal texts once.
+  private String nextText() {
+    return "{\"text\":\"%s%d\"}".formatted("x".repeat(500_000), keys.size());
   }
 
   private static List<Object> kept(HistoryFixture fixture) {
@@ -135,7 +140,7 @@ class SizeLimitTest {
     fixture.engine.deploy(ModelBuilder.process("letter").start("start").end("end"));
     for (int i = 0; i < instances; i++) {
       fixture.engine.pass(Duration.ofSeconds(1));
-      keys.add(fixture.engine.create("letter", "{\"text\":\"%s\"}".formatted("x".repeat(500_000))));
+      keys.add(fixture.engine.create("letter", nextText()));
     }
   }
 
