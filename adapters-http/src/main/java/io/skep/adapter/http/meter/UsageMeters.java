@@ -65,7 +65,7 @@ final class UsageMeters {
         new Counters(
             registry,
             "skep_process_variable_bytes",
-            "The size of the variables that the process has written");
+            "The size of the variables that the process has written, including masked ones");
   }
 
   /// To be called before a scrape.
