@@ -4,19 +4,19 @@ import static java.util.Objects.requireNonNull;
 
 import io.skep.adapter.history.postgres.LocalRows;
 import io.skep.adapter.history.postgres.PostgresHistory;
+import io.skep.adapter.history.retention.ExpiredRows;
+import io.skep.adapter.history.retention.ExpiredRows.AuditEntries;
+import io.skep.adapter.history.retention.ExpiredRows.Found;
+import io.skep.adapter.history.search.OpenSearch;
 import io.skep.adapter.history.store.ArchiveBatch;
+import io.skep.adapter.history.store.Contents;
 import io.skep.adapter.history.store.Database;
-import io.skep.adapter.history.store.ExpiredRows;
-import io.skep.adapter.history.store.ExpiredRows.AuditEntries;
-import io.skep.adapter.history.store.ExpiredRows.Found;
 import io.skep.adapter.history.store.Removal;
 import io.skep.adapter.history.store.Removals;
 import io.skep.adapter.history.store.Row;
 import io.skep.adapter.history.store.copy.RowTransfers;
-import io.skep.adapter.history.store.pack.Blocks;
-import io.skep.adapter.history.store.segment.Segment;
-import io.skep.adapter.history.store.segment.Segments;
 import io.skep.domain.engine.admin.history.Expiry;
+import io.skep.domain.view.BatchOperationItemFields;
 import io.skep.domain.view.Entity;
 import io.skep.port.out.history.HistoryRetention;
 import java.io.IOException;
@@ -43,13 +43,12 @@ record HistoryHandOver(int partitionId, LocalHistory history, LocalRows local) {
   Expiry next(long position, int maxBytes, HistoryRetention.Heir heir)
       throws SQLException, IOException {
     Database database = history.database(partitionId);
-    if (!database.exists()) throw notWritten();
+    if (!database.exists() || database.snapshot() == null) throw notWritten();
     try (var _ = database.segments().hold();
-        Connection connection = database.openAlone()) {
-      connection.setAutoCommit(false);
-      var segments = new Segments(connection, database.segments());
-      var rows = new ExpiredRows(segments);
-      if (rows.position() < position) throw notWritten();
+        Connection connection = database.openAlone();
+        Contents files = Contents.read(connection, database)) {
+      var rows = new ExpiredRows(files);
+      if (files.position() < position) throw notWritten();
       PostgresHistory postgres = history.postgres();
       boolean isMoved = postgres != null;
       Found instances = rows.instances(Long.MAX_VALUE, 0, !isMoved, AT_ONCE);
@@ -63,14 +62,19 @@ record HistoryHandOver(int partitionId, LocalHistory history, LocalRows local) {
         var leaving = new ArchiveBatch(instances.rows(), decisions.ids(), audit.ids());
         await(postgres.move(partitionId, leaving, removals, local));
       } else {
-        for (Segment segment : segments.visible())
-          send(segments, segment, instances.ids(), maxBytes, heir);
-        sendPacked(segments, instances.ids(), parcels);
-        parcels.addFamilies(instances.ids());
-        parcels.addDecisions(decisions.ids());
-        parcels.addAuditEntries(audit.ids());
+        files.find(
+            Entity.PROCESS_INSTANCE,
+            instances.ids(),
+            (root, items) -> parcels.addFamily(root.id(), items));
+        send(files, Entity.DECISION_INSTANCE, decisions.ids(), parcels);
+        send(files, Entity.AUDIT_LOG, audit.ids(), parcels);
       }
-      parcels.addBatches(batches.ids());
+      new OpenSearch(connection, files.open())
+          .each(
+              Entity.BATCH_OPERATION_ITEM,
+              BatchOperationItemFields.BATCH_OPERATION_KEY.in(batches.ids()),
+              item -> parcels.add(Row.copyOf(item)));
+      send(files, Entity.BATCH_OPERATION, batches.ids(), parcels);
       parcels.send();
       var gone =
           new Expiry(
@@ -83,55 +87,14 @@ record HistoryHandOver(int partitionId, LocalHistory history, LocalRows local) {
               audit.cuts());
       if (postgres != null && gone.isEmpty()) await(postgres.handOver(partitionId));
       return gone;
-    }
-  }
-
-  private static void sendPacked(Segments segments, List<Long> roots, RowTransfers parcels)
-      throws SQLException, IOException {
-    try {
-      new Blocks(segments)
-          .find(
-              Entity.PROCESS_INSTANCE,
-              roots,
-              (_, content, found) -> {
-                try {
-                  for (List<Row> family : content.families(found)) parcels.addFamily(family);
-                } catch (IOException e) {
-                  throw new UncheckedIOException(e);
-                }
-              });
     } catch (UncheckedIOException e) {
       throw requireNonNull(e.getCause());
     }
   }
 
-  /// Sends those of the given root instances that the segment contains.
-  private void send(
-      Segments segments,
-      Segment segment,
-      List<Long> roots,
-      int maxBytes,
-      HistoryRetention.Heir heir)
-      throws SQLException, IOException {
-    List<Long> within = segments.ranges(segment).within(Entity.PROCESS_INSTANCE, roots);
-    if (within.isEmpty()) return;
-    try {
-      segments.readRows(
-          segment,
-          view -> {
-            var parcels =
-                new RowTransfers(view.connection(), Integer.toString(partitionId), maxBytes, heir);
-            try {
-              parcels.addFamilies(within);
-              parcels.send();
-              return parcels;
-            } catch (IOException e) {
-              throw new UncheckedIOException(e);
-            }
-          });
-    } catch (UncheckedIOException e) {
-      throw requireNonNull(e.getCause());
-    }
+  private static void send(Contents files, Entity entity, List<Long> ids, RowTransfers parcels)
+      throws SQLException {
+    files.find(entity, ids, (item, _) -> parcels.add(Row.copyOf(item)));
   }
 
   private IOException notWritten() {

@@ -6,6 +6,7 @@ import io.skep.adapter.history.postgres.PostgresHistory;
 import io.skep.adapter.history.search.SearchThreads;
 import io.skep.adapter.history.store.Database;
 import io.skep.adapter.history.store.segment.SegmentViews;
+import io.skep.domain.encoding.Stored;
 import io.skep.domain.engine.Event;
 import io.skep.domain.engine.TurnCause;
 import io.skep.domain.expression.ProcessReader;
@@ -41,7 +42,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The history of this broker's partitions, with one SQLite database per partition. Partitions feed
+/// The history of this broker's partitions, with one [Database] per partition. Partitions feed
 /// their committed events into it, and search it together with the optional PostgreSQL archive.
 ///
 /// Files are opened and threads started only on the first event or search, so an idle broker needs
@@ -204,7 +205,7 @@ public final class LocalHistory implements History, HistoryFeed, HistoryMoves {
   @Override
   public void writeSoon(int partitionId, long position) {
     PartitionIndex index = index(partitionId);
-    if (index != null) index.writeSoon(position);
+    if (index != null) index.writeSoon();
   }
 
   @Override
@@ -215,6 +216,12 @@ public final class LocalHistory implements History, HistoryFeed, HistoryMoves {
 
   @Override
   public long writtenPosition(int partitionId) {
+    PartitionIndex index = index(partitionId);
+    return index == null ? 0 : index.writtenPosition();
+  }
+
+  @Override
+  public long indexedPosition(int partitionId) {
     PartitionIndex index = index(partitionId);
     return index == null ? 0 : index.indexedPosition();
   }

@@ -2,18 +2,20 @@ package io.skep.adapter.history;
 
 import io.skep.adapter.history.postgres.LocalRows;
 import io.skep.adapter.history.postgres.PostgresHistory;
+import io.skep.adapter.history.retention.ExpiredRows;
+import io.skep.adapter.history.retention.ExpiredRows.AuditEntries;
+import io.skep.adapter.history.retention.ExpiredRows.Found;
+import io.skep.adapter.history.retention.InheritedHistory;
 import io.skep.adapter.history.search.Searcher;
+import io.skep.adapter.history.sql.UncheckedSqlException;
 import io.skep.adapter.history.store.ArchiveBatch;
+import io.skep.adapter.history.store.Contents;
 import io.skep.adapter.history.store.Database;
-import io.skep.adapter.history.store.ExpiredRows;
-import io.skep.adapter.history.store.ExpiredRows.AuditEntries;
-import io.skep.adapter.history.store.ExpiredRows.Found;
-import io.skep.adapter.history.store.InheritedHistory;
+import io.skep.adapter.history.store.FileSpace;
+import io.skep.adapter.history.store.Progress;
 import io.skep.adapter.history.store.Removal;
 import io.skep.adapter.history.store.Removals;
-import io.skep.adapter.history.store.pack.Packer;
 import io.skep.adapter.history.store.segment.SegmentPlanner;
-import io.skep.adapter.history.store.segment.Segments;
 import io.skep.domain.engine.admin.history.Expiry;
 import io.skep.domain.engine.kernel.due.DueIndex.Due;
 import io.skep.port.in.query.RetentionShortfalls;
@@ -190,14 +192,15 @@ final class LocalRetention implements HistoryRetention, RetentionShortfalls {
       int partitionId, long position, long nowMs, LongUnaryOperator cutoff) {
     Database database = history.database(partitionId);
     if (!database.exists()) return CompletableFuture.completedFuture(NOTHING);
+    if (database.snapshot() == null) return CompletableFuture.completedFuture(LATER);
     try (var _ = database.segments().hold();
-        Connection connection = database.openAlone()) {
-      connection.setAutoCommit(false);
-      long written = new ExpiredRows(connection).position();
+        Connection connection = database.openAlone();
+        Contents files = Contents.read(connection, database)) {
+      long written = files.position();
       if (written < position) return CompletableFuture.completedFuture(LATER);
       if (written == 0) return CompletableFuture.completedFuture(NOTHING);
-      return look(partitionId, connection, written, nowMs, cutoff);
-    } catch (SQLException | IOException e) {
+      return look(partitionId, files, nowMs, cutoff);
+    } catch (SQLException | IOException | UncheckedSqlException e) {
       throw new HistoryException(
           "Expected to read '%s' to find expired data, but: %s".formatted(database, e.getMessage()),
           e);
@@ -205,26 +208,27 @@ final class LocalRetention implements HistoryRetention, RetentionShortfalls {
   }
 
   private CompletableFuture<Due> look(
-      int partitionId, Connection connection, long written, long nowMs, LongUnaryOperator cutoff)
+      int partitionId, Contents files, long nowMs, LongUnaryOperator cutoff)
       throws SQLException, IOException {
-    var files = new Segments(connection, history.database(partitionId).segments());
+    Connection connection = files.live();
+    long written = files.position();
     var rows = new ExpiredRows(files);
     PostgresHistory postgres = history.postgres();
     boolean isMoved = postgres != null;
     int limit = isMoved ? MOVED_AT_ONCE : DROPPED_AT_ONCE;
-    int instanceLimit = !isMoved && rows.areRowsAtMost(limit) ? PACKED_AT_ONCE : limit;
+    int instanceLimit = !isMoved && rows.areUnpackedAtMost(limit) ? PACKED_AT_ONCE : limit;
     long beforeMs = cutoff.applyAsLong(settings.keepFor().toMillis());
-    boolean isPacking = isPacking(files);
-    long exempt = isPacking || isMoved ? 0 : exemptBytes(partitionId, files);
+    boolean isConverting = isConverting(files);
+    long exempt = isConverting || isMoved ? 0 : exemptBytes(partitionId, files);
     // The measurement has its own pause, and must not delay the next check.
     long startNanos = System.nanoTime();
     Overflow overflow =
-        isPacking ? Overflow.NONE : byDisk(partitionId, files, exempt, !isMoved, limit);
+        isConverting ? Overflow.NONE : byDisk(partitionId, files, exempt, !isMoved, limit);
     Surplus surplus =
         overflow
             .surplus
             .orLarger(byCount(partitionId, rows, written, !isMoved))
-            .orLarger(isPacking ? Surplus.NONE : bySize(files, exempt, !isMoved));
+            .orLarger(isConverting ? Surplus.NONE : bySize(files, exempt, !isMoved));
     int mostInstances = Math.clamp(rows.instancesIn(BYTES_AT_ONCE), LEAST_AT_ONCE, instanceLimit);
     Found instances =
         rows.instances(
@@ -253,7 +257,7 @@ final class LocalRetention implements HistoryRetention, RetentionShortfalls {
             alone.cut(),
             batches.cut(),
             isMoved,
-            Math.min(nowMs, rows.timeMs()),
+            Math.min(nowMs, files.timeMs()),
             removals.stream().map(Removal::erased).toList(),
             audit.cuts());
     boolean isMore =
@@ -271,19 +275,20 @@ final class LocalRetention implements HistoryRetention, RetentionShortfalls {
     return postgres.move(partitionId, leaving, removals, reading(partitionId)).thenApply(_ -> due);
   }
 
-  /// Whether the writer is packing a segment of rows. Size limits wait for the packed size.
-  private static boolean isPacking(Segments files) throws SQLException {
-    return Packer.closedAtMs(files.live()) != 0
-        && files.catalog().written().stream()
-            .anyMatch(segment -> !segment.isClosed() || segment.isUnconverted());
+  /// Whether the writer is converting rows . Size limits wait for the final size.
+  private static boolean isConverting(Contents files) throws SQLException {
+    return !files.open().rows().isEmpty()
+        || (Progress.WINDOW_CLOSED_AT.read(files.live()) != 0
+            && !files.segments().ofRows().isEmpty());
   }
 
-  /// Planning scans an index of the ended instances, so it runs less often than the checks.
+  /// Planning reads the sizes of all blocks in the live file, so it runs less often than the
+  /// checks.
   private long segmentCut(int partitionId, Connection connection) throws SQLException, IOException {
     long startNanos = System.nanoTime();
     if (settings.segmentBytes() == HistorySettings.NO_SEGMENTS
         || startNanos - planAtNanos.getOrDefault(partitionId, startNanos) < 0
-        || new ExpiredRows(connection).usedBytes() < settings.segmentBytes()
+        || FileSpace.usedBytes(connection) < settings.segmentBytes()
         || maxBytes(partitionId) / LEAST_SEGMENTS < settings.segmentBytes()) return 0;
     long cut = new SegmentPlanner(connection).nextCut(settings.segmentBytes());
     long now = System.nanoTime();
@@ -301,7 +306,7 @@ final class LocalRetention implements HistoryRetention, RetentionShortfalls {
   }
 
   /// The bytes of large instances that do not count toward the size limits.
-  private long exemptBytes(int partitionId, Segments files) throws SQLException, IOException {
+  private long exemptBytes(int partitionId, Contents files) throws SQLException, IOException {
     SizeLimit size = settings.keepSize();
     if (size.equals(SizeLimit.NONE)) return 0;
     var rows = new ExpiredRows(files);
@@ -313,7 +318,7 @@ final class LocalRetention implements HistoryRetention, RetentionShortfalls {
     if (used > size.maxBytes()
         && (!size.followsDisk() || rows.surplus(size.sparedInstances(), false) > 0))
       limit = Math.min(limit, size.maxBytes());
-    if (used > limit) return exemptions(partitionId).bytes(files.live(), limit);
+    if (used > limit) return exemptions(partitionId).bytes(files, limit);
     exemptions(partitionId).clear();
     return 0;
   }
@@ -324,7 +329,7 @@ final class LocalRetention implements HistoryRetention, RetentionShortfalls {
   /// While the disk is above its reserve, inherited data is removed only as its release would have,
   /// and the exempt bytes do not count.
   private Overflow byDisk(
-      int partitionId, Segments files, long exempt, boolean withRoots, int limit)
+      int partitionId, Contents files, long exempt, boolean withRoots, int limit)
       throws SQLException, IOException {
     SizeLimit size = settings.keepSize();
     if (!size.followsDisk()) return Overflow.NONE;
@@ -366,8 +371,9 @@ final class LocalRetention implements HistoryRetention, RetentionShortfalls {
   }
 
   /// Warns once, but not before the packed size is known.
-  private void warnOfInherited(int partitionId, Segments files, long share) throws SQLException {
-    if (Packer.closedAtMs(files.live()) == 0 || !warnedOfInherited.add(partitionId)) return;
+  private void warnOfInherited(int partitionId, Contents files, long share) throws SQLException {
+    if (Progress.WINDOW_CLOSED_AT.read(files.live()) == 0 || !warnedOfInherited.add(partitionId))
+      return;
     LOG.warn(
         "The history of partition {} exceeds its share of the disk, {} MB, because it has data from before an upgrade. It shrinks to its share when that data is gone or the disk is full. To keep more, enlarge the disk or set skep.broker.history.keepSize",
         partitionId,
@@ -388,7 +394,7 @@ final class LocalRetention implements HistoryRetention, RetentionShortfalls {
   }
 
   /// Estimates the surplus from the average size of an instance. The next check corrects it.
-  private Surplus bySize(Segments files, long exempt, boolean withRoots) throws SQLException {
+  private Surplus bySize(Contents files, long exempt, boolean withRoots) throws SQLException {
     var rows = new ExpiredRows(files);
     SizeLimit limit = settings.keepSize();
     if (limit.equals(SizeLimit.NONE) || rows.surplus(limit.sparedInstances(), false) <= 0)
@@ -406,8 +412,7 @@ final class LocalRetention implements HistoryRetention, RetentionShortfalls {
 
   /// Each entry uses a position, so entries are counted only once they could exceed the limit.
   private AuditEntries audit(
-      int partitionId, ExpiredRows rows, long written, LongUnaryOperator cutoff, int limit)
-      throws SQLException {
+      int partitionId, ExpiredRows rows, long written, LongUnaryOperator cutoff, int limit) {
     long most = settings.audit().keepEntries();
     boolean hasRoom = written <= auditRoomUpTo.getOrDefault(partitionId, 0L);
     if (!hasRoom) {
@@ -428,7 +433,7 @@ final class LocalRetention implements HistoryRetention, RetentionShortfalls {
     try {
       return new HistoryHandOver(partitionId, history, reading(partitionId))
           .next(position, maxBytes, heir);
-    } catch (SQLException e) {
+    } catch (SQLException | UncheckedSqlException e) {
       throw new IOException("the history to be readable, after: " + e.getMessage(), e);
     }
   }
@@ -440,7 +445,7 @@ final class LocalRetention implements HistoryRetention, RetentionShortfalls {
       Database database = history.database(partitionId);
       try (var _ = database.segments().hold();
           Connection connection = database.openForReading()) {
-        new Searcher(connection, database.segments()).each(entity, column, keys, taker);
+        new Searcher(connection, database).each(entity, column, keys, taker);
       }
     };
   }

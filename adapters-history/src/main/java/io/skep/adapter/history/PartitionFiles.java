@@ -5,7 +5,6 @@ import io.skep.adapter.history.store.Database;
 import io.skep.adapter.history.store.DatabaseDamage;
 import io.skep.adapter.history.store.copy.DatabaseCopies;
 import io.skep.adapter.history.store.segment.LostSegments;
-import io.skep.adapter.history.store.segment.Segment;
 import io.skep.domain.protocol.PeerCall.CopyHistory;
 import io.skep.port.out.history.HistoryException;
 import io.skep.port.out.history.HistoryFeed.Stored;
@@ -109,7 +108,7 @@ final class PartitionFiles {
     isUntouched = false;
     database.segments().reset();
     Stored live = Stored.NOTHING;
-    List<Segment> lost = List.of();
+    List<String> lost = List.of();
     stored = live;
     if (damage == null && database.exists()) {
       try (Connection connection = database.openForInspecting()) {
@@ -130,12 +129,7 @@ final class PartitionFiles {
           database.moveAside());
     }
     damage = null;
-    stored =
-        new Stored(
-            live.position(),
-            live.gaps(),
-            database.segments().names(),
-            lost.stream().map(Segment::file).toList());
+    stored = new Stored(live.position(), live.gaps(), database.segments().names(), lost);
     return stored;
   }
 

@@ -2,6 +2,7 @@ package io.skep.adapter.history;
 
 import io.skep.adapter.history.TurnQueue.Turn;
 import io.skep.adapter.history.search.Searcher;
+import io.skep.adapter.history.sql.UncheckedSqlException;
 import io.skep.adapter.history.store.Database;
 import io.skep.adapter.history.store.DatabaseDamage;
 import io.skep.adapter.history.store.Removals;
@@ -33,22 +34,20 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// The open history of one partition. A writer thread indexes committed turns, and searches wait
-/// until their position is written. A failed or stopped index cannot be restarted: [PartitionFiles]
-/// creates a new one.
+/// until their position is indexed, which needs no write. A failed or stopped index cannot be
+/// restarted: [PartitionFiles] creates a new one.
 final class PartitionIndex {
-  /// How long changes are buffered before a write. Many items end within that time, so their rows
-  /// are written only once.
-  private static final long GATHER_MS = 200;
+  /// How soon a deletion is written, and how often the writer looks for background work.
+  private static final long SOON_MS = 200;
 
-  /// The same while instances are packed. After half of it, the write follows the next block.
-  private static final long PACKING_MS = 4_000;
+  /// How long changes are buffered at most while the files have to be tidied.
+  private static final long UNTIDY_MS = 1_000;
+
+  /// The pause between two steps of a conversion.
+  private static final long CONVERSION_PAUSE_MS = 20;
 
   /// The least size of the log entries between two calls of [#writeSoon].
   private static final long PRESSING_BYTES = 1 << 20;
-
-  /// The number of buffered rows that triggers a write. A row takes about 250 bytes.
-  private static final int MOST_GATHERED =
-      Math.clamp(Runtime.getRuntime().maxMemory() / 8_000, 5_000, 50_000);
 
   /// How long the thread of an idle partition sleeps.
   private static final long IDLE_MS = 60_000;
@@ -83,17 +82,20 @@ final class PartitionIndex {
   private volatile boolean isClosing;
   private volatile boolean hasFailed;
 
-  /// Everything up to this position is written.
+  /// Searches see everything up to this position.
   private volatile long indexed;
+
+  /// Everything up to this position is written. Set after [#indexed].
+  private volatile long written;
+
+  /// The position of the last turn that the writer has taken from the queue and indexed.
+  private volatile long consumed;
 
   /// The position and time of the last turn that skipped the writer thread because it changed
   /// nothing. Set before [#indexed].
   private volatile long passed;
 
   private volatile long passedMs;
-
-  /// Turns up to this position are written without the longer delay for small changes.
-  private volatile long pressing;
 
   /// The calls of [#writeSoon] since the writer began to gather.
   private final AtomicInteger pressings = new AtomicInteger();
@@ -146,6 +148,7 @@ final class PartitionIndex {
     resumedAfter = position;
     given = position;
     indexed = position;
+    written = position;
     gaps = known;
     // A crash may have come between a deletion and the replacement of a segment.
     isUntidy = database.segments().exist();
@@ -155,6 +158,7 @@ final class PartitionIndex {
   void startAfter(long position, Backfill now) {
     given = position;
     indexed = 0;
+    written = 0;
     queue.add(new Turn(position, 0, List.of(), now));
     start();
   }
@@ -178,11 +182,12 @@ final class PartitionIndex {
     long position = turn.position();
     if (hasFailed) return;
     // Rejected commands change nothing, so they count as written if all earlier turns are.
-    if (turn.events().isEmpty() && indexed == given && isNobodyWaiting()) {
+    if (turn.events().isEmpty() && written == given && isNobodyWaiting()) {
       given = position;
       passedMs = Math.max(passedMs, turn.timeMs());
       passed = position;
       indexed = position;
+      written = position;
       return;
     }
     given = position;
@@ -191,9 +196,9 @@ final class PartitionIndex {
   }
 
   /// See [io.skep.port.out.history.HistoryFeed#writeSoon].
-  void writeSoon(long position) {
-    pressing = position;
+  void writeSoon() {
     pressings.incrementAndGet();
+    queue.hurry();
   }
 
   /// Blocks the partition while the disk cannot keep up. If the writer hangs or is busy for long,
@@ -226,7 +231,7 @@ final class PartitionIndex {
 
   /// See [io.skep.port.out.history.HistoryFeed#keptDeleted].
   List<String> keptDeleted(long position) {
-    if (indexed < position || isUntidy) return List.of("the history's file");
+    if (written < position || isUntidy) return List.of("the history's file");
     return hasRemovals ? List.of("PostgreSQL") : List.of();
   }
 
@@ -260,11 +265,16 @@ final class PartitionIndex {
       thread = Thread.ofPlatform().daemon().name("history-" + partitionId).start(this::run);
   }
 
-  long indexedPosition() {
-    return indexed;
+  long writtenPosition() {
+    return written;
   }
 
-  /// Runs a query once everything up to a position is written.
+  /// See [io.skep.port.out.history.HistoryFeed#indexedPosition].
+  long indexedPosition() {
+    return Math.max(written, consumed);
+  }
+
+  /// Runs a query once everything up to a position is indexed.
   <T> CompletionStage<T> ask(
       long position, Executor lane, Cancellation cancellation, Question<T> question) {
     return when(position, false)
@@ -283,6 +293,10 @@ final class PartitionIndex {
     } catch (SQLException | RuntimeException e) {
       answer.completeExceptionally(
           cancellation.isCancelled() ? HistoryException.cancelled() : told(e));
+    } catch (InternalError e) {
+      // A mapped file could not be read.
+      fail(new IOException(e.getMessage(), e));
+      answer.completeExceptionally(told(new IOException(e.getMessage(), e)));
     }
   }
 
@@ -296,7 +310,7 @@ final class PartitionIndex {
         : new HistoryException(message, e);
   }
 
-  /// Completes once everything up to a position is written.
+  /// Completes once searches see everything up to a position, or once that is synced.
   private CompletableFuture<Void> when(long position, boolean durable) {
     var ready = new CompletableFuture<Void>();
     synchronized (this) {
@@ -339,86 +353,92 @@ final class PartitionIndex {
       synchronized (this) {
         isOpen = true;
       }
-      int cacheKb = 0;
       while (!isClosing && !hasFailed) {
-        int dueKb = shares.get().cacheKb();
-        if (dueKb != cacheKb) Database.limitCache(connection, dueKb);
-        cacheKb = dueKb;
         gather(writer);
         if (writer.isIncomplete()) writer.survey();
         writer.supplement(offered);
-
         write(writer);
-        writer.sum();
         hasRemovals = settings.postgres() != null && !Removals.read(connection, 1).isEmpty();
-        isUntidy = writer.tidy();
+        isUntidy = writer.tidy(queue::hurry);
       }
       if (hasFailed) return;
       while (taken.hasNext()) take(taken.next(), writer);
       gather(writer);
       write(writer);
     } catch (SQLException | IOException | RuntimeException e) {
-      fail(e);
+      fail(e instanceof UncheckedSqlException unchecked ? unchecked.failure() : e);
+    } catch (InternalError e) {
+      // A mapped file could not be read.
+      fail(new IOException(e.getMessage(), e));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }
 
-  /// Buffers turns until a write is due.
+  /// Buffers turns, and shows them to the searches that wait, until a write or background work is
+  /// due.
   private void gather(IndexWriter writer) throws InterruptedException, SQLException {
     long startNanos = System.nanoTime();
     long bytesBefore = queue.takenBytes();
-    long leftMs = GATHER_MS;
+    long leftMs = SOON_MS;
     boolean isDueAfterBlock = false;
     pressings.set(0);
-    do {
+    while (true) {
+      boolean isSurveying = writer.isIncomplete() || writer.supplement().isUnderWay();
+      boolean isAwaited = !isNobodyWaiting();
       boolean isIdle =
           writer.isClean()
-              && isNobodyWaiting()
+              && !isAwaited
               && !isUntidy
-              && !writer.isIncomplete()
-              && !writer.areSumsBehind()
-              && !writer.isConverting()
+              && !isSurveying
+              && !writer.conversion().isDue()
               && !isSupplementLacking;
-      if (writer.isIncomplete() || writer.supplement().isUnderWay()) leftMs = 1;
+      if (isSurveying || writer.conversion().isDue())
+        leftMs = isSurveying ? 1 : CONVERSION_PAUSE_MS;
       if (!taken.hasNext())
-        taken = queue.take(isIdle && !isClosing ? IDLE_MS : leftMs, isIdle).iterator();
+        taken = queue.take(isIdle && !isClosing ? IDLE_MS : leftMs, isIdle || isAwaited).iterator();
       while (taken.hasNext()) {
         Turn turn = taken.next();
         boolean isLast = isDueAfterBlock && writer.packsBefore(turn);
         take(turn, writer);
         if (isLast) return;
       }
+      if (writer.isClean()
+          || writer.isIncomplete()
+          || writer.conversion().isDue()
+          || isSupplementLacking
+          || isClosing) return;
+      if (!isNobodyWaiting() && !show(writer)) return;
       if (isIdle) startNanos = System.nanoTime();
       WriterShare share = shares.get();
-      long bytes = queue.takenBytes() - bytesBefore;
+      long heldBytes = Math.max(queue.takenBytes() - bytesBefore, pressings.get() * PRESSING_BYTES);
       long goneMs = (System.nanoTime() - startNanos) / 1_000_000;
-      boolean hasWork =
-          writer.areSumsBehind() || isUntidy || writer.isConverting() || isSupplementLacking;
-      boolean isLittle = bytes < share.littleBytes() && pressing <= indexed && !writer.isDropping();
-      long dueMs = isLittle && !hasWork ? share.gatherLittleMs() : GATHER_MS;
-      long heldBytes = Math.max(bytes, pressings.get() * PRESSING_BYTES);
-      if (writer.isPacking()
-          && !hasWork
-          && !writer.isDeleting()
-          && heldBytes < share.packingBytes()) {
-        isDueAfterBlock = goneMs >= PACKING_MS / 2 || heldBytes >= share.packingBytes() * 3 / 4;
-        dueMs = Math.max(dueMs, PACKING_MS);
-      }
-      leftMs = Math.min(GATHER_MS, dueMs - goneMs);
-    } while (leftMs > 0
-        && writer.size() < MOST_GATHERED
-        && !writer.isWriting()
-        && isNobodyWaiting()
-        && !writer.isIncomplete()
-        && !writer.supplement().isUnderWay()
-        && !isClosing);
+      long dueMs = isUntidy || writer.isDropping() ? UNTIDY_MS : share.gatherMs();
+      if (writer.isDeleting()) dueMs = SOON_MS;
+      if (goneMs >= dueMs || heldBytes >= share.heldBytes()) return;
+      // Few instances are running right after a block, so a write then is small.
+      isDueAfterBlock = goneMs >= dueMs * 3 / 4 || heldBytes >= share.heldBytes() * 3 / 4;
+      leftMs = Math.min(SOON_MS, dueMs - goneMs);
+    }
+  }
+
+  /// Returns `false` if those who wait need a write.
+  private boolean show(IndexWriter writer) throws SQLException {
+    if (isSyncAwaited() || !writer.show()) return false;
+    if (writer.seen() > indexed) indexed = writer.seen();
+    release(-1);
+    return true;
+  }
+
+  private synchronized boolean isSyncAwaited() {
+    return waiting.stream().anyMatch(Waiting::durable);
   }
 
   private void take(Turn turn, IndexWriter writer) throws SQLException {
     if (turn.copy() == null) {
       writer.take(turn);
-      if (writer.size() >= MOST_GATHERED || writer.isLarge()) write(writer);
+      consumed = writer.isIncomplete() ? 0 : writer.seen();
+      if (writer.isLarge()) write(writer);
       return;
     }
     write(writer);
@@ -429,15 +449,12 @@ final class PartitionIndex {
   }
 
   private void write(IndexWriter writer) throws SQLException {
-    boolean durably;
-    synchronized (this) {
-      durably = !writer.isIncomplete() && waiting.stream().anyMatch(Waiting::durable);
-    }
+    boolean durably = !writer.isIncomplete() && isSyncAwaited();
     // Rejected commands skip the writer, but a checkpoint may wait for their position.
     long passedOver = passed;
     writer.passOver(passedOver, passedMs);
     writer.write(durably);
-    if (writer.hasDropped()) isUntidy = true;
+    if (writer.takeDropped()) isUntidy = true;
     // SQLite keeps writing to a deleted file without an error.
     if (durably && !database.exists()) throw new SQLException("the file is gone");
     gaps = writer.gaps();
@@ -445,6 +462,7 @@ final class PartitionIndex {
     // The partition's thread may have advanced `indexed` further, past turns without changes.
     if (writer.isIncomplete()) return;
     if (writer.seen() > indexed) indexed = writer.seen();
+    if (writer.seen() > written) written = writer.seen();
     release(
         durably
             ? Math.min(indexed, Math.max(resumedAfter, Math.max(passedOver, writer.seen())))
@@ -461,7 +479,7 @@ final class PartitionIndex {
         });
   }
 
-  /// Completes the futures that wait for a position that is now written.
+  /// Completes the futures that wait for a position that is now reached.
   ///
   /// @param secured the position that is synced to disk, or -1 if this write was not synced
   private void release(long secured) {

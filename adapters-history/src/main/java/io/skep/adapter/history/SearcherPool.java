@@ -48,7 +48,7 @@ final class SearcherPool implements AutoCloseable {
       if (!free.isEmpty()) return free.pop();
     }
     Connection connection = database.openForReading();
-    return new Reader(connection, new Searcher(connection, database.segments()));
+    return new Reader(connection, new Searcher(connection, database));
   }
 
   private void giveBack(Reader reader, boolean isWell) {

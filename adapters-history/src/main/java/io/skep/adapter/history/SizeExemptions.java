@@ -3,11 +3,9 @@ package io.skep.adapter.history;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
-import io.skep.adapter.history.store.ExpiredRows;
-import io.skep.adapter.history.store.LargeFamily;
+import io.skep.adapter.history.retention.LargeFamily;
+import io.skep.adapter.history.store.Contents;
 import io.skep.port.in.query.RetentionShortfalls.LargeInstances;
-import java.sql.Connection;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -33,9 +31,8 @@ final class SizeExemptions {
   /// The number is small so that the limit still applies if all instances are large.
   private static final int MOST_ENDED = 10;
 
-  /// The exemption as a multiple of the estimate. Any bytes that it missed would displace others,
-  /// and SQLite leaves pages as little as a third full when the rows of others are packed.
-  private static final int MARGIN = 4;
+  /// The exemption as a multiple of the estimate. Any bytes that it missed would displace others.
+  private static final int MARGIN = 2;
 
   /// A process is reported if its instances exceed the limit divided by this number.
   private static final int REPORTED_PART = 10;
@@ -72,15 +69,15 @@ final class SizeExemptions {
   }
 
   /// The bytes that do not count toward a limit which the history exceeds.
-  long bytes(Connection live, long limitBytes) throws SQLException {
+  long bytes(Contents files, long limitBytes) {
     long start = nanos.getAsLong();
     if (start - measureAtNanos >= 0) {
-      measure(live, limitBytes);
+      measure(files, limitBytes);
       long end = nanos.getAsLong();
       measureAtNanos = end + Math.max(LEAST_PAUSE_NANOS, PAUSE_PER_MEASUREMENT * (end - start));
     }
     reportUntilNanos = start + REPORT_NANOS;
-    return estimate == 0 ? 0 : Math.min(MARGIN * estimate, new ExpiredRows(live).unpackedBytes());
+    return estimate == 0 ? 0 : Math.min(MARGIN * estimate, files.open().runs().liveBytes());
   }
 
   /// Ends the report, because the history is within its limit.
@@ -93,9 +90,9 @@ final class SizeExemptions {
     return nanos.getAsLong() - reportUntilNanos < 0 ? reported : List.of();
   }
 
-  private void measure(Connection live, long limitBytes) throws SQLException {
+  private void measure(Contents files, long limitBytes) {
     long leastBytes = Math.max(LARGE_BYTES, limitBytes / LARGE_PART);
-    List<LargeFamily> all = LargeFamily.find(live, leastBytes, MOST_RUNNING + MOST_ENDED);
+    List<LargeFamily> all = LargeFamily.find(files, leastBytes);
     List<LargeFamily> running =
         all.stream().filter(LargeFamily::isRunning).limit(MOST_RUNNING).toList();
     Stream<LargeFamily> ended = all.stream().filter(each -> !each.isRunning()).limit(MOST_ENDED);

@@ -49,7 +49,7 @@ public record SizeLimit(
   /// A partition's share of a disk in bytes, if [#followsDisk]. It is [Long#MAX_VALUE] if other
   /// data has filled the disk so far that commands would be rejected even without any history.
   ///
-  /// @param inheritedBytes see [io.skep.adapter.history.store.InheritedHistory]
+  /// @param inheritedBytes see [io.skep.adapter.history.retention.InheritedHistory]
   long shareOf(HistoryDisk disk, long inheritedBytes) {
     long room = disk.availableBytes() - reservedBytes;
     if (room <= 0) return Long.MAX_VALUE;

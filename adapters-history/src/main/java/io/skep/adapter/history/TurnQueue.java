@@ -5,6 +5,7 @@ import io.skep.domain.engine.Event;
 import io.skep.domain.engine.TurnCause;
 import io.skep.domain.limit.Footprint;
 import io.skep.port.out.history.HistoryFeed.Backfill;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
@@ -21,6 +22,13 @@ final class TurnQueue {
 
   /// The queue's capacity. The producer blocks in [#awaitRoom] when the queue is full.
   static final int MOST = 10_000;
+
+  /// The producer also blocks while [#ENOUGH] turns have waited for this long, so that a search is
+  /// never far behind.
+  private static final long MOST_NANOS = Duration.ofMillis(500).toNanos();
+
+  /// The [System#nanoTime] at which the queue had [#ENOUGH] turns.
+  private long enoughAtNanos;
 
   /// The memory of queued turns, measured by [Footprint], at which the producer blocks after a
   /// large turn. After an ordinary turn, the limit is twice as high.
@@ -80,6 +88,7 @@ final class TurnQueue {
     synchronized (this) {
       boolean wasEnough = isEnough();
       waiting.add(turn);
+      if (waiting.size() == ENOUGH) enoughAtNanos = System.nanoTime();
       waitingBytes += bytes;
       isLastLarge = bytes >= mostBytes / 8;
       if (isEager || (isEnough() && !wasEnough)) notifyAll();
@@ -91,6 +100,7 @@ final class TurnQueue {
   }
 
   synchronized boolean isFull() {
+    if (waiting.size() >= ENOUGH && System.nanoTime() - enoughAtNanos >= MOST_NANOS) return true;
     return waiting.size() >= MOST || waitingBytes >= (isLastLarge ? mostBytes : 2 * mostBytes);
   }
 
@@ -119,7 +129,7 @@ final class TurnQueue {
     }
   }
 
-  /// Blocks while the queue is full, by count or by size.
+  /// Blocks while the queue is full, by count, size or age.
   ///
   /// @param patienceMs the longest wait without progress of the writer
   /// @return whether there is room

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.skep.adapter.history.HistorySettings.AuditLimits;
 import io.skep.adapter.history.postgres.PostgresServer;
+import io.skep.adapter.history.store.rows.EarlierRelease;
 import io.skep.domain.access.OwnerType;
 import io.skep.domain.access.PermissionType;
 import io.skep.domain.access.ResourceType;
@@ -487,6 +488,7 @@ class AuditLogTest {
     long key = engine.create("order");
     assertNull(fixture.all(Entity.PROCESS_INSTANCE).getFirst().get("endDate"));
     fixture.close();
+    EarlierRelease.downgrade(fixture.history().database(1));
     try (Connection connection =
             DriverManager.getConnection("jdbc:sqlite:" + directory.resolve("partition-1.db"));
         Statement statement = connection.createStatement()) {

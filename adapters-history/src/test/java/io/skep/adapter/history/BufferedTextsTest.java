@@ -10,10 +10,8 @@ import io.skep.adapter.history.store.Batch;
 import io.skep.adapter.history.store.Database;
 import io.skep.adapter.history.store.ElementDictionary;
 import io.skep.adapter.history.store.Row;
-import io.skep.adapter.history.store.Schema;
 import io.skep.adapter.history.store.StoredValues;
 import io.skep.adapter.history.store.Table;
-import io.skep.adapter.history.store.segment.Segments;
 import io.skep.domain.engine.EngineFixture;
 import io.skep.domain.engine.Event;
 import io.skep.domain.engine.Events;
@@ -27,10 +25,12 @@ import io.skep.domain.view.Entity;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -55,15 +55,15 @@ class BufferedTextsTest {
     var engine = new EngineFixture();
     engine.deploy(ModelBuilder.process("wait").start("start").waitFor("go", Events.signal("go")));
     for (int i = 0; i < 3; i++) engine.create("wait");
-    var batch = new Batch();
-    Database database = database();
-    try (Connection connection = database.openForWriting()) {
-      Schema.prepare(connection);
+    Batch batch;
+    try (var store = new StoreFixture(database().file())) {
+      batch = store.batch;
+      Connection connection = store.connection;
       var indexer =
           new Indexer(
               batch,
               new ElementDictionary(connection, DescribedFiles.READER),
-              new StoredValues(connection, new Segments(connection, database.segments())),
+              new StoredValues(store::contents, () -> store.contents().open()),
               DescribedFiles.READER);
       var number = new AtomicLong();
       engine.onStep(
@@ -92,20 +92,24 @@ class BufferedTextsTest {
   }
 
   @Test
-  void shouldAskForAWriteWhenSmallTurnsHaveReplacedLargeValues() throws Exception {
+  void shouldStoreFormerValuesEarlyWhenSmallTurnsHaveReplacedLargeOnes() throws Exception {
     Database database = database();
     var settings = new HistorySettings(true, directory, Duration.ofDays(1), 1_000);
+    var random = new SplittableRandom(1);
     try (var writer =
         new IndexWriter(1, database, database.openForWriting(), settings, DescribedFiles.READER)) {
-      // given
-      for (long key = 1; key <= 17; key++) {
-        var created = new VariableCreated(key, 100, 100, text(key + "x".repeat(1 << 20)), 0);
+      // given: values that do not compress
+      for (long key = 1; key <= 48; key++) {
+        var noise = new byte[3 << 18];
+        random.nextBytes(noise);
+        var created =
+            new VariableCreated(key, 100, 100, text(Base64.getEncoder().encodeToString(noise)), 0);
         writer.take(new Turn(2 * key, 1, List.of(created), null));
       }
       writer.write(false);
 
       // when
-      for (long key = 1; key <= 17; key++) {
+      for (long key = 1; key <= 48; key++) {
         var updated = new VariableUpdated(key, 100, 100, text(""), 0);
         writer.take(new Turn(100 + 2 * key, 1, List.of(updated), null));
       }
@@ -114,6 +118,8 @@ class BufferedTextsTest {
       assertTrue(writer.isLarge());
       writer.write(false);
       assertFalse(writer.isLarge());
+    } finally {
+      database.segments().reset();
     }
   }
 }

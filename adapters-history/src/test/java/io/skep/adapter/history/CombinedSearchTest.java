@@ -8,10 +8,7 @@ import io.skep.adapter.history.search.SearchModel;
 import io.skep.adapter.history.search.Searcher;
 import io.skep.adapter.history.sql.Statements;
 import io.skep.adapter.history.store.ArchiveBatch;
-import io.skep.adapter.history.store.Batch;
 import io.skep.adapter.history.store.Database;
-import io.skep.adapter.history.store.Removal;
-import io.skep.adapter.history.store.Retention;
 import io.skep.adapter.history.store.Schema;
 import io.skep.adapter.history.store.Table;
 import io.skep.domain.Seeds;
@@ -73,7 +70,7 @@ class CombinedSearchTest {
       Schema.prepare(connection);
       draw = new RandomSearch(random, true);
       writing = connection;
-      searcher = new Searcher(reading);
+      searcher = new Searcher(reading, database);
       postgres = history;
       run();
     } catch (Exception e) {
@@ -140,10 +137,10 @@ class CombinedSearchTest {
     for (ArchiveBatch.Instance each : instances) {
       if (draw.random().nextBoolean()) continue;
       expire(new Expiry.Cut(each.endMs(), List.of()), Expiry.Cut.NONE, Expiry.Cut.NONE);
-      var batch = new Batch();
-      batch.delete(Removal.Kind.PROCESS_INSTANCE, each.key());
-      new Retention(writing, false).apply(batch);
-      execute("DELETE FROM batch_operation_item WHERE processInstanceKey = " + each.key());
+      execute("DELETE FROM process_instance WHERE id = " + each.key());
+      for (Table table : Table.OF_RUNS)
+        if (table.isOfInstances())
+          execute("DELETE FROM " + table + " WHERE processInstanceKey = " + each.key());
     }
     for (long id : entries)
       if (draw.random().nextBoolean())

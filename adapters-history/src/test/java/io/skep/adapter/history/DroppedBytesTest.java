@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.adapter.history.store.Database;
+import io.skep.adapter.history.store.rows.EarlierRelease;
 import io.skep.domain.engine.ModelBuilder;
 import io.skep.domain.engine.operation.batch.BatchCommand;
 import io.skep.domain.engine.operation.batch.BatchItem;
@@ -14,6 +16,7 @@ import io.skep.harness.Await;
 import io.skep.harness.FileText;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -53,10 +56,23 @@ class DroppedBytesTest {
   }
 
   private boolean filesHave(String text) throws IOException {
-    // In the direction in which pages move meanwhile.
-    for (Path each : List.of(Path.of(file() + "-wal"), file()))
-      if (Files.exists(each) && FileText.of(each).contains(text)) return true;
-    return false;
+    var files = new ArrayList<>(List.of(Path.of(file() + "-wal"), file()));
+    try {
+      var segments = new Database(file()).segments();
+      List<String> names = segments.names();
+      for (String name : names) files.add(segments.path(name));
+      // In the direction in which pages move meanwhile.
+      for (Path each : files)
+        if (Files.exists(each) && FileText.of(each).contains(text)) return true;
+      return !names.equals(segments.names()) && filesHave(text);
+    } catch (NoSuchFileException _) {
+      // A merge has replaced the file.
+      return filesHave(text);
+    }
+  }
+
+  private static void write(HistoryFixture fixture) {
+    assertTrue(fixture.history().secure(1, fixture.position()));
   }
 
   private static void await(Callable<Boolean> state) throws Exception {
@@ -72,7 +88,7 @@ class DroppedBytesTest {
         long key = complete(fixture, (i % 3 == 0 ? "secret " : "public ").repeat(1 + i * i));
         if (i % 3 == 0) secrets.add(new BatchItem(key, key));
       }
-      fixture.all(Entity.VARIABLE);
+      write(fixture);
       assertTrue(filesHave("secret"));
 
       // when
@@ -87,21 +103,21 @@ class DroppedBytesTest {
   }
 
   @Test
-  void shouldOverwriteRowsThatHaveMovedBetweenPages() throws Exception {
+  void shouldRemoveEarlierVersionsOfWhatAUserDeletes() throws Exception {
     try (var fixture = fixture(1_000)) {
       // given: values grow after they were written
       var random = new SplittableRandom(1);
       var keys = new ArrayList<Long>();
       for (int i = 0; i < 400; i++) keys.add(fixture.engine.create("order", "{\"text\":1}"));
       for (int round = 0; round < 3; round++) {
-        fixture.all(Entity.JOB);
+        write(fixture);
         for (int i = 0; i < keys.size(); i++) {
           String text = (i % 2 == 0 ? "secret " : "public ").repeat(1 + random.nextInt(60));
           fixture.engine.setVariables(keys.get(i), "{\"text\":\"%s\"}".formatted(text));
         }
       }
       keys.forEach(fixture.engine::cancel);
-      fixture.all(Entity.JOB);
+      write(fixture);
 
       // when
       var work = BatchWork.of(BatchType.DELETE_PROCESS_INSTANCE);
@@ -113,7 +129,7 @@ class DroppedBytesTest {
 
       // then
       assertEquals(200, fixture.all(Entity.VARIABLE).size());
-      await(() -> Files.size(Path.of(file() + "-wal")) == 0);
+      await(() -> fixture.history().keptDeleted(1, fixture.position()).isEmpty());
       assertFalse(filesHave("secret"));
     }
   }
@@ -123,6 +139,8 @@ class DroppedBytesTest {
     try (var fixture = fixture(0)) {
       // given
       for (int i = 0; i < 50; i++) complete(fixture, "secret ".repeat(20_000));
+      write(fixture);
+      assertTrue(filesHave("secret"));
 
       // when
       fixture.expire();
@@ -142,10 +160,11 @@ class DroppedBytesTest {
       long kept = complete(fixture, "public");
       fixture.all(Entity.VARIABLE);
       fixture.history().close(1);
+      EarlierRelease.downgrade(fixture.history().database(1));
       try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + file());
           Statement statement = connection.createStatement()) {
         statement.executeUpdate("PRAGMA secure_delete = OFF; PRAGMA auto_vacuum = NONE; VACUUM");
-        statement.executeUpdate("DROP TABLE instance_count");
+
         statement.executeUpdate("DELETE FROM variable WHERE processInstanceKey = " + dropped);
         statement.executeUpdate("DELETE FROM process_instance WHERE id = " + dropped);
         statement.executeUpdate("UPDATE process_instance SET endDate = 0 WHERE id = " + marked);

@@ -8,7 +8,6 @@ import io.skep.domain.engine.ModelBuilder;
 import io.skep.domain.view.Entity;
 import io.skep.port.in.query.RetentionShortfalls.LargeInstances;
 import java.nio.file.Path;
-import java.sql.Connection;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -74,7 +73,9 @@ class LargeInstancesTest {
   void shouldDisplaceNothingForManyIterationsAndStillApplyTheLimit() {
     try (var fixture = start(SizeLimit.of(LIMIT))) {
       // when
-      for (int i = 0; i < 10_000; i++) fixture.engine.work("ask");
+      for (int i = 0; i < 10_000; i++)
+        fixture.engine.complete(
+            fixture.engine.activate("ask"), "{\"answer\":\"%0200d\"}".formatted(i));
 
       // then
       assertEquals(orders, keptOrders(fixture));
@@ -128,11 +129,10 @@ class LargeInstancesTest {
       var exemptions = new SizeExemptions(1, nanos::get, warnings::add);
 
       // when
-      try (Connection file = fixture.history().database(1).openAlone()) {
-        for (int minutes : List.of(0, 59, 60)) {
-          nanos.set(Duration.ofMinutes(minutes).toNanos());
-          exemptions.bytes(file, LIMIT);
-        }
+      for (int minutes : List.of(0, 59, 60)) {
+        nanos.set(Duration.ofMinutes(minutes).toNanos());
+        SegmentedFixture.read(
+            fixture.history().database(1), files -> exemptions.bytes(files, LIMIT));
       }
 
       // then

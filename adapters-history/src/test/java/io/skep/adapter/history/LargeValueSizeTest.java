@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
 import io.skep.adapter.history.TurnQueue.Turn;
+import io.skep.adapter.history.search.OpenSearch;
 import io.skep.adapter.history.search.Searcher;
 import io.skep.adapter.history.sql.Statements;
 import io.skep.adapter.history.store.Database;
@@ -37,12 +38,14 @@ import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Operator;
 import io.skep.harness.Await;
 import java.lang.management.ManagementFactory;
+import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -77,8 +80,8 @@ class LargeValueSizeTest {
 
   @AfterEach
   void close() throws Exception {
-    database.segments().reset();
     writer.close();
+    database.segments().reset();
   }
 
   private void process(Command command) throws Exception {
@@ -113,7 +116,9 @@ class LargeValueSizeTest {
   /// The size of all files beyond that of an empty history, once the writer has nothing left to do.
   private long addedBytes() throws Exception {
     writer.write(false);
-    Await.within(Duration.ofMinutes(2)).every(5).until("the last step", () -> !writer.tidy());
+    Await.within(Duration.ofMinutes(2))
+        .every(5)
+        .until("the last step", () -> !writer.tidy(() -> {}) && !writer.isMerging());
     try (Connection connection = database.openForInspecting()) {
       Statements.execute(connection, "PRAGMA wal_checkpoint(TRUNCATE)");
     }
@@ -132,15 +137,8 @@ class LargeValueSizeTest {
     assertTrue(bytes < mostBytes, bytes + " bytes");
   }
 
-  /// A segment has a page for each table and index, whatever it contains.
-  private long emptySegmentBytes() throws Exception {
-    return 4_096 * count("sqlite_master WHERE rootpage > 0");
-  }
-
-  private long count(String table) throws Exception {
-    try (Connection connection = database.openForReading()) {
-      return Statements.number(connection, "SELECT count(*) FROM " + table);
-    }
+  private long unpacked(Entity entity) throws Exception {
+    return SegmentedFixture.unpacked(database, entity);
   }
 
   private static String item(int number) {
@@ -178,8 +176,7 @@ class LargeValueSizeTest {
     assertSmallerThan(2_500_000);
 
     process(new HistoryCommand.CloseHistorySegment(nowMs + 1));
-    assertSmallerThan(2_500_000 + emptySegmentBytes());
-    assertEquals(0, count("shared_text"));
+    assertSmallerThan(2_500_000);
   }
 
   @Test
@@ -191,7 +188,7 @@ class LargeValueSizeTest {
             .waitFor("wait", Events.signal("prices"))
             .task("work"));
     for (int i = 0; i < 100; i++) process(EngineFixture.createCommand("listen", "{}"));
-    String prices = "{\"prices\":\"%s\"}".formatted("9".repeat(50_000));
+    String prices = "{\"prices\":\"%s\"}".formatted(new BigInteger(200_000, new Random(1)));
 
     // when
     process(new BroadcastSignal("prices", EngineFixture.json(prices), EngineFixture.TENANT));
@@ -207,7 +204,8 @@ class LargeValueSizeTest {
     addedBytes();
 
     // then
-    assertEquals(1, count("shared_text WHERE length(content) > 50000"));
+    assertEquals(1, unpacked(Entity.VARIABLE));
+    assertSmallerThan(1_000_000);
 
     // when
     process(new CancelProcessInstance(kept));
@@ -215,7 +213,7 @@ class LargeValueSizeTest {
     addedBytes();
 
     // then
-    assertEquals(0, count("shared_text"));
+    assertEquals(0, unpacked(Entity.VARIABLE));
   }
 
   @Test
@@ -244,12 +242,12 @@ class LargeValueSizeTest {
       complete(JsonObject.of(List.of("log"), List.of((log + "]").getBytes(UTF_8))));
     }
     assertSmallerThan(1_500_000);
-    assertEquals(1_000, count("variable_value"));
+    assertEquals(1_000, unpacked(Entity.VARIABLE_VALUE));
 
     process(new CancelProcessInstance(key));
     process(new HistoryCommand.CloseHistorySegment(nowMs + 1));
-    assertSmallerThan(1_500_000 + emptySegmentBytes());
-    assertEquals(0, count("variable_value"));
+    assertSmallerThan(1_500_000);
+    assertEquals(1_000, unpacked(Entity.VARIABLE_VALUE));
   }
 
   @Test
@@ -270,7 +268,7 @@ class LargeValueSizeTest {
         IntStream.range(0, 20).mapToObj(i -> "*nobody" + i + "*").toArray(String[]::new);
 
     try (Connection connection = database.openForReading()) {
-      var searcher = new Searcher(connection);
+      var searcher = new Searcher(connection, database);
       // The last value is not a former one.
       assertEquals(9, formerValues(searcher, "*nobody*", "*0089<ü\\*0*"));
       assertEquals(10, formerValues(searcher, "*nobody*", "*0089<*"));
@@ -302,8 +300,11 @@ class LargeValueSizeTest {
 
   private long instanceKey() throws Exception {
     writer.write(false);
-    try (Connection connection = database.openForReading()) {
-      return Statements.number(connection, "SELECT id FROM process_instance");
-    }
+    return SegmentedFixture.read(
+            database,
+            files ->
+                new OpenSearch(files.live(), files.open())
+                    .ids(Entity.PROCESS_INSTANCE, Condition.ALWAYS))
+        .getFirst();
   }
 }

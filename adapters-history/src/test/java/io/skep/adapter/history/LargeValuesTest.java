@@ -7,10 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.adapter.history.TurnQueue.Turn;
-import io.skep.adapter.history.search.Searcher;
 import io.skep.adapter.history.sql.Statements;
 import io.skep.adapter.history.store.Database;
-import io.skep.adapter.history.store.RunningItems;
+import io.skep.adapter.history.store.Removal;
+import io.skep.adapter.history.store.rows.EarlierRelease;
+import io.skep.adapter.history.store.segment.SegmentFiles;
 import io.skep.domain.engine.EngineFixture;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.ModelBuilder;
@@ -18,7 +19,6 @@ import io.skep.domain.engine.admin.history.HistoryCommand;
 import io.skep.domain.engine.admin.purge.PurgeCommand.PurgePartition;
 import io.skep.domain.engine.operation.batch.BatchType;
 import io.skep.domain.expression.StaticText;
-import io.skep.domain.search.Hits;
 import io.skep.domain.search.Order;
 import io.skep.domain.search.Page;
 import io.skep.domain.search.Search;
@@ -30,16 +30,18 @@ import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Field;
 import io.skep.domain.view.field.Operator;
 import io.skep.harness.FileText;
+import io.skep.port.out.SystemTime;
+import io.skep.port.out.history.HistoryFeed;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -101,6 +103,19 @@ class LargeValuesTest {
         search(replica, turn.position(), Search.one(Entity.JOB, 1L));
     }
     return replica;
+  }
+
+  private LocalHistory copyOf(LocalHistory history) throws Exception {
+    Path own = directory.resolve("replica-" + replicas.size());
+    try (HistoryFeed.Copy copy = history.copy(1)) {
+      copy.writeTo(own.resolve("partition-1.db"));
+    }
+    replicas.add(
+        new LocalHistory(
+            new HistorySettings(true, own, Duration.ofDays(36_500), 1_000),
+            new SystemTime(),
+            DescribedFiles.READER));
+    return replicas.getLast();
   }
 
   private static String order(int state, int lines) {
@@ -205,11 +220,22 @@ class LargeValuesTest {
     // then
     for (LocalHistory each : List.of(shared, upgraded)) assertSameAnswers(plain, each);
     assertEquals(segments, fixture.settle(replica(fixture.log, upgradeAt, 1_000)), hint);
-    for (String table : List.of("variable", "variable_value"))
-      assertEquals(
-          0, number(plain, "SELECT count(*) FROM " + table + " WHERE typeof(value) = 'blob'"));
-    assertTrue(
-        number(shared, "SELECT count(*) FROM variable_value WHERE typeof(value) = 'blob'") > 0);
+
+    // and when brokers of earlier releases get copies
+    LocalHistory of04 = copyOf(plain);
+    LocalHistory of05 = copyOf(shared);
+
+    // then release 0.4 has full texts, and both are converted back without a change
+    for (String table : List.of("variable", "variable_value")) {
+      String blobs = "SELECT count(*) FROM " + table + " WHERE typeof(value) = 'blob'";
+      assertEquals(0, number(of04, blobs));
+      assertTrue(number(of05, blobs) > 0);
+    }
+    for (LocalHistory copy : List.of(of04, of05)) {
+      assertSameAnswers(plain, fixture.resumed(copy));
+      fixture.settle(copy);
+      assertSameAnswers(plain, copy);
+    }
   }
 
   private boolean filesHave(String text) throws Exception {
@@ -266,17 +292,12 @@ class LargeValuesTest {
   }
 
   @Test
-  void shouldDeleteTheTextsOfReplacedValuesAndOfAPurge() throws Exception {
+  void shouldDeleteTheTextsOfAPurge() throws Exception {
     // given
-    long key = engine.create("order");
+    change(engine.create("order"), "secret");
+    assertTrue(filesHave("secret"));
 
     // when
-    change(key, "secret");
-
-    // then: the first value, and the current one
-    assertEquals(2, number(fixture.history(), "SELECT count(*) FROM shared_text"));
-
-    // and when
     engine.process(new PurgePartition(List.of()));
 
     // then
@@ -290,7 +311,8 @@ class LargeValuesTest {
 
     LocalHistory withoutStart = replica(List.of(fixture.log.getLast()), 0, 1);
 
-    assertEquals(0, number(withoutStart, "SELECT count(*) FROM shared_text"));
+    assertTrue(withoutStart.secure(1, fixture.position()));
+    assertEquals(List.of(), withoutStart.database(1).segments().names());
   }
 
   @Test
@@ -309,7 +331,11 @@ class LargeValuesTest {
     var causes = itemsOf(Entity.CAUSE, key);
     assertEquals(
         List.of(payload, payload), causes.stream().map(each -> each.get("variables")).toList());
-    assertEquals(1, number(fixture.history(), "SELECT count(*) FROM shared_text"));
+    fixture.settle();
+    SegmentFiles files = fixture.history().database(1).segments();
+    assertEquals(
+        2,
+        FileText.of(files.path(files.names().getFirst())).split(Pattern.quote(payload), -1).length);
 
     // and when
     fixture.closeSegment();
@@ -319,25 +345,6 @@ class LargeValuesTest {
 
     // then
     assertFalse(filesHave("secret"));
-  }
-
-  @Test
-  void shouldDeleteTheTextsOfRunningInstancesAfterAGap() throws Exception {
-    // given
-    fixture.complete("ended ".repeat(200));
-    change(engine.create("order"), "running");
-    fixture.history().close(1);
-
-    try (Connection connection = fixture.history().database(1).openForWriting()) {
-      // when
-      RunningItems.remove(connection);
-
-      // then
-      assertEquals(
-          0,
-          Statements.number(
-              connection, "SELECT count(*) FROM shared_text WHERE content NOT LIKE '%ended%'"));
-    }
   }
 
   @Test
@@ -365,38 +372,32 @@ class LargeValuesTest {
       Turn closing = heir.log.getLast();
       eager.accept(1, closing.position(), closing.timeMs(), closing.events());
       assertEquals(segments, heir.settle(eager), hint);
-      assertEquals(0, number(eager, "SELECT count(*) FROM shared_text"), hint);
+      assertEquals(0, SegmentedFixture.unpacked(eager.database(1), Entity.VARIABLE), hint);
     }
   }
 
   @Test
-  void shouldReadASegmentOfAReleaseWithoutSharedTexts() throws Exception {
-    // given
-    runFamilies(1);
-    fixture.closeSegment();
-    LocalHistory former = replica(fixture.log, Integer.MAX_VALUE, 1_000);
-    Database database = former.database(1);
-    Path file = database.segments().path(fixture.settle(former).getFirst());
-    var before = new HashMap<Entity, Hits>();
-    for (Entity entity : WITH_VALUES)
-      before.put(entity, search(former, fixture.position(), SegmentedFixture.all(entity)));
-    former.close(1);
-    database.segments().reset();
-    try (Connection connection = new Database(file).openForInspecting()) {
-      Statements.execute(connection, "DROP TABLE shared_text");
-      Statements.execute(connection, "PRAGMA application_id = 4");
-    }
+  void shouldDeleteTheSharedTextsOfRowsThatAreDeletedBeforeTheirConversion() throws Exception {
+    // given a file of release 0.5
+    long key = engine.create("order");
+    change(key, "secret");
+    change(engine.create("order"), "public");
+    engine.cancel(key);
+    fixture.history().close(1);
+    Database database = fixture.history().database(1);
+    EarlierRelease.downgrade(database);
 
     // when
-    try (var _ = database.segments().hold();
-        Connection connection = database.openForReading()) {
-      var searcher = new Searcher(connection, database.segments());
+    try (var store = new StoreFixture(database.file())) {
+      store.batch.delete(Removal.Kind.PROCESS_INSTANCE, key);
+      store.write();
 
       // then
-      for (Entity entity : WITH_VALUES)
-        assertEquals(before.get(entity), searcher.search(SegmentedFixture.all(entity)));
-    } finally {
-      database.segments().reset();
+      assertEquals(
+          0,
+          Statements.number(
+              store.connection, "SELECT count(*) FROM shared_text WHERE content LIKE '%secret%'"));
+      assertEquals(2, Statements.number(store.connection, "SELECT count(*) FROM shared_text"));
     }
   }
 }

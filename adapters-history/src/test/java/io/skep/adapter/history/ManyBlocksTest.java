@@ -85,11 +85,12 @@ class ManyBlocksTest {
   void shouldSearchAndExpireThemWithoutHoldingAllInMemory() throws Exception {
     // when, then
     assertSamePages();
+    assertTrue(packed.secure(1, position));
     var sizes = new ArrayList<Integer>();
     Database database = packed.database(1);
     try (Connection connection = database.openAlone()) {
-      new Blocks(new Segments(connection, database.segments()))
-          .read(null, new Blocks.Selection("TRUE", true), blocks -> sizes.add(blocks.size()));
+      new Blocks(new Segments(connection, database.segments()), List.of())
+          .read(null, Blocks.Selection.ALL, blocks -> sizes.add(blocks.size()));
     }
     assertEquals(INSTANCES, sizes.stream().mapToInt(Integer::intValue).sum());
     assertTrue(sizes.size() > 1, sizes::toString);

@@ -2,7 +2,7 @@ package io.skep.adapter.history;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.skep.adapter.history.store.EndedMessages;
+import io.skep.adapter.history.retention.EndedMessages;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.EngineFixture;
 import io.skep.domain.engine.Event;

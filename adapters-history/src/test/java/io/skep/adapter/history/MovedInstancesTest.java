@@ -9,9 +9,12 @@ import static org.junit.jupiter.api.Assertions.fail;
 
 import io.skep.adapter.history.postgres.PostgresHistory;
 import io.skep.adapter.history.postgres.PostgresServer;
+import io.skep.adapter.history.search.OpenSearch;
 import io.skep.adapter.history.search.Searcher;
 import io.skep.adapter.history.store.Database;
+import io.skep.adapter.history.store.rows.EarlierRelease;
 import io.skep.adapter.history.store.segment.SegmentFiles;
+import io.skep.adapter.history.store.segment.SegmentLoss;
 import io.skep.domain.engine.EngineFixture;
 import io.skep.domain.engine.ModelBuilder;
 import io.skep.domain.engine.admin.envelope.AttributedCommand;
@@ -33,6 +36,7 @@ import io.skep.domain.search.Search;
 import io.skep.domain.search.Tally;
 import io.skep.domain.view.ElementInstanceFields;
 import io.skep.domain.view.Entity;
+import io.skep.domain.view.ProcessInstanceFields;
 import io.skep.domain.view.VariableFields;
 import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Hit;
@@ -44,7 +48,6 @@ import io.skep.port.out.history.HistoryException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
@@ -110,15 +113,20 @@ class MovedInstancesTest {
     assertTrue(state.call(), what);
   }
 
-  /// How many instances that have ended are in the files of a replica.
-  private long inFiles(String folder) throws SQLException {
-    Path file = directory.resolve(folder).resolve("partition-1.db");
-    try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + file);
-        Statement statement = connection.createStatement();
-        ResultSet count =
-            statement.executeQuery(
-                "SELECT count(*) FROM process_instance WHERE endDate IS NOT NULL")) {
-      return count.next() ? count.getLong(1) : 0;
+  /// How many instances that have ended are in the runs or rows that a replica has written.
+  private long inFiles(String folder) throws Exception {
+    var database = new Database(directory.resolve(folder).resolve("partition-1.db"));
+    try {
+      return SegmentedFixture.read(
+          database,
+          files ->
+              new OpenSearch(files.live(), files.open())
+                  .count(Entity.PROCESS_INSTANCE, ProcessInstanceFields.END_DATE.exists(true)));
+    } catch (SegmentLoss _) {
+      // A merge has replaced a file.
+      return inFiles(folder);
+    } finally {
+      database.segments().reset();
     }
   }
 
@@ -226,8 +234,7 @@ class MovedInstancesTest {
 
     try (var _ = database.segments().hold();
         Connection connection = database.openForReading()) {
-      connection.setAutoCommit(false);
-      var files = new Searcher(connection, database.segments());
+      var files = new Searcher(connection, database);
       PostgresHistory.Reading<Hits> overtaken =
           postgres -> {
             fixture.expire();
@@ -553,8 +560,8 @@ class MovedInstancesTest {
     // given
     complete("{}");
     awaitMoved(1);
-    // As a former version does, which keeps no counts.
-    inFile("DROP INDEX process_instance_place");
+    fixture.close();
+    EarlierRelease.downgrade(fixture.history().database(1));
     // More than are removed at once.
     inFile(
         "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 5000)"

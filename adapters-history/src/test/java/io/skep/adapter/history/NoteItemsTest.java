@@ -73,8 +73,7 @@ class NoteItemsTest {
     fixture.settle();
 
     // then
-    assertEquals(
-        0, SegmentedFixture.number(fixture.history().database(1), "SELECT count(*) FROM note"));
+    assertEquals(0, SegmentedFixture.unpacked(fixture.history().database(1), Entity.NOTE));
     assertEquals(
         List.of("PROCESS_INSTANCE Called Ada", "CANCELLATION Duplicate"),
         notes(NoteFields.TENANT_ID.equalTo("<default>")));

@@ -3,15 +3,9 @@ package io.skep.adapter.history;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.skep.adapter.history.search.Searcher;
-import io.skep.adapter.history.sql.Statements;
 import io.skep.adapter.history.store.Batch;
 import io.skep.adapter.history.store.Database;
 import io.skep.adapter.history.store.ElementDictionary;
-import io.skep.adapter.history.store.FileSpace;
-import io.skep.adapter.history.store.Retention;
-import io.skep.adapter.history.store.Schema;
-import io.skep.adapter.history.store.pack.Packer;
-import io.skep.adapter.history.store.segment.SegmentWriter;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.EngineFixture;
 import io.skep.domain.engine.ModelBuilder;
@@ -65,7 +59,7 @@ class PackedSearchTimesTest {
     Field id = ProcessInstanceFields.BUSINESS_ID;
 
     try (Connection connection = database.openForReading()) {
-      var searcher = new Searcher(connection, database.segments());
+      var searcher = new Searcher(connection, database);
       var newest = List.of(new Order(ProcessInstanceFields.START_DATE, true));
 
       // when, then
@@ -160,38 +154,25 @@ class PackedSearchTimesTest {
     engine.deploy(ModelBuilder.process("order").start("start").task("pay").end("end"));
     engine.create("order");
     engine.work("pay");
-    try (Connection connection = database.openForWriting()) {
-      Schema.prepare(connection);
-      var batch = new Batch();
-      var retention = new Retention(connection, false);
-      var packer = new Packer(1, connection, batch, retention);
+    var batch = new Batch();
+    try (Connection connection = database.openForWriting();
+        var writer = new StoreWriter(database, connection, batch, false)) {
       var places = new ElementDictionary(connection, DescribedFiles.READER);
       long place = places.of(process);
       places.write(connection);
-      packer.close(0, START_MS, () -> {});
-      try (var segments =
-          new SegmentWriter(database, connection, retention, new FileSpace(connection))) {
-        for (int i = 0; i < INSTANCES; i++) {
-          add(batch, i, place);
-          packer.note(
-              new ElementEvent.ElementCompleted(
-                  new Place(keyOf(i), keyOf(i), 0, process.definition(), process.element())));
-          if ((i + 1) % PER_BLOCK != 0 && i < INSTANCES - 1) continue;
-          packer.close(i, START_MS + i + 10, () -> {});
-          boolean isClosing = (i + 1) % PER_SEGMENT == 0;
-          if (isClosing) batch.closeSegment(i, START_MS + i + 10);
-          Statements.inTransaction(
-              connection,
-              () -> {
-                packer.finish();
-                segments.write(batch, true);
-              });
-          batch.clear();
-          if (isClosing)
-            Await.within(Duration.ofMinutes(2))
-                .every(5)
-                .until("the segment", () -> !segments.step());
-        }
+      writer.packer().close(0, START_MS);
+      for (int i = 0; i < INSTANCES; i++) {
+        add(batch, i, place);
+        writer.packer().noteEnd(keyOf(i));
+        if ((i + 1) % PER_BLOCK != 0 && i < INSTANCES - 1) continue;
+        writer.packer().close(i, START_MS + i + 10);
+        boolean isClosing = (i + 1) % PER_SEGMENT == 0;
+        if (isClosing) batch.closeSegment(i, START_MS + i + 10);
+        writer.write(i, START_MS + i + 10, () -> {});
+        if (isClosing)
+          Await.within(Duration.ofMinutes(2))
+              .every(5)
+              .until("the segment", () -> !writer.tidy(true, () -> {}));
       }
     }
   }

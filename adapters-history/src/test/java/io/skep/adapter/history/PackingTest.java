@@ -6,16 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.skep.adapter.history.TurnQueue.Turn;
 import io.skep.adapter.history.sql.Statements;
-import io.skep.adapter.history.store.Database;
 import io.skep.adapter.history.store.Table;
-import io.skep.adapter.history.store.segment.Segment;
-import io.skep.adapter.history.store.segment.SegmentPlanner;
-import io.skep.domain.engine.EngineFixture;
 import io.skep.domain.engine.ModelBuilder;
 import io.skep.domain.engine.Partitions;
-import io.skep.domain.engine.admin.history.HistoryCommand;
 import io.skep.domain.engine.operation.batch.BatchType;
 import io.skep.domain.engine.process.element.task.Assignment;
 import io.skep.domain.engine.process.element.task.UserJobTask;
@@ -34,10 +28,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
-import java.util.SplittableRandom;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -61,6 +52,11 @@ class PackingTest {
     fixture.close();
   }
 
+  private long unpacked(Entity entity) throws Exception {
+    fixture.settle();
+    return SegmentedFixture.unpacked(fixture.history().database(1), entity);
+  }
+
   private long number(String query) throws Exception {
     fixture.settle();
     return SegmentedFixture.number(fixture.history().database(1), query);
@@ -81,49 +77,12 @@ class PackingTest {
 
     // then
     assertEquals(2, number("SELECT instances FROM block"));
-    for (Table table : Segment.TABLES)
-      assertEquals(0, number("SELECT count(*) FROM " + table), table::name);
+    for (Table table : Table.OF_FAMILIES) assertEquals(0, unpacked(table.entity()), table::name);
     fixture.assertSameItems(fixture.history());
   }
 
   @Test
-  void shouldStoreRunningInstancesInThePagesOfPackedOnes() throws Exception {
-    // given: an instance that is stored as rows, and a writer that only writes when it is asked to
-    var engine = new EngineFixture();
-    var turns = new ArrayList<Turn>();
-    engine.onStep(
-        step ->
-            turns.add(
-                new Turn(
-                    engine.engine().position(), engine.nowMs(), List.copyOf(step.events()), null)));
-    engine.deploy(ModelBuilder.process("order").start("start").task("pay").end("end"));
-    String variables = "{\"text\":\"%s\"}".formatted("x".repeat(500_000));
-    engine.create("order", variables);
-    var settings = new HistorySettings(true, directory, Duration.ofDays(1), 1_000);
-    var database = new Database(directory.resolve("own.db"));
-    Connection connection = database.openForWriting();
-    try (var writer = new IndexWriter(1, database, connection, settings, DescribedFiles.READER)) {
-      for (Turn turn : turns) writer.take(turn);
-      writer.write(false);
-      turns.clear();
-      long pages = Statements.number(connection, "PRAGMA page_count");
-
-      // when: one transaction packs it, and stores another one
-      engine.work("pay");
-      engine.process(new HistoryCommand.CloseHistorySegment(1));
-      engine.create("order", variables);
-      for (Turn turn : turns) writer.take(turn);
-      writer.write(false);
-
-      // then: the value alone has about 30 pages
-      assertEquals(1, Statements.number(connection, "SELECT sum(instances) FROM block"));
-      long added = Statements.number(connection, "PRAGMA page_count") - pages;
-      assertTrue(added < 10, added + " pages were added");
-    }
-  }
-
-  @Test
-  void shouldKeepAVeryLargeFamilyInRows() throws Exception {
+  void shouldKeepAVeryLargeFamilyInRuns() throws Exception {
     fixture.complete("x".repeat(10));
     long large = fixture.engine.create("order");
     for (int i = 0; i < 6; i++)
@@ -133,8 +92,8 @@ class PackingTest {
 
     fixture.closeSegment();
 
-    assertEquals(2, fixture.settle().size());
-    assertEquals(1, number("SELECT visible FROM segment WHERE isConverted"));
+    assertEquals(1, fixture.settle().size());
+    assertEquals(1, unpacked(Entity.PROCESS_INSTANCE));
     fixture.assertSameItems(fixture.history());
   }
 
@@ -148,7 +107,7 @@ class PackingTest {
 
     fixture.pack();
 
-    assertEquals(0, number("SELECT count(*) FROM task"));
+    assertEquals(0, unpacked(Entity.TASK));
     assertEquals(2, fixture.segmented.all(Entity.TASK).size());
     fixture.assertSameItems(fixture.history());
   }
@@ -176,7 +135,7 @@ class PackingTest {
     fixture.pack();
 
     // then
-    assertEquals(0, number("SELECT count(*) FROM task"));
+    assertEquals(0, unpacked(Entity.TASK));
     assertEquals(2, fixture.segmented.all(Entity.TASK, hasAcme).size());
     assertEquals(
         List.of("Acme supplier"),
@@ -234,36 +193,9 @@ class PackingTest {
     assertTrue(isHonest);
   }
 
+  /// They have not ended in the open window, in which other replicas would not pack them.
   @Test
-  void shouldNotMoveAllOlderRowsIntoTheSegmentOfNewBlocks() throws Exception {
-    // given the rows of an earlier release, for several segments
-    fixture.close();
-    fixture = new SegmentedFixture(directory.resolve("old"), Duration.ofDays(36_500), 100, false);
-    for (int i = 0; i < 9; i++) fixture.complete("x".repeat(5_000));
-    long ofRows = nextCut();
-    assertTrue(ofRows > 0);
-
-    // when
-    fixture.upgrade();
-    var noise = new byte[20_000];
-    new SplittableRandom(1).nextBytes(noise);
-    fixture.complete(HexFormat.of().formatHex(noise));
-    fixture.pack();
-
-    // then
-    assertEquals(ofRows, nextCut());
-  }
-
-  private long nextCut() throws Exception {
-    fixture.settle();
-    try (Connection connection = fixture.history().database(1).openAlone()) {
-      return new SegmentPlanner(connection).nextCut(13_000);
-    }
-  }
-
-  /// Other replicas would not pack them, and a parcel that comes again would split their family.
-  @Test
-  void shouldLeaveAdoptedInstancesInRowsAfterARestart() throws Exception {
+  void shouldLeaveAdoptedInstancesOutOfAWindowAfterARestart() throws Exception {
     // given
     fixture.pack();
     try (var removed = new HistoryFixture(directory.resolve("removed"))) {
@@ -280,7 +212,7 @@ class PackingTest {
     fixture.pack();
 
     // then
-    assertEquals(1, number("SELECT count(*) FROM process_instance"));
+    assertEquals(1, unpacked(Entity.PROCESS_INSTANCE));
     assertEquals(0, number("SELECT count(*) FROM block"));
   }
 

@@ -1,15 +1,13 @@
 package io.skep.adapter.history;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.adapter.history.TurnQueue.Turn;
+import io.skep.adapter.history.retention.ExpiredRows;
 import io.skep.adapter.history.search.KeyLookups;
 import io.skep.adapter.history.search.Searcher;
 import io.skep.adapter.history.sql.ResultReader;
-import io.skep.adapter.history.sql.SearchSql;
-import io.skep.adapter.history.sql.Sql;
 import io.skep.adapter.history.store.Database;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Engine;
@@ -33,11 +31,7 @@ import io.skep.domain.view.field.TypedField;
 import io.skep.domain.view.value.ProcessInstanceState;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Arrays;
@@ -49,7 +43,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Measures searches in rows, for example with `-Dinstances=1000000`. With `-Dhistory=FILE` the
+/// Measures searches in runs, for example with `-Dinstances=1000000`. With `-Dhistory=FILE` the
 /// database stays, and the next run searches it again. [PackedSearchTimesTest] measures blocks.
 @Tag("slow")
 class PageTimesTest {
@@ -71,11 +65,14 @@ class PageTimesTest {
     Path file = Path.of(System.getProperty("history", directory.resolve("1.db").toString()));
     var database = new Database(file);
     if (!database.exists()) fill(database);
-    System.out.printf("%d instances, %d bytes each%n", INSTANCES, Files.size(file) / INSTANCES);
+    System.out.printf(
+        "%d instances, %d bytes each%n",
+        INSTANCES,
+        SegmentedFixture.read(database, files -> new ExpiredRows(files).usedBytes()) / INSTANCES);
 
-    try (Connection _ = database.openForWriting();
-        Connection connection = database.openForReading()) {
-      searcher = new Searcher(connection);
+    try (var store = new StoreFixture(file)) {
+      store.settle();
+      searcher = new Searcher(store.reader(), store.database);
 
       // when, then
       long key = newest("the newest", Condition.ALWAYS, INSTANCES);
@@ -107,14 +104,15 @@ class PageTimesTest {
           3);
       Condition byBusinessId = ProcessInstanceFields.BUSINESS_ID.equalTo("unknown");
       newest("a business ID", byBusinessId, 0);
-      String plan = plan(INSTANCE, byBusinessId, connection);
-      assertTrue(plan.contains("process_instance_business (businessId=?)"), plan);
-      measurePermitted(key, connection);
+
+      measurePermitted(key);
+    } finally {
+      database.segments().reset();
     }
   }
 
   /// As for callers who may read some processes: among them the one that has all instances, or not.
-  private void measurePermitted(long key, Connection connection) throws SQLException {
+  private void measurePermitted(long key) throws SQLException {
     List<String> others = IntStream.range(0, 1_000).mapToObj(number -> "other" + number).toList();
     List<String> ids = Stream.concat(Stream.of("order"), others.stream()).toList();
     TypedField<String> process = ProcessInstanceFields.PROCESS_DEFINITION_ID;
@@ -149,9 +147,7 @@ class PageTimesTest {
         Condition.all(ofProcesses(ids), VariableFields.PROCESS_INSTANCE_KEY.equalTo(key));
     measure("permitted: variables of an instance", first(VARIABLE, its), 1);
     measure("permitted: all variables, of which none is", first(VARIABLE, ofProcesses(others)), 0);
-    String plan = plan(VARIABLE, its, connection);
-    assertTrue(plan.contains("variable_instance (processInstanceKey=?)"), plan);
-    assertFalse(plan.contains("process_instance_place (place=?)"), plan);
+
     assertTrue(KeyLookups.isLookup(VARIABLE, its));
   }
 
@@ -165,20 +161,6 @@ class PageTimesTest {
 
   private static Search first(Entity entity, Condition condition) {
     return new Search(entity, condition, List.of(), Page.first(PAGE), false);
-  }
-
-  private String plan(Entity entity, Condition condition, Connection connection)
-      throws SQLException {
-    Sql sql = SearchSql.of(searcher.reader().dialect(), entity, condition).total(PAGE);
-    var plan = new StringBuilder();
-    try (PreparedStatement statement =
-        connection.prepareStatement("EXPLAIN QUERY PLAN " + sql.text())) {
-      sql.bindTo(statement);
-      try (ResultSet steps = statement.executeQuery()) {
-        while (steps.next()) plan.append(steps.getString("detail")).append('\n');
-      }
-    }
-    return plan.toString();
   }
 
   private static Condition with(int value) {
@@ -228,7 +210,7 @@ class PageTimesTest {
           if (event instanceof JobCreated created) job = created.key();
         JsonObject none = JsonObject.empty();
         run(i < STUCK ? new FailJob(job, 0, 0, "", none) : new CompleteJob(job, none), writer);
-        if (writer.size() > 10_000) writer.write(false);
+        if (writer.isLarge()) writer.write(false);
       }
       writer.write(true);
     }

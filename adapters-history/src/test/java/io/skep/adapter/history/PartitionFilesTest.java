@@ -12,7 +12,10 @@ import io.skep.domain.engine.EngineFixture;
 import io.skep.domain.engine.EngineSurvey;
 import io.skep.domain.engine.Event;
 import io.skep.domain.engine.ModelBuilder;
+import io.skep.domain.engine.admin.history.HistoryCommand;
 import io.skep.domain.engine.admin.purge.PurgeCommand.PurgePartition;
+import io.skep.domain.engine.process.deployment.ResourceKind;
+import io.skep.domain.expression.ProcessReader.Document;
 import io.skep.domain.protocol.PeerCall.CopyHistory;
 import io.skep.domain.search.HistoryGap;
 import io.skep.domain.search.Hits;
@@ -20,6 +23,7 @@ import io.skep.domain.search.Page;
 import io.skep.domain.search.Search;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.field.Condition;
+import io.skep.harness.Await;
 import io.skep.port.out.Reply;
 import io.skep.port.out.SystemTime;
 import io.skep.port.out.history.HistoryException;
@@ -27,6 +31,7 @@ import io.skep.port.out.history.HistoryFeed;
 import io.skep.port.out.history.HistoryFeed.Stored;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -36,6 +41,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -140,7 +146,7 @@ class PartitionFilesTest {
         CompletionException.class, () -> await(fixture.history().receive(1, 200, new byte[0])));
 
     assertEquals(position, await(fixture.history().inspect(1)).position());
-    assertEquals(List.of("partition-1.db"), names("own"));
+    assertEquals(List.of("partition-1.db", "partition-1.segments"), names("own"));
   }
 
   @Test
@@ -157,7 +163,7 @@ class PartitionFilesTest {
   void shouldReportDeletedDataAsKeptWhileAnEarlierCopyIsBeingFetched() {
     // given
     LocalHistory history = fixture.history();
-    byte[] whole = await(history.give(new CopyHistory(1, 7, 0), fixture.position(), 1 << 24));
+    long length = await(history.give(new CopyHistory(1, 7, 0), fixture.position(), 1 << 24)).length;
     String copy = "a copy of the history that another broker is fetching";
     assertFalse(history.keptDeleted(1, fixture.position()).contains(copy));
 
@@ -166,7 +172,10 @@ class PartitionFilesTest {
 
     // then
     assertTrue(history.keptDeleted(1, fixture.position()).contains(copy));
-    await(history.give(new CopyHistory(1, 7, whole.length), fixture.position(), PIECE_BYTES));
+    for (int piece = 1; piece > 0; length += piece)
+      piece =
+          await(history.give(new CopyHistory(1, 7, length), fixture.position(), PIECE_BYTES))
+              .length;
     assertFalse(history.keptDeleted(1, fixture.position()).contains(copy));
   }
 
@@ -195,9 +204,15 @@ class PartitionFilesTest {
     await(fixture.history().inspect(1));
     Files.writeString(file, "no database ".repeat(1_000));
 
-    assertEquals(Stored.NOTHING, await(fixture.history().inspect(1)));
+    assertEquals(0, await(fixture.history().inspect(1)).position());
 
-    assertEquals(List.of("partition-1.db.damaged"), names("own"));
+    assertEquals(List.of("partition-1.db.damaged", "partition-1.segments"), names("own"));
+    // The runs are of no use without that file.
+    fixture.history().resume(1, 0, fixture.failures::add);
+    assertTrue(fixture.history().secure(1, 0));
+    Await.within(Duration.ofMinutes(1))
+        .until("no run", () -> fixture.history().database(1).segments().names().isEmpty());
+    assertFalse(names("own").contains("partition-1.segments.damaged"));
   }
 
   private void zeroRootOf(String table) throws Exception {
@@ -218,31 +233,33 @@ class PartitionFilesTest {
 
   @Test
   void shouldDetectADamagedPageThatNoQueryReads() throws Exception {
-    zeroRootOf("job");
+    zeroRootOf("form");
     assertEquals(fixture.position(), await(fixture.history().inspect(1)).position());
 
     fixture.history().resume(1, fixture.position(), fixture.failures::add);
 
     assertTrue(fixture.failures.take().getMessage().contains(file.toString()));
-    assertEquals(Stored.NOTHING, await(fixture.history().inspect(1)));
+    assertEquals(0, await(fixture.history().inspect(1)).position());
     assertTrue(names("own").contains("partition-1.db.damaged"));
   }
 
   @Test
   void shouldHaveASearchRepeatedThatMeetsDamage() throws Exception {
     // given: nothing is inspected, so no check runs
-    zeroRootOf("job");
+    engine.deploy(engine.file("a.form", new Document(ResourceKind.FORM, "entry", "")));
+    fixture.all(Entity.FORM);
+    zeroRootOf("form");
     fixture.restart();
     fixture.history().accept(1, fixture.position(), engine.nowMs(), List.of());
 
     // when
-    var thrown = assertThrows(CompletionException.class, () -> fixture.all(Entity.JOB));
+    var thrown = assertThrows(CompletionException.class, () -> fixture.all(Entity.FORM));
 
     // then
     var cause = assertInstanceOf(HistoryException.class, thrown.getCause());
     assertEquals(Reply.Reason.UNREACHABLE, cause.reason());
     assertEquals(1, fixture.failures.size());
-    assertEquals(Stored.NOTHING, await(fixture.history().inspect(1)));
+    assertEquals(0, await(fixture.history().inspect(1)).position());
   }
 
   @Test
@@ -276,7 +293,9 @@ class PartitionFilesTest {
 
     // then
     assertEquals(List.of(gap), fixture.history().gaps(1));
-    assertEquals(new Stored(fixture.position(), List.of(gap)), await(fixture.history().inspect(1)));
+    Stored stored = await(fixture.history().inspect(1));
+    assertEquals(fixture.position(), stored.position());
+    assertEquals(List.of(gap), stored.gaps());
 
     // and when
     fixture.history().resume(1, fixture.position(), _ -> {});
@@ -382,7 +401,10 @@ class PartitionFilesTest {
                       step.causes(),
                       null,
                       null)));
-      engine.create("order", "{\"text\":\"%s\"}".formatted("x".repeat(500_000)));
+      engine.cancel(
+          engine.create(
+              "order", "{\"text\":\"%s\"}".formatted(new BigInteger(200_000, new Random(1)))));
+      engine.process(new HistoryCommand.CloseHistorySegment(1));
       for (Turn turn : turns) writer.take(turn);
 
       // when

@@ -64,7 +64,7 @@ class SearchLimitsTest {
     fixture.close();
   }
 
-  /// Each would take many minutes: in SQLite's own code, and in a function of ours.
+  /// Each would take many minutes: for many patterns, and for one long pattern.
   static Stream<Condition> endless() {
     return Stream.of(
         new Condition.Any(
@@ -92,7 +92,7 @@ class SearchLimitsTest {
   private static boolean isScanning() {
     return Thread.getAllStackTraces().values().stream()
         .flatMap(Arrays::stream)
-        .anyMatch(frame -> frame.getMethodName().equals("executeQuery"));
+        .anyMatch(frame -> frame.getMethodName().equals("holdsForOne"));
   }
 
   @ParameterizedTest(name = "{index}")

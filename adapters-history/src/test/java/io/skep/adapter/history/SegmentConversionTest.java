@@ -1,6 +1,5 @@
 package io.skep.adapter.history;
 
-import static io.skep.adapter.history.SegmentedFixture.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -8,23 +7,23 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.skep.adapter.history.TurnQueue.Turn;
 import io.skep.adapter.history.sql.Statements;
 import io.skep.adapter.history.store.Database;
+import io.skep.adapter.history.store.rows.EarlierRelease;
 import io.skep.adapter.history.store.segment.Segment;
-import io.skep.adapter.history.store.segment.SegmentCatalog;
+import io.skep.domain.engine.admin.history.Expiry;
 import io.skep.domain.engine.admin.history.HistoryCommand;
 import io.skep.domain.engine.operation.batch.BatchType;
+import io.skep.domain.view.Entity;
 import io.skep.harness.Await;
+import io.skep.harness.FileText;
 import io.skep.port.out.SystemTime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -35,8 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.sqlite.SQLiteCommitListener;
 import org.sqlite.SQLiteConnection;
 
-/// The single file of an earlier release becomes segments of rows, and then blocks, wherever its
-/// broker is killed.
+/// The rows of an earlier release become blocks and runs, wherever its broker is killed.
 @Timeout(300)
 @Tag("slow")
 class SegmentConversionTest {
@@ -48,9 +46,6 @@ class SegmentConversionTest {
 
   /// Directories with the files as a killed process leaves them.
   private final List<Path> images = new ArrayList<>();
-
-  /// Of each image: the number of tables, the catalog and the names of the segments.
-  private final Set<List<Object>> imaged = new HashSet<>();
 
   @BeforeEach
   void open() {
@@ -68,32 +63,52 @@ class SegmentConversionTest {
     return new HistorySettings(true, folder, Duration.ofDays(36_500), 1_000);
   }
 
+  /// Gives the killed broker two segments of rows, the second half moved, and rows of all kinds in
+  /// its live file.
+  ///
+  /// @return the keys of the orders, of which the first three are in the first segment
+  private List<Long> writeFilesOfEarlierRelease() throws Exception {
+    var keys = new ArrayList<Long>();
+    var cuts = new ArrayList<Long>();
+    for (int i = 0; i < 9; i++) {
+      keys.add(fixture.complete("text-" + i + "-" + "x".repeat(5_000)));
+      if (i % 3 == 2) cuts.add(fixture.engine.nowMs());
+      if (i % 3 > 0) continue;
+      fixture.engine.create("root");
+      fixture.engine.work("pay", "ship");
+    }
+    fixture.engine.create("review", "{\"id\":\"waiting\"}");
+    fixture.settle();
+    Database copy = EarlierRelease.copy(fixture.history().database(1), killed.file());
+    EarlierRelease.closeSegment(copy, 5, cuts.get(0), Long.MAX_VALUE);
+    EarlierRelease.closeSegment(copy, 7, cuts.get(1), keys.get(4));
+    try (Connection file = killed.openForInspecting()) {
+      Statements.execute(
+          file, "INSERT INTO segment(number, beforeMs) VALUES(9, " + cuts.get(2) + ")");
+      Statements.execute(file, "DELETE FROM progress WHERE id > 4");
+      Statements.execute(file, "PRAGMA auto_vacuum = NONE");
+      Statements.execute(file, "VACUUM");
+    }
+    return keys;
+  }
+
+  private LocalHistory open(Path folder) {
+    return fixture.resumed(
+        new LocalHistory(settings(folder), new SystemTime(), DescribedFiles.READER));
+  }
+
   @Test
   void shouldLoseAndDoubleNothingAfterACrashAtEachStep() throws Exception {
-    // given a log that divides a file of an earlier release, and then deletes from a segment
-    long deleted = fixture.complete("x".repeat(5_000));
-    fixture.engine.create("root");
-    fixture.engine.work("pay", "ship");
-    for (int i = 0; i < 5; i++) fixture.complete("x".repeat(5_000));
-    fixture.settle();
-    writeFileOfEarlierRelease();
+    // given a log that deletes from a segment, and then upgrades
+    long deleted = writeFilesOfEarlierRelease().get(1);
     var stages = new ArrayList<>(List.of(fixture.log.size()));
-    while (closeDueSegment()) stages.add(fixture.log.size());
-    List<Segment> closed = SegmentedFixture.catalog(fixture.history().database(1));
-    assertEquals(List.of(5L, 3L), closed.stream().map(Segment::instances).toList());
     fixture.inBatch(BatchType.DELETE_PROCESS_INSTANCE, deleted);
     stages.add(fixture.log.size());
-    fixture.settle();
     fixture.upgrade();
     fixture.complete("after the upgrade");
     stages.add(fixture.log.size());
-    assertEquals(List.of(), fixture.settle());
     fixture.closeSegment();
     stages.add(fixture.log.size());
-    List<String> expected = fixture.settle();
-    List<Segment> packed = SegmentedFixture.catalog(fixture.history().database(1));
-    assertEquals(
-        List.of(8L), packed.stream().filter(Segment::isPacked).map(Segment::instances).toList());
 
     // when
     convert(stages);
@@ -103,11 +118,17 @@ class SegmentConversionTest {
     // then
     assertTrue(images.size() >= 22, images::toString);
     for (Path image : images) {
-      var restarted = new LocalHistory(settings(image), new SystemTime(), DescribedFiles.READER);
+      LocalHistory restarted = open(image);
       try {
-        fixture.assertSameItems(fixture.resumed(restarted));
-        assertEquals(expected, fixture.settle(restarted), image::toString);
         fixture.assertSameItems(restarted);
+        fixture.settle(restarted);
+        fixture.assertSameItems(restarted);
+        assertEquals(
+            List.of(15L),
+            SegmentedFixture.catalog(restarted.database(1)).stream()
+                .map(Segment::instances)
+                .toList(),
+            image::toString);
       } finally {
         restarted.stop();
       }
@@ -115,49 +136,72 @@ class SegmentConversionTest {
     assertFalse(Files.exists(halfWritten));
   }
 
-  /// Such a file has no catalog and no sums, and cannot shrink.
-  private void writeFileOfEarlierRelease() throws Exception {
-    try (var writer =
-        new IndexWriter(
-            1, killed, killed.openForWriting(), settings(directory), DescribedFiles.READER)) {
-      for (Turn turn : fixture.log) writer.take(turn);
-      writer.write(false);
-    }
-    try (Connection file = killed.openForInspecting()) {
-      for (String table :
-          List.of(
-              "segment",
-              "segment_hidden",
-              "block",
-              "block_part",
-              "job_sum",
-              "element_instance_sum")) Statements.execute(file, "DROP TABLE " + table);
-      Statements.execute(file, "DELETE FROM progress WHERE id > 4");
-      Statements.execute(file, "PRAGMA auto_vacuum = NONE");
-      Statements.execute(file, "VACUUM");
+  @Test
+  void shouldDeleteExpireAndHandOverRowsBeforeTheClusterPacks() throws Exception {
+    // given
+    List<Long> keys = writeFilesOfEarlierRelease();
+
+    // when
+    fixture.inBatch(BatchType.DELETE_PROCESS_INSTANCE, keys.get(4));
+    long endMs = (long) fixture.segmented.all(Entity.PROCESS_INSTANCE).getFirst().get("endDate");
+    var cut = new Expiry.Cut(endMs + 1, List.of());
+    fixture.engine.process(
+        new HistoryCommand.ExpireHistory(
+            new Expiry(cut, Expiry.Cut.NONE, Expiry.Cut.NONE, false, endMs, List.of())));
+    LocalHistory history = open(killed.directory());
+
+    // then the segment with the expired instance stays, and the one with the deleted instance does
+    // not
+    try {
+      fixture.assertSameItems(history);
+      List<String> segments = fixture.settle(history);
+      fixture.assertSameItems(history);
+      assertEquals(1, segments.size());
+      var texts = new StringBuilder();
+      for (String name : history.database(1).segments().names())
+        texts.append(FileText.of(history.database(1).segments().path(name)));
+      assertTrue(texts.toString().contains("text-3-"));
+      assertFalse(texts.toString().contains("text-4-"));
+
+      // and a removed partition hands over the rest
+      try (var heir = new HistoryFixture(directory.resolve("heir"))) {
+        var _ =
+            new LocalRetention(settings(killed.directory()), history)
+                .handOver(1, 1, 1 << 20, heir.engine::process);
+        assertEquals(fixture.segmented.all(Entity.JOB), heir.all(Entity.JOB));
+      }
+    } finally {
+      history.stop();
     }
   }
 
-  /// Does what a leader does with segments of 13 KB.
-  ///
-  /// @return whether a segment was due
-  private boolean closeDueSegment() {
-    HistorySettings own = settings(directory.resolve("own"));
-    var small =
-        new HistorySettings(
-            true,
-            own.directory(),
-            own.keepFor(),
-            own.keepInstances(),
-            SizeLimit.NONE,
-            null,
-            own.audit(),
-            13_000);
-    long cut = await(new LocalRetention(small, fixture.history()).due(1, 0, 0)).segmentBeforeMs();
-    if (cut == 0) return false;
-    fixture.engine.process(new HistoryCommand.CloseHistorySegment(cut));
-    fixture.settle();
-    return true;
+  @Test
+  void shouldLogTheStartAndTheEndOfAConversion() throws Exception {
+    // given
+    writeFilesOfEarlierRelease();
+    fixture.upgrade();
+    fixture.complete("after the upgrade");
+    var lines = new ArrayList<String>();
+
+    // when
+    try (var writer =
+        new IndexWriter(
+            1, killed, killed.openForWriting(), settings(directory), DescribedFiles.READER)) {
+      writer.conversion().logTo(lines::add);
+      for (Turn turn : fixture.log) writer.take(turn);
+      writer.write(false);
+      Await.within(Duration.ofMinutes(2))
+          .every(5)
+          .until("the last step", () -> !writer.tidy(() -> {}));
+    }
+
+    // then
+    assertEquals(
+        List.of(
+            "Started converting the history of an earlier release in '%s', and in 2 segments with 9 instances"
+                .formatted(killed),
+            "Finished converting the history in '%s'".formatted(killed)),
+        lines);
   }
 
   /// Runs the log on the earlier release's file, and takes an image just before each commit.
@@ -182,29 +226,24 @@ class SegmentConversionTest {
       for (int i = 1; i < stages.size(); i++) {
         for (Turn turn : fixture.log.subList(stages.get(i - 1), stages.get(i))) writer.take(turn);
         writer.write(false);
-        writer.sum();
+        writer.conversion().limitSteps(Duration.ZERO);
         Await.within(Duration.ofMinutes(2))
             .every(5)
-            .until("the last step", () -> !writer.tidy() && !writer.isConverting());
+            .until("the last step", () -> !writer.tidy(() -> {}));
       }
     }
   }
 
-  /// Skips a state that has an image already.
   private void takeImage() {
     Path from = directory.resolve("killed");
     Path image = directory.resolve("image-" + images.size());
-    try (Connection committed = killed.openForReading()) {
-      long tables =
-          Statements.number(committed, "SELECT count(*) FROM sqlite_master WHERE type = 'table'");
-      List<Segment> catalog = new SegmentCatalog(committed).all();
-      if (!imaged.add(List.of(tables, catalog, killed.segments().names()))) return;
+    try {
       Files.createDirectories(image.resolve(SEGMENTS));
       for (String name : List.of("partition-1.db", "partition-1.db-wal"))
         Files.copy(from.resolve(name), image.resolve(name));
       if (killed.segments().exist()) copyAll(from.resolve(SEGMENTS), image.resolve(SEGMENTS));
       images.add(image);
-    } catch (IOException | SQLException e) {
+    } catch (IOException e) {
       throw new IllegalStateException(e);
     }
   }

@@ -6,8 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.adapter.history.TurnQueue.Turn;
+import io.skep.adapter.history.search.OpenSearch;
 import io.skep.adapter.history.sql.Statements;
+import io.skep.adapter.history.store.Contents;
 import io.skep.adapter.history.store.Database;
+import io.skep.adapter.history.store.run.RunCatalog;
 import io.skep.adapter.history.store.segment.Segment;
 import io.skep.adapter.history.store.segment.SegmentCatalog;
 import io.skep.domain.engine.Engine;
@@ -41,12 +44,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
 /// A test partition with two histories: one that packs instances and closes segments, and one that
-/// stays a single file of plain rows.
+/// has only runs.
 final class SegmentedFixture implements AutoCloseable {
-  /// The last logic version that neither packs instances nor shares values.
+  /// The last logic version that does not pack instances.
   static final int ROWS_LOGIC = Feature.PACKED_HISTORY.sinceLogic() - 1;
 
   final HistoryFixture segmented;
@@ -187,7 +191,10 @@ final class SegmentedFixture implements AutoCloseable {
 
   /// Leaves out the logic version of causes, in which the two histories differ.
   static Hits search(LocalHistory history, long position, Search search) {
-    Hits hits = await(history.search(1, position, search));
+    return withoutLogic(search, await(history.search(1, position, search)));
+  }
+
+  static Hits withoutLogic(Search search, Hits hits) {
     if (search.entity() != Entity.CAUSE) return hits;
     var causes = new ArrayList<Hit>();
     for (Hit cause : hits.hits()) {
@@ -217,6 +224,35 @@ final class SegmentedFixture implements AutoCloseable {
     }
   }
 
+  /// The names of the files of the runs.
+  static Set<String> runs(Database database) throws Exception {
+    try (Connection connection = database.openAlone()) {
+      return new RunCatalog(connection).files().keySet();
+    }
+  }
+
+  /// Reads what a history has now.
+  static <T> T read(Database database, Reading<T> reading) throws Exception {
+    try (var _ = database.segments().hold();
+        Connection connection = database.openAlone();
+        Contents contents = Contents.read(connection, database)) {
+      return reading.read(contents);
+    }
+  }
+
+  @FunctionalInterface
+  interface Reading<T> {
+    T read(Contents contents) throws Exception;
+  }
+
+  /// The number of an entity's items that are in no block and no segment.
+  static long unpacked(Database database, Entity entity) throws Exception {
+    return read(
+        database,
+        contents ->
+            new OpenSearch(contents.live(), contents.open()).count(entity, Condition.ALWAYS));
+  }
+
   static long number(Database database, String query) throws Exception {
     try (Connection connection = database.openAlone()) {
       return Statements.number(connection, query);
@@ -236,8 +272,12 @@ final class SegmentedFixture implements AutoCloseable {
               assertTrue(history.secure(1, position()));
               boolean isPacking =
                   number(database, "SELECT count(*) FROM progress WHERE id = 9") == 1;
+              Set<String> runs = runs(database);
               List<Segment> all = catalog(database);
-              List<String> names = database.segments().names();
+              List<String> names =
+                  database.segments().names().stream()
+                      .filter(name -> !runs.contains(name))
+                      .toList();
               boolean isSettled =
                   all.stream()
                           .allMatch(
@@ -247,6 +287,8 @@ final class SegmentedFixture implements AutoCloseable {
                                       && each.visible() > 0
                                       && each.staleBefore() <= each.firstHidden())
                       && all.stream().map(Segment::file).sorted().toList().equals(names)
+                      && number(database, "SELECT count(*) FROM sqlite_master WHERE name = 'job'")
+                          == 0
                       && !history.keptDeleted(1, position()).contains("the history's file");
               return isSettled ? Optional.of(names) : Optional.<List<String>>empty();
             },

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.adapter.history.search.RandomSearch;
-import io.skep.adapter.history.store.segment.Segment;
+import io.skep.adapter.history.store.Table;
 import io.skep.domain.Seeds;
 import io.skep.domain.engine.EngineFixture;
 import io.skep.domain.engine.admin.erasure.ErasureCommand;
@@ -41,14 +41,15 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// A history with blocks and segments gives the same results as plain rows in a single file, at any
+/// A history with blocks and segments gives the same results as one that has only runs, at any
 /// moment, also while an upgrade converts it.
 @Timeout(600)
 @Tag("slow")
 class SegmentedSearchTest {
   private static final List<Entity> SEARCHED =
       Stream.of(Entity.values())
-          .filter(entity -> Segment.holds(entity) || entity == Entity.BATCH_OPERATION_ITEM)
+          .filter(
+              entity -> Table.of(entity).isOfFamilies() || entity == Entity.BATCH_OPERATION_ITEM)
           .toList();
 
   @TempDir private Path directory;

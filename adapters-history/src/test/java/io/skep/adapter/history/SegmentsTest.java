@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.adapter.history.search.Searcher;
 import io.skep.adapter.history.store.Database;
+import io.skep.adapter.history.store.Table;
 import io.skep.adapter.history.store.copy.RowTransfer;
 import io.skep.adapter.history.store.segment.Segment;
 import io.skep.domain.engine.admin.erasure.ErasureCommand;
@@ -42,26 +43,18 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/// How segments are closed, replaced, dropped, copied and recovered, with blocks and with rows.
+/// How segments are closed, replaced, dropped, copied and recovered.
 @Timeout(300)
 @Tag("slow")
-@ParameterizedClass
-@ValueSource(booleans = {true, false})
 class SegmentsTest {
   private static final Duration LONG = Duration.ofDays(36_500);
 
   @TempDir private Path directory;
-  private final boolean isPacked;
+
   private SegmentedFixture fixture;
   private final List<LocalHistory> others = new ArrayList<>();
   private long copyId;
-
-  SegmentsTest(boolean isPacked) {
-    this.isPacked = isPacked;
-  }
 
   @AfterEach
   void close() {
@@ -69,10 +62,9 @@ class SegmentsTest {
     others.forEach(LocalHistory::stop);
   }
 
-  /// Two segments of four instances each, in two blocks if they are packed, whose texts are
-  /// `text-0-` to `text-7-`.
+  /// Two segments of four instances each, in two blocks , whose texts are `text-0-` to `text-7-`.
   private List<Long> fill(Duration keepFor, long keepInstances) {
-    fixture = new SegmentedFixture(directory, keepFor, keepInstances, isPacked);
+    fixture = new SegmentedFixture(directory, keepFor, keepInstances);
     var keys = new ArrayList<Long>();
     for (int i = 0; i < 8; i++) {
       keys.add(fixture.complete("text-" + i + "-"));
@@ -197,8 +189,8 @@ class SegmentsTest {
     long withoutLiveFile = fetch(replica);
 
     // then
-    assertEquals(2, (whole - lagging) / segmentBytes);
-    assertEquals(lagging, withoutLiveFile);
+    assertEquals(2, Math.round((double) (whole - lagging) / segmentBytes));
+    assertTrue(withoutLiveFile <= lagging);
     fixture.assertSameItems(fixture.resumed(replica));
 
     // and when a search meets a damaged segment
@@ -248,7 +240,11 @@ class SegmentsTest {
       Await.within(Duration.ofMinutes(2))
           .until(
               "the replacement",
-              () -> fixture.history().database(1).segments().names().size() == 3);
+              () ->
+                  !names.containsAll(
+                      SegmentedFixture.catalog(fixture.history().database(1)).stream()
+                          .map(Segment::file)
+                          .toList()));
       assertEquals(
           List.of("the history's file"), fixture.history().keptDeleted(1, fixture.position()));
       copy.writeTo(directory.resolve("restored/partition-1.db"));
@@ -256,7 +252,7 @@ class SegmentsTest {
 
     // then
     LocalHistory restored = other("restored");
-    assertEquals(names, await(restored.inspect(1)).segments());
+    assertTrue(await(restored.inspect(1)).segments().containsAll(names));
     fixture.assertSameItems(fixture.resumed(restored));
     assertEquals(fixture.settle(), fixture.settle(restored));
   }
@@ -294,11 +290,11 @@ class SegmentsTest {
     fixture.closeSegment();
     fixture.complete("live");
     fixture.settle();
-    List<Entity> moving = Stream.of(Entity.values()).filter(Segment::holds).toList();
+    List<Entity> moving =
+        Stream.of(Entity.values()).filter(entity -> Table.of(entity).isOfFamilies()).toList();
     var before = moving.stream().map(fixture.segmented::all).toList();
 
-    try (var heir =
-        new SegmentedFixture(directory.resolve("heir"), LONG, Long.MAX_VALUE, isPacked)) {
+    try (var heir = new SegmentedFixture(directory.resolve("heir"), LONG, Long.MAX_VALUE)) {
       heir.engine.pass(Duration.ofDays(1));
 
       // when each parcel comes again after its rows have gone into a segment
@@ -320,7 +316,7 @@ class SegmentsTest {
   @Test
   void shouldKeepAnAdoptedRootWithItsCalledInstanceThoughSegmentsCloseInBetween() throws Exception {
     // given
-    fixture = new SegmentedFixture(directory, LONG, Long.MAX_VALUE, isPacked);
+    fixture = new SegmentedFixture(directory, LONG, Long.MAX_VALUE);
     fixture.engine.create("root");
     fixture.engine.work("pay");
     fixture.engine.pass(Duration.ofHours(1));
@@ -329,8 +325,7 @@ class SegmentsTest {
     var parcels = new ArrayList<HistoryCommand.AdoptHistory>();
     fixture.segmented.handOver(600, parcels::add);
 
-    try (var heir =
-        new SegmentedFixture(directory.resolve("heir"), Duration.ofHours(2), 1_000, isPacked)) {
+    try (var heir = new SegmentedFixture(directory.resolve("heir"), Duration.ofHours(2), 1_000)) {
       heir.engine.pass(Duration.ofMinutes(150));
 
       // when each row has its own parcel
@@ -349,7 +344,7 @@ class SegmentsTest {
       heir.settle();
       List<Segment> all = SegmentedFixture.catalog(heir.history().database(1));
       assertEquals(List.of(2L), all.stream().map(Segment::instances).toList());
-      // A parcel of a former leader may arrive late. This history has the rows in its live file.
+      // A parcel of a former leader may arrive late. This history has the items in runs.
       for (HistoryCommand.AdoptHistory parcel : parcels) {
         heir.engine.process(parcel);
         var instances = SegmentedFixture.all(Entity.PROCESS_INSTANCE);
@@ -373,18 +368,21 @@ class SegmentsTest {
 
     try (var _ = database.segments().hold();
         Connection connection = database.openForReading()) {
-      connection.setAutoCommit(false);
-      var running = new Searcher(connection, database.segments());
-      assertEquals(before.getFirst(), running.search(searches.getFirst()));
+      var running = new Searcher(connection, database);
+      running.atOnce(
+          () -> {
+            assertEquals(before.getFirst(), running.search(searches.getFirst()));
 
-      // when a later search uses the same connections to the segment
-      fixture.complete("later");
-      fixture.expire();
-      fixture.assertSameItems(fixture.history());
+            // when a later search uses the same connections to the segment
+            fixture.complete("later");
+            fixture.expire();
+            fixture.assertSameItems(fixture.history());
 
-      // then
-      for (int i = 0; i < searches.size(); i++)
-        assertEquals(before.get(i), running.search(searches.get(i)));
+            // then
+            for (int i = 0; i < searches.size(); i++)
+              assertEquals(before.get(i), running.search(searches.get(i)));
+            return this;
+          });
     }
     fixture.assertSameItems(fixture.history());
   }

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.skep.adapter.history.TurnQueue.Turn;
+import io.skep.adapter.history.retention.ExpiredRows;
 import io.skep.adapter.history.sql.Statements;
 import io.skep.adapter.history.store.Database;
-import io.skep.adapter.history.store.ExpiredRows;
+import io.skep.adapter.history.store.rows.EarlierRelease;
 import io.skep.domain.engine.EngineFixture;
 import io.skep.domain.engine.FakeDecisions;
 import io.skep.domain.engine.ModelBuilder;
@@ -23,7 +23,9 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,6 +41,7 @@ class SizeLimitTest {
   private static final int ENDED = 12;
 
   @TempDir private Path directory;
+  private final SplittableRandom random = new SplittableRandom(1);
   private final List<Object> keys = new ArrayList<>();
 
   private static HistorySettings settings(Path directory, long keepInstances, SizeLimit size) {
@@ -58,9 +61,15 @@ class SizeLimitTest {
     return fixture;
   }
 
-  /// 0.5 MB that no other instance has, because the history stores equal texts once.
+  /// Variables that take 0.5 MB when they are compressed.
   private String nextText() {
-    return "{\"text\":\"%s%d\"}".formatted("x".repeat(500_000), keys.size());
+    return "{\"text\":\"%s\"}".formatted(noise(500_000));
+  }
+
+  private String noise(int bytes) {
+    var noise = new byte[bytes];
+    random.nextBytes(noise);
+    return Base64.getEncoder().encodeToString(noise);
   }
 
   private static List<Object> kept(HistoryFixture fixture) {
@@ -124,7 +133,7 @@ class SizeLimitTest {
 
   /// Restarts the history with the rows of `progress` that an earlier release leaves.
   private static void upgradeFrom(String release, HistoryFixture fixture) throws Exception {
-    fixture.all(Entity.PROCESS_INSTANCE);
+    assertTrue(fixture.history().secure(1, fixture.position()));
     try (Connection file = fixture.history().database(1).openForInspecting()) {
       Statements.execute(file, "DELETE FROM progress WHERE id IN (11, 12)");
       if (release.equals("0.4")) Statements.execute(file, "DELETE FROM progress WHERE id = 8");
@@ -222,11 +231,12 @@ class SizeLimitTest {
     try (var fixture = filled(Long.MAX_VALUE, SizeLimit.NONE)) {
       // given a history that was at its limit without 20 new tables and indexes
       upgradeFrom("0.4", fixture);
-      long bytes;
-      try (Connection file = fixture.history().database(1).openAlone()) {
-        bytes =
-            new ExpiredRows(file).usedBytes() - 20 * Statements.number(file, "PRAGMA page_size");
-      }
+      long bytes =
+          SegmentedFixture.read(
+              fixture.history().database(1),
+              files ->
+                  new ExpiredRows(files).usedBytes()
+                      - 20 * Statements.number(files.live(), "PRAGMA page_size"));
 
       // when
       fixture.restart(settings(directory, Long.MAX_VALUE, SizeLimit.of(bytes)));
@@ -244,31 +254,32 @@ class SizeLimitTest {
     HistorySettings tiny = settings(directory.resolve("upgraded"), Long.MAX_VALUE, SizeLimit.of(1));
     var history = new LocalHistory(tiny, new SystemTime(), DescribedFiles.READER);
     Database database = history.database(1);
-    try (var fixture = new SegmentedFixture(directory, KEEP_FOR, Long.MAX_VALUE, false);
-        var writer =
-            new IndexWriter(1, database, database.openForWriting(), tiny, DescribedFiles.READER)) {
+    try (var fixture = new SegmentedFixture(directory, KEEP_FOR, Long.MAX_VALUE, false)) {
       // given a segment of rows
       for (int i = 0; i < 3; i++) fixture.complete("x".repeat(5_000));
-      fixture.closeSegment();
-      for (Turn turn : fixture.log) writer.take(turn);
-      writer.write(false);
-      Await.within(Duration.ofMinutes(2)).every(5).until("the segment", () -> !writer.tidy());
+      fixture.settle();
+      EarlierRelease.closeSegment(
+          EarlierRelease.copy(fixture.history().database(1), database.file()),
+          5,
+          Long.MAX_VALUE,
+          Long.MAX_VALUE);
       var retention = new LocalRetention(tiny, history);
+      try (var writer =
+          new IndexWriter(1, database, database.openForWriting(), tiny, DescribedFiles.READER)) {
+        // when the leader records the upgrade
+        fixture.upgrade();
+        fixture.engine.process(new RaiseUpgradeOrigin(ModelRules.RELEASE_0_4));
+        writer.take(fixture.log.getLast());
+        writer.write(false);
 
-      // when the leader records the upgrade
-      fixture.upgrade();
-      fixture.engine.process(new RaiseUpgradeOrigin(ModelRules.RELEASE_0_4));
-      writer.take(fixture.log.getLast());
-      writer.write(false);
-
-      // then
-      assertTrue(writer.isConverting());
-      assertTrue(SegmentedFixture.await(retention.due(1, 0, 0)).expiry().isEmpty());
-      Await.within(Duration.ofMinutes(2))
-          .every(5)
-          .until("the blocks", () -> !writer.tidy() && !writer.isConverting());
-      assertEquals(3, SegmentedFixture.number(database, "SELECT sum(instances) FROM block"));
-      assertFalse(SegmentedFixture.await(retention.due(1, 0, 0)).expiry().isEmpty());
+        // then
+        assertTrue(SegmentedFixture.await(retention.due(1, 0, 0)).expiry().isEmpty());
+        Await.within(Duration.ofMinutes(2))
+            .every(5)
+            .until("the blocks", () -> !writer.tidy(() -> {}));
+        assertEquals(3, SegmentedFixture.number(database, "SELECT sum(instances) FROM block"));
+        assertFalse(SegmentedFixture.await(retention.due(1, 0, 0)).expiry().isEmpty());
+      }
     } finally {
       database.segments().reset();
       history.stop();
@@ -290,7 +301,7 @@ class SizeLimitTest {
       engine.process(evaluation);
       for (int i = 0; i < 400; i++) {
         engine.pass(Duration.ofSeconds(1));
-        engine.publish("news", "x".repeat(20_000) + i, "{}", Duration.ZERO);
+        engine.publish("news", noise(20_000), "{}", Duration.ZERO);
       }
       engine.process(evaluation);
       Object instance = engine.create("order");

@@ -3,6 +3,7 @@ package io.skep.adapter.history;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import io.skep.adapter.history.store.rows.EarlierRelease;
 import io.skep.domain.engine.EngineFixture;
 import io.skep.domain.engine.Events;
 import io.skep.domain.engine.ModelBuilder;
@@ -11,7 +12,6 @@ import io.skep.domain.view.MessageStartFields;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
-import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
@@ -88,11 +88,12 @@ class SubscriptionFieldsTest {
   }
 
   @Test
-  void shouldShowThemInAFileOfAFormerVersion() throws SQLException {
+  void shouldShowThemInAFileOfAFormerVersion() throws Exception {
     // given
     startOrder();
     fixture.all(Entity.PROCESS_DEFINITION);
     fixture.close();
+    EarlierRelease.downgrade(fixture.history().database(1));
     try (Connection file =
             DriverManager.getConnection("jdbc:sqlite:" + directory.resolve("partition-1.db"));
         Statement statement = file.createStatement()) {

@@ -4,8 +4,8 @@ import static io.skep.domain.engine.EngineFixture.json;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.adapter.history.store.rows.EarlierRelease;
 import io.skep.domain.engine.EngineFixture;
 import io.skep.domain.engine.ModelBuilder;
 import io.skep.domain.engine.admin.envelope.AttributedCommand;
@@ -26,7 +26,6 @@ import io.skep.domain.view.value.UserTaskState;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
@@ -226,16 +225,16 @@ class TasksTest {
   }
 
   @Test
-  void shouldShowTheJobsInAFileOfAnOlderVersion() throws SQLException {
+  void shouldShowTheJobsInAFileOfAnOlderVersion() throws Exception {
     // given
     engine.deploy(process().ask("approve", ANYBODY));
     engine.create("order");
     long key = key();
     fixture.close();
+    EarlierRelease.downgrade(fixture.history().database(1));
     try (Connection file = file();
         Statement statement = file.createStatement()) {
-      for (String later : List.of("VIEW task", "TABLE task_entry", "INDEX job_task"))
-        statement.execute("DROP " + later);
+      statement.execute("DROP TABLE task_entry");
     }
 
     // when
@@ -245,27 +244,6 @@ class TasksTest {
     // then
     assertEquals(key, key());
     assertEquals("{\"n\":1}", task().get("completionVariables"));
-  }
-
-  @Test
-  void shouldFindTasksWithoutReadingAllJobs() throws SQLException {
-    fixture.all(Entity.TASK);
-    try (Connection file = file();
-        Statement statement = file.createStatement()) {
-      for (String which :
-          List.of("id = 1", "processInstanceKey = 1", "completionDate IS NULL", "state = 5")) {
-        var plan = new StringBuilder();
-        try (ResultSet steps =
-            statement.executeQuery(
-                "EXPLAIN QUERY PLAN SELECT * FROM task WHERE %s ORDER BY creationDate"
-                    .formatted(which))) {
-          while (steps.next()) plan.append(steps.getString("detail")).append('\n');
-        }
-        assertTrue(plan.indexOf(" job USING ") >= 0, which + ": " + plan);
-        assertEquals(
-            which.startsWith("state"), plan.indexOf("SCAN user_task\n") >= 0, which + ": " + plan);
-      }
-    }
   }
 
   private Connection file() throws SQLException {

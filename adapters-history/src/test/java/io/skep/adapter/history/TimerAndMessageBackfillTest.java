@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.skep.adapter.history.store.rows.EarlierRelease;
 import io.skep.domain.engine.EngineFixture;
 import io.skep.domain.engine.EngineSurvey;
 import io.skep.domain.engine.ModelBuilder;
@@ -13,7 +14,6 @@ import io.skep.port.out.history.HistoryException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
-import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
@@ -50,8 +50,9 @@ class TimerAndMessageBackfillTest {
     return added;
   }
 
-  private void change(HistoryFixture fixture, String... statements) throws SQLException {
+  private void change(HistoryFixture fixture, String... statements) throws Exception {
     fixture.history().stop();
+    EarlierRelease.downgrade(fixture.history().database(1));
     try (Connection file =
             DriverManager.getConnection("jdbc:sqlite:" + directory.resolve("partition-1.db"));
         Statement statement = file.createStatement()) {
@@ -70,7 +71,7 @@ class TimerAndMessageBackfillTest {
   }
 
   @Test
-  void shouldReadThemFromTheStateOnceAndWithoutAGap() throws SQLException {
+  void shouldReadThemFromTheStateOnceAndWithoutAGap() throws Exception {
     try (var fixture = new HistoryFixture(directory)) {
       // given
       run(fixture.engine);
@@ -101,7 +102,7 @@ class TimerAndMessageBackfillTest {
   }
 
   @Test
-  void shouldDropWhatHasEndedWhileAFormerVersionWroteTheFile() throws SQLException {
+  void shouldDropWhatHasEndedWhileAFormerVersionWroteTheFile() throws Exception {
     try (var fixture = new HistoryFixture(directory)) {
       // given
       run(fixture.engine);

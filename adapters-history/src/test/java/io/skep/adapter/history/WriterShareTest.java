@@ -2,24 +2,19 @@ package io.skep.adapter.history;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class WriterShareTest {
   @ParameterizedTest
-  @CsvSource({
-    "0, 1000, 1024, 8192",
-    "8, 1000, 1024, 8192",
-    "16, 2000, 512, 4096",
-    "64, 8000, 128, 1024",
-    "1000, 8000, 128, 1024"
-  })
-  void shouldDivideWhatABrokerSpendsAmongItsPartitions(
-      int partitions, long gatherMs, long littleKb, int cacheKb) {
-    var share = new WriterShare(partitions);
+  @CsvSource({"0, 4000", "32, 4000", "48, 6000", "64, 8000", "1000, 8000"})
+  void shouldWriteLessOftenWithManyPartitions(int partitions, long gatherMs) {
+    assertEquals(gatherMs, new WriterShare(partitions).gatherMs());
+  }
 
-    assertEquals(gatherMs, share.gatherLittleMs());
-    assertEquals(littleKb << 10, share.littleBytes());
-    assertEquals(cacheKb, share.cacheKb());
+  @Test
+  void shouldDivideTheMemoryAmongThePartitions() {
+    assertEquals(new WriterShare(1).heldBytes() / 16, new WriterShare(16).heldBytes());
   }
 }

@@ -550,6 +550,9 @@ public enum Feature {
 
   /// A BPMN file with several processes is stored and sent once.
   FILES_STORED_ONCE(18),
+
+  /// A copy or a backup of the history keeps its runs, instead of having their items as rows.
+  HISTORY_RUNS(18),
   ;
 
   /// What decides whether a feature applies.

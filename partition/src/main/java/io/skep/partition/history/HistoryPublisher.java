@@ -81,7 +81,7 @@ public final class HistoryPublisher implements BackgroundPace.Progress {
 
   @Override
   public boolean isWritten(long position) {
-    return !isKept || !history.isReady() || feed.writtenPosition(partitionId) >= position;
+    return !isKept || !history.isReady() || feed.indexedPosition(partitionId) >= position;
   }
 
   /// Whether checkpoints should wait for the history. They do not while the heap is full, because

@@ -1,6 +1,10 @@
 package io.skep.e2e;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.skep.harness.Await;
+import io.skep.harness.HistoryFiles;
+import io.skep.harness.SkepProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -36,5 +40,13 @@ final class PackedData {
                 return false;
               }
             });
+  }
+
+  /// Has the instances that have ended packed, and waits until they have filled a segment.
+  static void awaitSegment(SkepProcess skep, Path home) {
+    var api = new RestApi(skep.ports.rest());
+    api.upload("/v2/deployments", "resources", "filler.bpmn", HistoryFiles.FILLER.getBytes(UTF_8));
+    api.post("/v2/process-instances", "{\"processDefinitionId\":\"filler\"}");
+    Await.within(Duration.ofMinutes(2)).until("a segment", () -> HistoryFiles.hasSegment(home));
   }
 }

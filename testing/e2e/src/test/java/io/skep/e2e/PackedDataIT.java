@@ -8,9 +8,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.camunda.zeebe.client.ZeebeClient;
 import io.camunda.zeebe.model.bpmn.Bpmn;
 import io.skep.harness.Await;
+import io.skep.harness.HistoryFiles;
 import io.skep.harness.SkepProcess;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Every later version opens blocks, packed segments, causes, values that are stored once, notes
-/// and the summaries of tasks.
+/// Every later version opens runs, blocks, packed segments, causes, values that are stored once,
+/// notes and the summaries of tasks.
 @Tag("slow")
 @Tag("storage")
 class PackedDataIT {
@@ -33,10 +33,16 @@ class PackedDataIT {
 
   @TempDir Path directory;
 
-  /// The archive has the directory `data` that the next test leaves with `-Dkeep=DIRECTORY`.
+  /// Each archive has the directory `data` that the last test leaves with `-Dkeep=DIRECTORY`.
   @Test
   void shouldOpenTheDataOfLogic17() throws IOException {
     PackedData.resource("/packed-data-of-logic-17.zip", directory.resolve("data"));
+    expect(directory);
+  }
+
+  @Test
+  void shouldOpenTheRunsOfLogic18() throws IOException {
+    PackedData.resource("/runs-of-logic-18.zip", directory.resolve("data"));
     expect(directory);
   }
 
@@ -51,9 +57,9 @@ class PackedDataIT {
         StoredGrowth.configured(SkepProcess.broker(home))
             .with("ZEEBE_BROKER_DATA_SNAPSHOTPERIOD", "1m")
             .start()) {
-      store(skep);
-      awaitFile(home, ".*\\.crc-.*");
-      if (kept != null) awaitFile(home, "snapshot\\..*");
+      store(skep, home);
+      PackedData.awaitSegment(skep, home);
+      if (kept != null) PackedData.awaitSnapshot(home);
       assertEquals(0, skep.terminate(), skep::log);
     }
 
@@ -61,7 +67,7 @@ class PackedDataIT {
     if (kept == null) expect(home);
   }
 
-  private static void store(SkepProcess skep) {
+  private static void store(SkepProcess skep, Path home) {
     try (ZeebeClient client = skep.client()) {
       Models.deploy(client, Bpmn.createExecutableProcess("ended").startEvent().endEvent().done());
       Models.deploy(
@@ -85,6 +91,8 @@ class PackedDataIT {
     }
     create(skep, "review", "Acme");
     String caller = create(skep, "caller", LARGE).path("processInstanceKey").asText();
+    // The first run gets values that are replaced later.
+    Await.within(Duration.ofMinutes(2)).until("a run", () -> HistoryFiles.hasRun(home));
     new RestApi(skep.ports.rest())
         .send(
             "PUT",
@@ -112,25 +120,14 @@ class PackedDataIT {
     return HexFormat.of().formatHex(bytes);
   }
 
-  private static void awaitFile(Path home, String name) {
-    Await.within(Duration.ofMinutes(2))
-        .until(
-            "a file named " + name,
-            () -> {
-              try (var files = Files.walk(home.resolve("data"))) {
-                return files.anyMatch(file -> file.getFileName().toString().matches(name));
-              } catch (UncheckedIOException _) {
-                // The broker has deleted a file meanwhile.
-                return false;
-              }
-            });
-  }
-
   private static void expect(Path home) {
     try (var skep = StoredGrowth.configured(SkepProcess.broker(home)).start()) {
       assertEquals(
           ENDED,
-          search(skep, "process-instances", "\"state\":\"COMPLETED\"")
+          search(
+                  skep,
+                  "process-instances",
+                  "\"state\":\"COMPLETED\",\"processDefinitionId\":\"ended\"")
               .at("/page/totalItems")
               .asInt());
       for (int instance : List.of(0, ENDED - 1)) {

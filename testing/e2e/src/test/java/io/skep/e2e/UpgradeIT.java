@@ -232,7 +232,7 @@ class UpgradeIT {
             .start()) {
       new StoredGrowth(skep).keep();
       awaitFiles(home, "snapshot\\..*", 3);
-      awaitFiles(home, ".*\\.crc-.*", 1);
+      PackedData.awaitSegment(skep, home);
       assertEquals(0, skep.terminate(), skep::log);
     }
   }

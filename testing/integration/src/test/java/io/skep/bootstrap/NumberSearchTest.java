@@ -7,9 +7,9 @@ import io.skep.bootstrap.BrokerWithCallers.Api;
 import io.skep.domain.access.caller.Caller;
 import io.skep.harness.Await;
 import io.skep.harness.ClusterSpec;
+import io.skep.harness.HistoryFiles;
 import java.math.BigDecimal;
 import java.math.BigInteger;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -77,7 +77,12 @@ class NumberSearchTest {
           <userTask id="task"><extensionElements><zeebe:userTask/></extensionElements></userTask>
           <boundaryEvent id="end" attachedToRef="task"><messageEventDefinition messageRef="paid"/></boundaryEvent>
         </process>
-        <process id="filler" isExecutable="true"><startEvent id="only"/></process>
+        <process id="filler" isExecutable="true">
+          <startEvent id="fill"/><sequenceFlow id="to-loop" sourceRef="fill" targetRef="loop"/>
+          <task id="loop"><multiInstanceLoopCharacteristics isSequential="true"><extensionElements>
+            <zeebe:loopCharacteristics inputCollection="=for i in 1..200 return i"/>
+          </extensionElements></multiInstanceLoopCharacteristics></task>
+        </process>
       </definitions>
       """;
 
@@ -144,9 +149,7 @@ class NumberSearchTest {
               "process-instances",
               "{'processDefinitionId':'filler','variables':{'text':'%s'}}".formatted(noise))
           .json();
-      try (Stream<Path> files = Files.walk(directory)) {
-        return files.anyMatch(file -> file.getFileName().toString().contains(".crc-"));
-      }
+      return HistoryFiles.hasSegment(directory);
     }
     try (Connection connection = DriverManager.getConnection(postgres);
         Statement statement = connection.createStatement();

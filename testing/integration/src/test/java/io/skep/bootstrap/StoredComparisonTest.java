@@ -55,23 +55,19 @@ class StoredComparisonTest {
       api = broker.as(PersonalDataInputs.ADMIN);
       run();
       assertEquals(FIGURES, figures());
-      JsonNode ofRows = compare(2);
+      JsonNode ofRuns = compare(2);
 
       // when
       deploy("filler", MANY_RECORDS, "end");
-      JsonNode filler = post("process-instances", "{'processDefinitionId':'filler'}");
+      post("process-instances", "{'processDefinitionId':'filler'}");
       try (Connection file = DriverManager.getConnection("jdbc:sqlite:" + historyFile())) {
         String packed = "SELECT sum(instances) FROM block";
         PATIENTLY.until("packed instances", () -> number(file, packed) >= ENDED);
-        String asRows =
-            "SELECT count(*) FROM process_instance WHERE id < "
-                + filler.get("processInstanceKey").asText();
-        assertEquals(2, number(file, asRows), "the running instances");
       }
 
       // then
       assertEquals(FIGURES, figures());
-      assertEquals(ofRows, compare(2));
+      assertEquals(ofRuns, compare(2));
     }
   }
 

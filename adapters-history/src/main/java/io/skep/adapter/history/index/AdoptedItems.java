@@ -7,7 +7,6 @@ import io.skep.adapter.history.store.ElementDictionary;
 import io.skep.adapter.history.store.Row;
 import io.skep.adapter.history.store.Table;
 import io.skep.adapter.history.store.copy.RowTransfer;
-import io.skep.adapter.history.store.segment.Segment;
 import io.skep.domain.view.BatchOperationFields;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.ProcessInstanceFields;
@@ -58,7 +57,7 @@ record AdoptedItems(Batch batch, ElementDictionary places, StoredItems stored) {
   private static long instanceOf(RowTransfer.Item item) {
     Entity entity = entityOf(item);
     if (entity == INSTANCE) return item.id();
-    if (!Segment.holds(entity)) return 0;
+    if (!Table.of(entity).isOfFamilies()) return 0;
     for (RowTransfer.Cell cell : item.cells())
       if (cell.column().equals(ProcessInstanceFields.PROCESS_INSTANCE_KEY.name()))
         return cell.number();

@@ -7,7 +7,6 @@ import io.skep.adapter.history.store.DefinitionFiles;
 import io.skep.adapter.history.store.EventProperties;
 import io.skep.adapter.history.store.Row;
 import io.skep.adapter.history.store.Table;
-import io.skep.adapter.history.store.value.SharedTexts;
 import io.skep.domain.engine.ModelRules;
 import io.skep.domain.engine.process.deployment.DeployedDecision;
 import io.skep.domain.engine.process.deployment.DeployedResource;
@@ -96,7 +95,7 @@ final class DefinitionItems {
     String bytes = DeploymentFacts.bytesUnless(xml, content);
     last =
         new ReadFile(
-            content, description, xml, bytes, SharedTexts.hash(bytes == null ? xml : bytes));
+            content, description, xml, bytes, DefinitionFiles.hash(bytes == null ? xml : bytes));
     return last;
   }
 

@@ -7,11 +7,13 @@ import io.skep.adapter.history.store.Removal;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.admin.history.Expiry;
 import io.skep.domain.search.ArchiveShare;
+import io.skep.domain.view.AuditLogFields;
+import io.skep.domain.view.DecisionInstanceFields;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.ProcessInstanceFields;
 import io.skep.domain.view.field.Condition;
-import io.skep.domain.view.field.Field;
 import io.skep.domain.view.field.Operator;
+import io.skep.domain.view.field.TypedField;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -38,30 +40,41 @@ final class Overlap {
   static final int MOST_LISTED = 1_000;
 
   /// The kinds of rows that are archived in time order.
+  @SuppressWarnings("ImmutableEnumChecker") // Fields and conditions do not change.
   private enum Rows {
-    INSTANCES(Entity.PROCESS_INSTANCE, "endDate", "endDate", "TRUE"),
+    INSTANCES(Entity.PROCESS_INSTANCE, ProcessInstanceFields.END_DATE, "endDate", false),
     DECISIONS(
-        Entity.DECISION_INSTANCE,
-        "evaluationDate",
-        PostgresTable.END,
-        "processInstanceKey IS NULL"),
-    AUDIT_ENTRIES(Entity.AUDIT_LOG, "timestamp", PostgresTable.END, "TRUE");
+        Entity.DECISION_INSTANCE, DecisionInstanceFields.EVALUATION_DATE, PostgresTable.END, true),
+    AUDIT_ENTRIES(Entity.AUDIT_LOG, AuditLogFields.TIMESTAMP, PostgresTable.END, false);
 
     private final Entity entity;
 
-    /// The column with the time in the files, and the indexed column with it in PostgreSQL.
-    private final String here;
+    /// The field with the time, and the indexed column with it in PostgreSQL.
+    private final TypedField<Long> here;
 
     private final String there;
 
-    /// A `FROM` clause that is valid in both databases, and to which a condition can be appended.
+    private final Condition which;
+
+    /// A `FROM` clause for PostgreSQL, to which a condition can be appended.
     private final String from;
 
-    Rows(Entity entity, String here, String there, String which) {
+    /// @param areAlone whether only items without a process instance count
+    Rows(Entity entity, TypedField<Long> here, String there, boolean areAlone) {
       this.entity = entity;
       this.here = here;
       this.there = there;
-      from = " FROM " + PostgresTable.usualName(entity) + " t WHERE " + which + " AND ";
+      which =
+          areAlone ? DecisionInstanceFields.PROCESS_INSTANCE_KEY.exists(false) : Condition.ALWAYS;
+      from =
+          " FROM "
+              + PostgresTable.usualName(entity)
+              + " t WHERE "
+              + (areAlone ? "processInstanceKey IS NULL AND " : "");
+    }
+
+    Condition upTo(long timeMs) {
+      return Condition.all(which, here.compare(Operator.LESS_OR_EQUAL, timeMs));
     }
 
     /// Returns the kinds of rows that determine whether an entity's items are archived.
@@ -111,18 +124,17 @@ final class Overlap {
     var share = new Share(files, entity);
     if (mayOverlap && !compared.containsAll(Rows.of(entity))) return null;
     for (Rows rows : mayOverlap ? Rows.of(entity) : List.<Rows>of()) {
-      long filesMs = filesMs(files);
+      long filesMs = files.timeMs();
       long firstMs = firstMs(rows, files, filesMs);
       // Rows older than the files are always found, even if they were loaded from a dump.
       long upToMs = Math.max(firstMs - 1, leftUpToMs.getOrDefault(rows, Long.MIN_VALUE));
       var keys = new ArrayList<Long>();
-      if (upToMs >= firstMs) keys.addAll(some(rows, rows.here + " <= " + upToMs, files));
+      if (upToMs >= firstMs) keys.addAll(some(rows, rows.upTo(upToMs), files));
       if (rows == Rows.INSTANCES) {
-        if (upToMs >= firstMs)
-          files.eachPacked(endedBy(upToMs), () -> keys.size() > MOST_LISTED, keys::addAll);
+
         keys.addAll(files.present(rows.entity, List.copyOf(restored)));
         // Running instances may still end and be archived before PostgreSQL is read.
-        if (upToMs >= filesMs) keys.addAll(some(rows, "endDate IS NULL", files));
+        if (upToMs >= filesMs) keys.addAll(some(rows, rows.here.exists(false), files));
       }
       share.add(rows, upToMs, keys);
     }
@@ -130,14 +142,10 @@ final class Overlap {
     return built.size() <= MOST_LISTED ? built : null;
   }
 
-  private static Condition endedBy(long timeMs) {
-    return Condition.compare(ProcessInstanceFields.END_DATE, Operator.LESS_OR_EQUAL, timeMs);
-  }
-
-  private static List<Long> some(Rows rows, String condition, Searcher files) throws SQLException {
-    Sql sql = new Sql().add("SELECT id" + rows.from + condition + " LIMIT ").add(MOST_LISTED + 1);
+  private static List<Long> some(Rows rows, Condition condition, Searcher files)
+      throws SQLException {
     var keys = new ArrayList<Long>();
-    files.eachFile(rows.entity, file -> keys.addAll(file.numbers(sql)));
+    files.eachId(rows.entity, condition, () -> keys.size() > MOST_LISTED, keys::addAll);
     return keys;
   }
 
@@ -163,14 +171,14 @@ final class Overlap {
     var both = new ArrayList<>(files.present(Entity.PROCESS_INSTANCE, List.copyOf(restored)));
     // These may have ended and been archived since the files were read.
     Sql since = new Sql().add("SELECT processInstanceKey FROM process_instance t WHERE ");
-    since.add(PostgresTable.isOf(partitionId, "t")).add(" AND endDate >= ").add(filesMs(files));
+    since.add(PostgresTable.isOf(partitionId, "t")).add(" AND endDate >= ").add(files.timeMs());
     both.addAll(filter(postgres, since, keys -> files.present(Entity.PROCESS_INSTANCE, keys)));
     return both;
   }
 
   /// Compares the rows in the files that ended no later than the newest archived row.
   private List<Long> ended(Rows rows, Searcher files, ResultReader postgres) throws SQLException {
-    long firstMs = firstMs(rows, files, filesMs(files));
+    long firstMs = firstMs(rows, files, files.timeMs());
     Sql newest = new Sql().add("SELECT " + rows.there + rows.from);
     newest.add(PostgresTable.isOf(partitionId, "t") + " AND " + rows.there + " >= ").add(firstMs);
     // Matches the sort order of the indexes.
@@ -178,34 +186,18 @@ final class Overlap {
     List<Long> last = postgres.numbers(newest.add(" LIMIT 1"));
     leave(rows, last.isEmpty() ? firstMs - 1 : last.getFirst());
     if (last.isEmpty()) return List.of();
-    Sql candidates = new Sql().add("SELECT id" + rows.from + rows.here + " <= ");
-    candidates.add(last.getFirst());
     var both = new ArrayList<Long>();
-    files.eachFile(
+    files.eachId(
         rows.entity,
-        file ->
-            both.addAll(filter(file, candidates, keys -> present(rows.entity, keys, postgres))));
-    if (rows == Rows.INSTANCES)
-      files.eachPacked(
-          endedBy(last.getFirst()),
-          () -> false,
-          keys -> both.addAll(present(rows.entity, keys, postgres)));
+        rows.upTo(last.getFirst()),
+        () -> false,
+        keys -> both.addAll(present(rows.entity, keys, postgres)));
     return both;
-  }
-
-  /// The time of the latest turn in the files, in epoch milliseconds.
-  private static long filesMs(Searcher files) throws SQLException {
-    Sql sql = new Sql().add("SELECT position FROM progress WHERE id = 2");
-    return files.reader().numbers(sql).getFirst();
   }
 
   /// The earliest time that a row in the files has or can get.
   private static long firstMs(Rows rows, Searcher files, long filesMs) throws SQLException {
-    Sql sql = new Sql().add("SELECT min(" + rows.here + ")" + rows.from + rows.here + " > 0");
-    var times = new TreeSet<>(List.of(filesMs));
-    files.eachFile(rows.entity, file -> times.addAll(file.numbers(sql)));
-    if (rows == Rows.INSTANCES) times.add(files.firstPackedEnd());
-    return times.first();
+    return Math.min(filesMs, files.earliest(rows.entity, rows.which, rows.here));
   }
 
   /// Builds an [ArchiveShare]. It starts with all rows except those that users have deleted.
@@ -278,36 +270,17 @@ final class Overlap {
     highest.add(" WHERE processInstanceKey < ").add(Routing.key(partitionId + 1, 0));
     for (long last : postgres.numbers(highest)) {
       while (from < last) {
-        long upTo = endOfPiece(files, from, last);
-        Sql keys = instances(from, upTo);
-        Presence archived = piece -> present(Entity.PROCESS_INSTANCE, piece, postgres);
-        files.eachFile(
-            Entity.PROCESS_INSTANCE, file -> restored.addAll(filter(file, keys, archived)));
-        Field key = ProcessInstanceFields.PROCESS_INSTANCE_KEY;
-        files.eachPacked(
+        TypedField<Long> key = ProcessInstanceFields.PROCESS_INSTANCE_KEY;
+        Condition isLeft =
             Condition.all(
-                Condition.compare(key, Operator.GREATER, from),
-                Condition.compare(key, Operator.LESS_OR_EQUAL, upTo)),
-            () -> false,
-            piece -> restored.addAll(archived.of(piece)));
-        from = upTo;
+                key.compare(Operator.GREATER, from), key.compare(Operator.LESS_OR_EQUAL, last));
+        List<Long> piece = files.firstIds(Entity.PROCESS_INSTANCE, isLeft, KEYS_AT_ONCE);
+        restored.addAll(present(Entity.PROCESS_INSTANCE, piece, postgres));
+        from = piece.size() < KEYS_AT_ONCE ? last : piece.getLast();
         comparedUpTo = from;
       }
     }
     comparedUpTo = Long.MAX_VALUE;
-  }
-
-  /// The highest key in a range up to which no file has more than [#KEYS_AT_ONCE] instances.
-  private static long endOfPiece(Searcher files, long after, long upTo) throws SQLException {
-    Sql sql = instances(after, upTo).add(" ORDER BY id LIMIT 1 OFFSET ").add(KEYS_AT_ONCE - 1);
-    var ends = new TreeSet<>(List.of(upTo));
-    files.eachFile(Entity.PROCESS_INSTANCE, file -> ends.addAll(file.numbers(sql)));
-    return ends.first();
-  }
-
-  private static Sql instances(long after, long upTo) {
-    Sql sql = new Sql().add("SELECT id FROM process_instance WHERE id > ").bind(after);
-    return sql.add(" AND id <= ").add(upTo);
   }
 
   private static List<Long> present(Entity entity, List<Long> ids, ResultReader postgres)

@@ -139,7 +139,7 @@ public final class PostgresHistory implements AutoCloseable {
     // This first read also takes the files' snapshot, before PostgreSQL's snapshot is taken.
     ArchiveShare known = overlap.share(files, entity, mayOverlap);
     return read(
-        files.reader().cancellation(),
+        files.cancellation(),
         postgres -> {
           ArchiveShare share =
               known != null ? known : overlap.compare(files, postgres, entity, mayOverlap);

@@ -49,10 +49,7 @@ public final class KeyLookups {
     if (entity == Entity.SEQUENCE_FLOW) return field.equals(entity.processInstanceField());
     if (Table.of(entity).isView() && entity != Entity.TASK) return false;
     if (isUnique(entity, field)) return true;
-    // These tables have no index on the process instance.
-    return field.equals(entity.processInstanceField())
-        && entity != Entity.BATCH_OPERATION_ITEM
-        && entity != Entity.EVENT_SUBSCRIPTION;
+    return field.equals(entity.processInstanceField());
   }
 
   /// Whether no two items have the same value of a field.

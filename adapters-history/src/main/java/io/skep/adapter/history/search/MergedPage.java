@@ -2,23 +2,22 @@ package io.skep.adapter.history.search;
 
 import io.skep.adapter.history.sql.GroupCounts;
 import io.skep.adapter.history.sql.ResultReader;
+import io.skep.adapter.history.store.Item;
 import io.skep.adapter.history.store.segment.SegmentRanges;
 import io.skep.domain.search.Cursor;
 import io.skep.domain.search.HitOrder;
 import io.skep.domain.search.Hits;
 import io.skep.domain.search.Search;
-import io.skep.domain.view.field.Field;
-import io.skep.domain.view.field.FieldType;
 import io.skep.domain.view.field.Hit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.function.IntFunction;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Merges the result pages of several files into one. Unlike [io.skep.domain.search.PageMerge], it
-/// holds only the best hits so far, so its memory does not depend on the number of files.
+/// Collects one page from items that come in any order. Unlike [io.skep.domain.search.PageMerge],
+/// it holds only the best hits so far, so its memory does not depend on the number of items.
 final class MergedPage {
   private final Search search;
   private final int mostCounted;
@@ -55,8 +54,8 @@ final class MergedPage {
     return isTotalOpen;
   }
 
-  /// Adds a file's page. If that page was truncated, the merged page ends at its last hit at most.
-  void add(Hits hits) {
+  /// Adds a sorted page. If that page was truncated, the merged page ends at its last hit at most.
+  private void add(Hits hits) {
     count(hits.total());
     isTotalOpen |= hits.isTotalOpen();
     isCut |= hits.isCut();
@@ -80,16 +79,16 @@ final class MergedPage {
   /// Adds matching items, and reads only those that may be on the page.
   ///
   /// @param items in any order
-  void add(int[] items, IntFunction<Cursor> cursors, IntFunction<Hit> hits) {
+  void add(List<Item> items, Function<Item, Cursor> cursors, Function<Item, Hit> hits) {
     int limit = search.page().limit();
     Cursor last =
         limit == 0 || best.size() < limit ? null : Cursor.of(best.getLast(), search.orders());
-    var wanted = new ArrayList<Map.Entry<Cursor, Integer>>();
-    for (int i = 0; i < items.length && limit > 0; i++) {
-      Cursor cursor = cursors.apply(items[i]);
+    var wanted = new ArrayList<Map.Entry<Cursor, Item>>();
+    for (int i = 0; i < items.size() && limit > 0; i++) {
+      Cursor cursor = cursors.apply(items.get(i));
       if ((start == null || order.compare(cursor, start) > 0)
           && (last == null || order.compare(cursor, last) < 0))
-        wanted.add(Map.entry(cursor, items[i]));
+        wanted.add(Map.entry(cursor, items.get(i)));
     }
     wanted.sort(Map.Entry.comparingByKey(order));
     var page = new ArrayList<Hit>();
@@ -98,15 +97,7 @@ final class MergedPage {
       page.add(hits.apply(wanted.get(page.size()).getValue()));
       chars += GroupCounts.charsOf(page.getLast().values());
     }
-    add(new Hits(page, items.length, false, page.size() < size));
-  }
-
-  /// Returns `false` only if no item of a segment of rows can be on the page.
-  boolean mayTakeFrom(SegmentRanges ranges) {
-    if (search.orders().isEmpty()) return mayTake(ranges.ids(search.entity()));
-    Field field = search.orders().getFirst().field();
-    boolean isNumber = field.type() == FieldType.KEY || field.type() == FieldType.DATE;
-    return mayTake(isNumber ? ranges.of(search.entity(), field) : null);
+    add(new Hits(page, items.size(), false, page.size() < size));
   }
 
   /// Returns `false` only if no item can be on the page.

@@ -1,9 +1,8 @@
 package io.skep.adapter.history.search;
 
 import io.skep.adapter.history.sql.SearchSql;
-import io.skep.adapter.history.sql.Sql;
-import io.skep.adapter.history.sql.Statements;
-import io.skep.adapter.history.store.segment.Segment;
+import io.skep.adapter.history.store.Item;
+import io.skep.adapter.history.store.Table;
 import io.skep.domain.search.ConditionCheck;
 import io.skep.domain.search.Hits;
 import io.skep.domain.view.BatchOperationItemFields;
@@ -19,13 +18,12 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
+import org.agrona.collections.LongHashSet;
 
-/// Resolves the parts of a query that relate items in different files. This is needed because batch
-/// operation items and audit entries stay in the live file when their instance moves to a segment.
-record OtherFiles(SegmentedSearch files) {
+/// Resolves the parts of a query that relate items beyond a family. They may be in different
+/// places: batch operation items and audit entries stay in runs when their instance is packed.
+record OtherFiles(ContentSearch files) {
   /// The most keys that are collected for one relation.
   private static final int MOST_KEYS = 1_000_000;
 
@@ -65,7 +63,10 @@ record OtherFiles(SegmentedSearch files) {
   }
 
   private static boolean crosses(Entity entity, Condition.Related related) {
-    return Segment.holds(entity) != Segment.holds(related.entity());
+    if (entity.isEverywhere() && related.entity().isEverywhere()) return false;
+    return !Table.of(entity).isOfFamilies()
+        || !Table.of(related.entity()).isOfFamilies()
+        || !ItemRelation.isLocal(entity, related);
   }
 
   private Condition.Related inside(Condition.Related related) throws SQLException {
@@ -82,28 +83,31 @@ record OtherFiles(SegmentedSearch files) {
     var parts = new ArrayList<>(List.of(related.condition()));
     addKnown(related, whole, parts);
     Condition condition = resolve(entity, new Condition.All(parts));
-    Sql sql =
-        SearchSql.of(SqliteDialect.of(condition), entity, condition)
-            .distinct(related.theirs(), MOST_KEYS + 1);
-    var keys = new ArrayList<Object>(files.live().reader().numbers(sql));
-    for (Segment segment : files.candidates(entity, condition))
-      if (keys.size() <= MOST_KEYS)
-        keys.addAll(files.read(segment, false, file -> file.reader().numbers(sql)));
-    PackedSearch packed = files.packed(entity, condition);
-    if (packed != null)
-      packed.each(
-          () -> keys.size() > MOST_KEYS,
-          (items, indexes) ->
-              IntStream.of(indexes)
-                  .mapToObj(items.values(related.theirs()))
-                  .filter(Objects::nonNull)
-                  .distinct()
-                  .forEach(keys::add));
+    var keys = new LongHashSet();
+    if (entity.isEverywhere())
+      keys.addAll(
+          files
+              .reader()
+              .numbers(
+                  SearchSql.of(SqliteDialect.PLAIN, entity, condition)
+                      .distinct(related.theirs(), MOST_KEYS + 1)));
+    else
+      files.visit(
+          entity,
+          condition,
+          List.of(),
+          new ItemSink.Each(
+              (items, context) -> {
+                for (Item item : items)
+                  if (context.value(related.theirs(), item) instanceof Long key)
+                    keys.add((long) key);
+                return keys.size() <= MOST_KEYS;
+              }));
     if (keys.size() > MOST_KEYS)
       throw HistoryException.tooLarge(
           "Expected a filter that refers to at most %d %s in a partition, but there are more: narrow the filter"
               .formatted(MOST_KEYS, entity.path()));
-    return keys;
+    return List.copyOf(keys);
   }
 
   /// Copies comparisons of the item's join key to the related item's key.
@@ -134,7 +138,7 @@ record OtherFiles(SegmentedSearch files) {
         ITEM_INSTANCE, isNegation ? Operator.NOT_IN : Operator.IN, keys(related, Condition.ALWAYS));
   }
 
-  /// Fills in the root instance keys of batch operation items whose instances are in segments.
+  /// Fills in the root instance keys of batch operation items whose instances are packed.
   Hits withRoots(Hits items) throws SQLException {
     var keys = new ArrayList<Long>();
     for (Hit item : items.hits())
@@ -151,35 +155,13 @@ record OtherFiles(SegmentedSearch files) {
   /// Returns a function that fills in the root key of an item of one of the given instances.
   UnaryOperator<Hit> rootsOf(Collection<Long> instances) throws SQLException {
     var roots = new HashMap<Long, Long>();
-    for (Segment segment : files.visible()) {
-      List<Long> keys = files.segments().ranges(segment).within(Entity.PROCESS_INSTANCE, instances);
-      if (keys.isEmpty()) continue;
-      Sql sql =
-          new Sql()
-              .add("SELECT t.id, " + SqliteDialect.PLAIN.value(Entity.PROCESS_INSTANCE, ROOT, "t"));
-      Counted.among(keys.toString()).addTo(sql.add(" FROM process_instance t WHERE "));
-      files.read(
-          segment,
-          false,
-          file -> {
-            Statements.query(
-                file.reader().connection(), sql, row -> roots.put(row.getLong(1), row.getLong(2)));
-            return roots;
-          });
-    }
-    PackedSearch packed =
-        instances.isEmpty()
-            ? null
-            : files.packed(
-                Entity.PROCESS_INSTANCE,
-                new Condition.Compare(INSTANCE, Operator.IN, List.copyOf(instances)));
-    if (packed != null)
-      packed.each(
-          () -> false,
-          (items, indexes) -> {
-            for (int index : indexes)
-              roots.put(items.cells().id(index), (Long) items.values(ROOT).apply(index));
-          });
+    files
+        .contents()
+        .find(
+            Entity.PROCESS_INSTANCE,
+            instances,
+            (instance, relatives) ->
+                roots.put(instance.id(), (Long) files.context(relatives).value(ROOT, instance)));
     return item -> {
       if (!(item.value(ITEM_INSTANCE) instanceof Long key) || !roots.containsKey(key)) return item;
       var values = new ArrayList<>(item.values());

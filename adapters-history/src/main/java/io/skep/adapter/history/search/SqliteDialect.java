@@ -5,72 +5,32 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.skep.adapter.history.sql.Dialect;
 import io.skep.adapter.history.sql.Sql;
 import io.skep.adapter.history.store.FieldSource;
-import io.skep.adapter.history.store.Schema;
 import io.skep.adapter.history.store.Table;
-import io.skep.adapter.history.store.ValueIndex;
-import io.skep.adapter.history.store.value.SharedColumn;
 import io.skep.domain.json.Json;
 import io.skep.domain.json.JsonArray;
 import io.skep.domain.search.ConditionCheck;
 import io.skep.domain.view.Entity;
-import io.skep.domain.view.ProcessInstanceFields;
-import io.skep.domain.view.TaskFields;
 import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Field;
 import io.skep.domain.view.field.FieldType;
-import io.skep.domain.view.field.Operator;
-import io.skep.domain.view.value.ProcessInstanceState;
-import io.skep.domain.view.value.UserTaskState;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.StringJoiner;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The SQL dialect for the tables of a partition's files. Enum values are stored as numbers and
-/// lists as JSON, and [FieldSource] defines where each value is. The flags are query plan hints.
-///
-/// @param isFrequent whether the condition matches so often that scanning all items in sort order
-///   is faster than collecting the matches
-/// @param isOfRunning whether only running instances are searched. They are usually fewer than all
-///   instances of a list of processes or tenants, such as those that a caller may read
-/// @param isAtHand whether the condition is tested on variable rows that are already selected
-/// @param prefersExists whether so few items are tested that looking up the related items of each
-///   is faster than collecting all
-record SqliteDialect(
-    boolean isFrequent, boolean isOfRunning, boolean isAtHand, boolean prefersExists)
-    implements Dialect {
-  static final SqliteDialect PLAIN = new SqliteDialect(false, false, false, false);
-  static final SqliteDialect FREQUENT = new SqliteDialect(true, false, false, false);
-  static final SqliteDialect AT_HAND = new SqliteDialect(false, false, true, false);
-  static final SqliteDialect BY_ROW = new SqliteDialect(true, false, false, true);
+/// lists as JSON, and [FieldSource] defines where each value is.
+enum SqliteDialect implements Dialect {
+  PLAIN;
 
   /// Longer lists are bound as one JSON array, because SQLite limits the number of parameters.
   private static final int FEW = 50;
 
   /// Far more than the relative error with which SQLite converts a text to a float.
   private static final double FLOAT_ERROR = 1e-12;
-
-  /// Chooses the dialect for a query whose number of hits is not known yet.
-  static SqliteDialect of(Condition condition) {
-    return new SqliteDialect(false, isOfRunning(condition), false, false);
-  }
-
-  private static boolean isOfRunning(Condition condition) {
-    if (condition instanceof Condition.All(List<Condition> all))
-      return all.stream().anyMatch(SqliteDialect::isOfRunning);
-    return condition instanceof Condition.Compare(Field field, var operator, List<Object> values)
-        && field.equals(ProcessInstanceFields.STATE)
-        && Stream.of(ProcessInstanceState.values())
-            .filter(state -> ConditionCheck.compare(state.name(), operator, values))
-            .allMatch(ProcessInstanceState::isRunning);
-  }
 
   @Override
   public String table(Entity entity) {
@@ -85,13 +45,6 @@ record SqliteDialect(
   @Override
   public String value(Entity entity, Field field, String row) {
     return FieldSource.expression(entity, field, row);
-  }
-
-  @Override
-  public String groupValue(Entity entity, Field field, String row) {
-    String value = value(entity, field, row);
-    String ifTrue = FieldSource.ifTrue(entity, field, row);
-    return ifTrue == null ? value : "(" + ifTrue + " AND " + value + ")";
   }
 
   /// Groups by the place, so that it is looked up once per group instead of once per item.
@@ -166,34 +119,6 @@ record SqliteDialect(
     return FoldFunction.NAME + "(" + value + ")";
   }
 
-  /// Reads a [SharedColumn] once for all the literals that it may contain.
-  @Override
-  public List<Condition> combine(Sql sql, Entity entity, String row, List<Condition> any) {
-    var literals = new LinkedHashMap<Field, StringJoiner>();
-    var others = new ArrayList<Condition>();
-    for (Condition each : any) {
-      if (!(each instanceof Condition.Compare(Field field, var operator, List<Object> values))
-          || operator != Operator.LIKE
-          || values.size() != 1
-          || !SharedColumn.holds(entity, field)) {
-        others.add(each);
-        continue;
-      }
-      String literal = ContainsFunction.literalOf((String) values.getFirst());
-      if (literal == null) others.add(each);
-      else
-        literals
-            .computeIfAbsent(field, _ -> new StringJoiner(ContainsFunction.SEPARATOR))
-            .add(literal);
-    }
-    literals.forEach(
-        (field, joined) ->
-            sql.add(ContainsFunction.NAME + "(" + value(entity, field, row) + ", ")
-                .bind(joined.toString())
-                .add(") OR "));
-    return others;
-  }
-
   /// Validates the JSON first, because SQLite fails on JSON that is nested too deeply.
   @Override
   public void member(Sql sql, String json, List<String> path) {
@@ -224,10 +149,7 @@ record SqliteDialect(
       return;
     }
     String place = sql.alias();
-    // A unary plus keeps SQLite from using the index.
-    boolean isWide =
-        isOfRunning && entity == Entity.PROCESS_INSTANCE && compare.operator() == Operator.IN;
-    sql.add(isFrequent || isWide ? "+" : "");
+
     sql.add(row + ".place IN (SELECT " + place + ".id FROM place " + place + " WHERE ");
     test.accept(place + "." + ofPlace);
     sql.add(")");
@@ -236,33 +158,21 @@ record SqliteDialect(
   @Override
   public void compare(
       Sql sql, Entity entity, String row, Condition.Compare compare, String value, Runnable plain) {
-    Field field = compare.field();
-    switch (field.type()) {
-      case CHOICE -> {
-        String numbers = isOneOf(sql, value, field.choices(), compare);
-        if (field.equals(ProcessInstanceFields.STATE) && Schema.areRunning(numbers))
-          sql.add(" AND " + value + " IN (" + Schema.RUNNING + ")");
-        // Lets SQLite use the partial indexes of open tasks.
-        if (field.equals(TaskFields.STATE) && !admitsEnded(compare))
-          sql.add(" AND " + row + ".completionDate IS NULL");
-      }
-      case BOOLEAN -> {
-        String numbers = isOneOf(sql, value, List.of(false, true), compare);
-        String ifTrue = FieldSource.ifTrue(entity, field, row);
-        if (ifTrue != null && numbers.equals("1")) sql.add(" AND ").add(ifTrue);
-      }
+    switch (compare.field().type()) {
+      case CHOICE -> isOneOf(sql, value, compare.field().choices(), compare);
+      case BOOLEAN -> isOneOf(sql, value, List.of(false, true), compare);
       case TEXT, TEXTS, JSON, KEY, INTEGER, DATE -> plain.run();
     }
   }
 
-  private static boolean admitsEnded(Condition.Compare state) {
-    return Stream.of(UserTaskState.COMPLETED, UserTaskState.CANCELED)
-        .anyMatch(ended -> ConditionCheck.compare(ended.name(), state.operator(), state.values()));
+  @Override
+  public boolean prefersExists() {
+    return false;
   }
 
-  /// Adds a test for the numbers of the values that match a comparison, and returns these numbers.
-  /// They are literals, and a single one uses `=`, so that partial indexes apply.
-  private static String isOneOf(Sql sql, String value, List<?> all, Condition.Compare compare) {
+  /// Adds a test for the numbers of the values that match a comparison. They are literals, and a
+  /// single one uses `=`, so that partial indexes apply.
+  private static void isOneOf(Sql sql, String value, List<?> all, Condition.Compare compare) {
     String numbers =
         IntStream.range(0, all.size())
             .filter(i -> ConditionCheck.compare(all.get(i), compare.operator(), compare.values()))
@@ -270,15 +180,6 @@ record SqliteDialect(
             .collect(Collectors.joining(", "));
     boolean isSingle = !numbers.isEmpty() && numbers.indexOf(',') < 0;
     sql.add(value).add(isSingle ? " = " + numbers : " IN (" + numbers + ")");
-    return numbers;
-  }
-
-  /// Uses [ValueIndex] to limit variables to those that have had one of the searched values.
-  @Override
-  public void narrow(Sql sql, Entity entity, String row, List<Condition> all) {
-    if (entity != Entity.VARIABLE || isAtHand) return;
-    String hashes = VariableValueFilter.hashes(new Condition.All(all));
-    if (!hashes.isEmpty()) sql.add(row).add(".id IN ").add(ValueIndex.find(hashes)).add(" AND ");
   }
 
   @Override

@@ -4,13 +4,10 @@ import io.skep.port.out.Scheduler;
 import io.skep.port.out.history.Cancellation;
 import java.sql.Connection;
 import java.sql.SQLException;
-import org.jspecify.annotations.Nullable;
 import org.sqlite.ProgressHandler;
 import org.sqlite.SQLiteConnection;
-import org.sqlite.SQLiteErrorCode;
 
-/// Interrupts the SQLite statements of a connection when their search is cancelled, or a query plan
-/// has used up its instruction budget.
+/// Interrupts the SQLite statements of a connection when their search is cancelled.
 ///
 /// SQLite's interrupt ends a statement at its next row, but is lost between two statements. The
 /// progress handler misses nothing, but is called rarely. This class therefore uses both.
@@ -21,11 +18,6 @@ final class StatementInterrupt extends ProgressHandler {
   private final SQLiteConnection connection;
   private volatile Cancellation cancellation = Cancellation.NEVER;
 
-  /// The instructions so far, and their limit. Only the searching thread accesses them.
-  private long steps;
-
-  private long mostSteps = Long.MAX_VALUE;
-
   StatementInterrupt(Connection connection) throws SQLException {
     this.connection = connection.unwrap(SQLiteConnection.class);
     ProgressHandler.setHandler(connection, STEPS, this);
@@ -34,11 +26,6 @@ final class StatementInterrupt extends ProgressHandler {
   /// The cancellation of the search that is using the connection.
   Cancellation cancellation() {
     return cancellation;
-  }
-
-  /// The instructions that SQLite has run, undercounted by up to [#STEPS] per statement.
-  long steps() {
-    return steps;
   }
 
   /// Runs a cancellable read. The connection is never interrupted after this returns.
@@ -55,23 +42,6 @@ final class StatementInterrupt extends ProgressHandler {
     }
   }
 
-  /// Runs a read with an approximate budget of SQLite instructions. Unlike a timeout, the budget
-  /// does not depend on the machine's load. The transaction stays open.
-  ///
-  /// @return `null` if the budget was exceeded
-  <T> @Nullable T within(long allowed, Searcher.Reading<T> reading) throws SQLException {
-    mostSteps = steps + allowed;
-    try {
-      return reading.read();
-    } catch (SQLException e) {
-      if (steps > mostSteps && e.getErrorCode() == SQLiteErrorCode.SQLITE_INTERRUPT.code)
-        return null;
-      throw e;
-    } finally {
-      mostSteps = Long.MAX_VALUE;
-    }
-  }
-
   @SuppressWarnings("ReferenceEquality")
   private synchronized void interrupt(Cancellation cancelled) {
     if (cancelled != cancellation) return;
@@ -84,7 +54,6 @@ final class StatementInterrupt extends ProgressHandler {
 
   @Override
   protected int progress() {
-    steps += STEPS;
-    return steps > mostSteps || cancellation.isCancelled() ? 1 : 0;
+    return cancellation.isCancelled() ? 1 : 0;
   }
 }

@@ -20,13 +20,13 @@ public record ConditionSql(Sql sql, Dialect dialect) {
     switch (condition) {
       case Condition.All(List<Condition> all) -> {
         sql.add("(");
-        dialect.narrow(sql, entity, row, all);
+
         addAll(all, " AND ", "TRUE", entity, row);
         sql.add(")");
       }
       case Condition.Any(List<Condition> any) -> {
         sql.add("(");
-        addAll(dialect.combine(sql, entity, row, any), " OR ", "FALSE", entity, row);
+        addAll(any, " OR ", "FALSE", entity, row);
         sql.add(")");
       }
       case Condition.Compare compare ->

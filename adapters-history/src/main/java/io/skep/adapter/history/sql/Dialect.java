@@ -25,11 +25,6 @@ public interface Dialect {
   /// The expression for a field.
   String value(Entity entity, Field field, String row);
 
-  /// Like [#value], optimized for computing the field for many items.
-  default String groupValue(Entity entity, Field field, String row) {
-    return value(entity, field, row);
-  }
-
   /// A column that determines a field's value and is faster to group by; `null` if there is none.
   default @Nullable String source(Entity entity, Field field, String row) {
     return null;
@@ -96,16 +91,6 @@ public interface Dialect {
   /// @param plain adds the comparison itself
   void compare(
       Sql sql, Entity entity, String row, Condition.Compare compare, String value, Runnable plain);
-
-  /// Optionally adds a test that the conditions imply and an index serves, followed by `AND`.
-  default void narrow(Sql sql, Entity entity, String row, List<Condition> all) {}
-
-  /// Optionally adds combined tests for some alternatives, each followed by `OR`.
-  ///
-  /// @return the other alternatives
-  default List<Condition> combine(Sql sql, Entity entity, String row, List<Condition> any) {
-    return any;
-  }
 
   /// Reads the value of a field from a result.
   @Nullable Object read(Field field, ResultSet found, int column) throws SQLException;

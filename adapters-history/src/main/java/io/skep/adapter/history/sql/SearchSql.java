@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Builds the SQL statements that search and count the items of an entity, for any [Dialect].
@@ -47,12 +46,7 @@ public record SearchSql(Dialect dialect, Entity entity, Where where) {
   ///
   /// @param most the count limit
   public Sql total(int most) {
-    return ids("count(*)", most);
-  }
-
-  /// Builds a query for aggregates over the column `id` of the first `most` matches.
-  public Sql ids(String aggregates, int most) {
-    Sql sql = new Sql().add("SELECT " + aggregates + " FROM (SELECT " + id() + " AS id");
+    Sql sql = new Sql().add("SELECT count(*) FROM (SELECT " + id() + " AS id");
     return from(sql).add(" LIMIT ").add(most).add(") counted");
   }
 
@@ -65,7 +59,7 @@ public record SearchSql(Dialect dialect, Entity entity, Where where) {
   /// see [Dialect#source].
   Sql count(Tally tally) {
     Sql sql = new Sql().add("SELECT ");
-    for (Field field : tally.by()) sql.add(dialect.groupValue(entity, field, ROW)).add(", ");
+    for (Field field : tally.by()) sql.add(value(field)).add(", ");
     if (tally.bins() != null) sql.add(BinSql.of(tally.bins(), this::value)).add(", ");
     if (tally.distinct() == null) {
       sql.add("count(*)");
@@ -103,44 +97,10 @@ public record SearchSql(Dialect dialect, Entity entity, Where where) {
   /// Builds the queries for the IDs and fields of a page, in reverse order for [Page#before]. Each
   /// query continues where the previous one ended; the first is usually enough.
   List<Sql> page(Search search) {
-    return page(search, () -> all(search.whole()));
-  }
-
-  /// Builds the queries for only the IDs of a page.
-  public List<Sql> pageIds(Search search) {
-    return page(search, () -> from(new Sql().add("SELECT ").add(id())));
-  }
-
-  /// Like [#pageIds], for items that are read in parts, such as ranges of an index. [#where]
-  /// selects the items of one part.
-  ///
-  /// @param parts a table with one row per part, and its alias
-  /// @param wanted selects the parts to read
-  /// @param areSorted whether a part can be read in the order of the search, so that reading can
-  ///   stop early
-  public List<Sql> pageIdsOfParts(Search search, String parts, Where wanted, boolean areSorted) {
-    List<Step> steps = steps(search);
-    Page page = search.page();
-    var statements = new ArrayList<Sql>();
-    for (Where stretch : stretches(steps, page)) {
-      Sql sql = new Sql().add("SELECT " + id() + " FROM " + parts);
-      wanted.addTo(sql.add(" CROSS JOIN " + dialect.table(entity) + " " + ROW + " WHERE "));
-      if (areSorted) from(sql.add(" AND " + id() + " IN (SELECT " + id()));
-      else where.addTo(sql.add(" AND "));
-      stretch.addTo(sql);
-      if (areSorted)
-        order(sql, steps, page).add(" LIMIT ").add(skipped(page) + page.limit()).add(")");
-      statements.add(limit(order(sql, steps, page), page));
-    }
-    return statements;
-  }
-
-  /// @param select gives a statement up to the end of its condition
-  private List<Sql> page(Search search, Supplier<Sql> select) {
     List<Step> steps = steps(search);
     var statements = new ArrayList<Sql>();
     for (Where stretch : stretches(steps, search.page())) {
-      Sql sql = select.get();
+      Sql sql = all(search.whole());
       stretch.addTo(sql);
       statements.add(limit(order(sql, steps, search.page()), search.page()));
     }

@@ -7,9 +7,12 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.StringJoiner;
 
 /// JDBC shortcuts for writers and for queries with small results.
 public final class Statements {
+  private static final int LISTED_KEYS = 2_000;
+
   private Statements() {}
 
   @FunctionalInterface
@@ -92,5 +95,17 @@ public final class Statements {
       sql.bindTo(statement);
       statement.executeUpdate();
     }
+  }
+
+  /// Splits keys into SQL lists that are short enough for one statement.
+  public static List<String> lists(List<Long> keys) {
+    var lists = new ArrayList<String>();
+    for (int from = 0; from < keys.size(); from += LISTED_KEYS) {
+      var list = new StringJoiner(",", "(", ")");
+      for (long key : keys.subList(from, Math.min(keys.size(), from + LISTED_KEYS)))
+        list.add(Long.toString(key));
+      lists.add(list.toString());
+    }
+    return lists;
   }
 }

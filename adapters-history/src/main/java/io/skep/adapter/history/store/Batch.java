@@ -16,7 +16,8 @@ import org.agrona.collections.Long2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
 /// The buffered changes since the history was last written, with one row per item however often it
-/// has changed. The indexer fills the batch, and [BatchWriter] writes it.
+/// has changed. The indexer fills the batch, [BatchSealer] takes the items of runs, and
+/// [BatchWriter] the rest.
 public final class Batch {
   /// The length from which [#hold] counts a text.
   private static final int LONG_CHARS = 16 << 10;
@@ -25,7 +26,7 @@ public final class Batch {
   private final Long2LongHashMap lastVariables = new Long2LongHashMap(0);
   private final Map<String, DefinitionFiles.Entry> files = new LinkedHashMap<>();
   private int size;
-  private boolean isErasing;
+  private final List<Erased> erased = new ArrayList<>();
 
   private boolean isPurged;
   private boolean isPurgeUnwritten;
@@ -38,14 +39,18 @@ public final class Batch {
   private long longChars;
   private String lastLong = "";
 
+  /// An item that must leave all files.
+  public record Erased(Entity entity, long id) {}
+
   /// See [Segment].
   public record Closing(long number, long beforeMs) {}
 
+  /// An expiry in the log.
+  ///
   /// @param removalsBefore how many of the batch's removals came before it in the log
-  record Expired(Expiry expiry, int removalsBefore) {}
+  public record Expired(Expiry expiry, int removalsBefore) {}
 
-  /// The changed rows of one table, in arrival order. For new rows that is the order of their IDs,
-  /// and appending is the cheapest way to write.
+  /// The changed rows of one table, in arrival order.
   public static final class Part {
     final Table table;
     final Long2ObjectHashMap<Row> byId = new Long2ObjectHashMap<>();
@@ -118,10 +123,14 @@ public final class Batch {
     change(entity, id).remove();
   }
 
-  /// Removes an item with personal data, which must also leave the write-ahead log.
+  /// Removes an item with personal data, whose bytes must also leave the files.
   public void erase(Entity entity, long id) {
     remove(entity, id);
-    isErasing = true;
+    erased.add(new Erased(entity, id));
+  }
+
+  public List<Erased> erased() {
+    return erased;
   }
 
   /// Records the new value of the setting with the withheld versions. It counts as one item.
@@ -149,7 +158,7 @@ public final class Batch {
     expiries.add(new Expired(expiry, removals.size()));
   }
 
-  List<Expired> expiries() {
+  public List<Expired> expiries() {
     return expiries;
   }
 
@@ -165,7 +174,6 @@ public final class Batch {
   /// Records an erasure, which requires all hidden items to be removed from the segment files.
   public void scrub() {
     isScrubbed = true;
-    isErasing = true;
   }
 
   public boolean isScrubbed() {
@@ -205,7 +213,7 @@ public final class Batch {
   }
 
   /// Returns `true` once after a purge. The caller must then empty the tables.
-  boolean takePurge() {
+  public boolean takePurge() {
     boolean isDue = isPurgeUnwritten;
     isPurgeUnwritten = false;
     return isDue;
@@ -226,8 +234,9 @@ public final class Batch {
   }
 
   /// Discards the rows of one table after they are written.
-  void clear(Entity entity) {
+  public void clear(Entity entity) {
     Part part = part(entity);
+    if (part.rows.isEmpty()) return;
     size -= part.rows.size();
     part.rows.clear();
     part.byId.clear();
@@ -250,9 +259,15 @@ public final class Batch {
     }
   }
 
+  /// Starts to count the [#longChars] again, after their rows have left the batch.
+  public void forgetLongTexts() {
+    longChars = 0;
+    lastLong = "";
+  }
+
   /// Whether writing the batch deletes rows for another reason than their age.
   public boolean isDeleting() {
-    return isPurged || isErasing || !removals.isEmpty();
+    return isPurged || isScrubbed || !erased.isEmpty() || !removals.isEmpty();
   }
 
   public boolean isPurged() {
@@ -266,7 +281,7 @@ public final class Batch {
   /// Empties the batch, and keeps its allocated capacity.
   public void clear() {
     size = 0;
-    isErasing = false;
+    erased.clear();
     lastVariables.clear();
     files.clear();
     expiries.clear();
@@ -274,8 +289,7 @@ public final class Batch {
     isScrubbed = false;
     rollouts = null;
     adoptedAtMs = 0;
-    longChars = 0;
-    lastLong = "";
+    forgetLongTexts();
     isPurged = false;
     isPurgeUnwritten = false;
     removals.clear();

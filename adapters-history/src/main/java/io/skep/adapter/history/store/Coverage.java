@@ -5,7 +5,6 @@ import io.skep.domain.search.HistoryGap;
 import io.skep.port.out.history.HistoryFeed.Stored;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
@@ -24,11 +23,8 @@ public final class Coverage {
 
   /// Reads the coverage from a database of any version, without changing it.
   public static Stored read(Connection connection) throws SQLException {
-    if (Database.version(connection) != Schema.VERSION) return Stored.NOTHING;
-    try (Statement statement = connection.createStatement();
-        ResultSet found = statement.executeQuery("SELECT position FROM progress WHERE id = 1")) {
-      return new Stored(found.next() ? found.getLong(1) : 0, gaps(connection));
-    }
+    if (!Schema.isKnown(Database.version(connection))) return Stored.NOTHING;
+    return new Stored(Progress.POSITION.read(connection), gaps(connection));
   }
 
   /// Returns the gaps, oldest first.

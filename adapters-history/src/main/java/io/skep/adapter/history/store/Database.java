@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNull;
 import io.skep.adapter.history.sql.Statements;
 import io.skep.adapter.history.store.segment.SegmentFiles;
 import io.skep.adapter.history.store.segment.SegmentViews;
-import io.skep.adapter.history.store.value.PatchFunction;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -17,6 +16,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteConfig.SynchronousMode;
 import org.sqlite.SQLiteOpenMode;
@@ -28,10 +28,9 @@ public final class Database {
   /// Larger pages than usual: rows are written in the order of their numbers, and many fit.
   private static final int PAGE_BYTES = 16_384;
 
-  private static final int WRITER_CACHE_KB = 8_192;
+  private static final int WRITER_CACHE_KB = 1_024;
   private static final int READER_CACHE_KB = 2_048;
 
-  /// A segment has a page for each table and index, and most of them are empty.
   private static final int SEGMENT_PAGE_BYTES = 4_096;
 
   private static final int SEGMENT_CACHE_KB = 512;
@@ -47,6 +46,7 @@ public final class Database {
 
   private final Path file;
   private final SegmentFiles segments;
+  private volatile @Nullable Snapshot snapshot;
 
   /// Creates a handle for a database.
   ///
@@ -64,6 +64,16 @@ public final class Database {
 
   public SegmentFiles segments() {
     return segments;
+  }
+
+  /// What the writer has published last, `null` while there is no writer.
+  public @Nullable Snapshot snapshot() {
+    return snapshot;
+  }
+
+  /// For the writer, which publishes `null` when it stops.
+  public void publish(@Nullable Snapshot next) {
+    snapshot = next;
   }
 
   public Path file() {
@@ -96,21 +106,7 @@ public final class Database {
       statement.execute("PRAGMA journal_mode = WAL");
       statement.execute("PRAGMA wal_autocheckpoint = " + LOG_PAGES);
     }
-    return PatchFunction.addTo(connection);
-  }
-
-  /// Sets the size of a connection's page cache, in KiB.
-  public static void limitCache(Connection connection, int kb) throws SQLException {
-    Statements.execute(connection, "PRAGMA cache_size = " + -kb);
-  }
-
-  /// Sets where SQLite keeps a statement's temporary data: sorted rows, and copies of changed pages
-  /// for a rollback. Call it outside a transaction.
-  ///
-  /// @param inFiles `true` for files, the default, which statements on whole tables need; `false`
-  ///   for memory
-  public static void keepTemporary(Connection connection, boolean inFiles) throws SQLException {
-    Statements.execute(connection, "PRAGMA temp_store = " + (inFiles ? "FILE" : "MEMORY"));
+    return connection;
   }
 
   /// Opens a connection that changes nothing, but may roll back what a crash has left.
@@ -128,7 +124,7 @@ public final class Database {
     config.setOpenMode(SQLiteOpenMode.READONLY);
     config.setCacheSize(-READER_CACHE_KB);
     config.setBusyTimeout(BUSY_MS);
-    return PatchFunction.addTo(config.createConnection("jdbc:sqlite:" + file));
+    return config.createConnection("jdbc:sqlite:" + file);
   }
 
   /// Opens a new file that is deleted after a failure, and so needs no journal.
@@ -142,7 +138,7 @@ public final class Database {
     config.setBusyTimeout(BUSY_MS);
     config.setGetGeneratedKeys(false);
     config.setOpenMode(SQLiteOpenMode.OPEN_URI);
-    return PatchFunction.addTo(config.createConnection("jdbc:sqlite:" + file));
+    return config.createConnection("jdbc:sqlite:" + file);
   }
 
   /// Opens a segment as an immutable file, so SQLite needs no locks.
@@ -152,8 +148,7 @@ public final class Database {
     config.setOpenMode(SQLiteOpenMode.OPEN_URI);
     config.setCacheSize(-SEGMENT_CACHE_KB);
     config.setGetGeneratedKeys(false);
-    return PatchFunction.addTo(
-        config.createConnection("jdbc:sqlite:" + segment.toUri() + "?immutable=1"));
+    return config.createConnection("jdbc:sqlite:" + segment.toUri() + "?immutable=1");
   }
 
   /// As [#openForReading], for a caller that may be the first to use SQLite in this process.

@@ -126,6 +126,11 @@ public final class ElementDictionary {
     adopted.clear();
   }
 
+  /// Whether [#write] has work.
+  public boolean isChanged() {
+    return !added.isEmpty() || !adopted.isEmpty();
+  }
+
   /// Marks the new places as stored. Call it after the transaction is committed.
   public void written() {
     added.clear();

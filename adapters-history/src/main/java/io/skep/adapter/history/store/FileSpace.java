@@ -46,6 +46,20 @@ public final class FileSpace {
     }
   }
 
+  /// The size of a live file without its free pages.
+  public static long usedBytes(Connection live) throws SQLException {
+    return (Statements.number(live, "PRAGMA page_count")
+            - Statements.number(live, "PRAGMA freelist_count"))
+        * Statements.number(live, "PRAGMA page_size");
+  }
+
+  /// Makes all transactions of a live file durable. Call it outside a transaction.
+  public static void sync(Connection live) throws SQLException {
+    Statements.execute(live, "PRAGMA synchronous = FULL");
+    Progress.SYNCS.write(live, Progress.SYNCS.read(live) + 1);
+    Statements.execute(live, "PRAGMA synchronous = NORMAL");
+  }
+
   /// Records that rows were deleted, so that [#tidy] has work.
   public void dropped() {
     isDue = true;

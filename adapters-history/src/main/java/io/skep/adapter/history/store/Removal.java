@@ -40,7 +40,7 @@ public record Removal(Kind kind, long what) {
   }
 
   /// Converts a removal from its form in the log.
-  static Removal of(Expiry.Erased erased) {
+  public static Removal of(Expiry.Erased erased) {
     return new Removal(Numbered.of(erased.kind(), Kind.values()), erased.what());
   }
 

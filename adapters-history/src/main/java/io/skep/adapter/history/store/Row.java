@@ -1,18 +1,18 @@
 package io.skep.adapter.history.store;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 
 import io.skep.domain.json.JsonArray;
 import io.skep.domain.view.field.Choice;
 import io.skep.domain.view.field.ChoiceField;
 import io.skep.domain.view.field.TypedField;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// The pending write of one item: all fields of a new item, or the changed fields of a stored one.
-public final class Row {
+public final class Row implements Item {
   /// Marks a time that is not known.
   public static final long UNKNOWN_TIME = 0;
 
@@ -20,7 +20,7 @@ public final class Row {
   private final long id;
   private final long[] numbers;
 
-  /// Each entry is a `String` or a supplier of one. `null` until a text is set.
+  /// See [Item#cell]. `null` until a text is set.
   private Object @Nullable [] texts;
 
   /// A bit mask of the columns that are set.
@@ -46,27 +46,33 @@ public final class Row {
     return new Row(table, id, true);
   }
 
+  /// Creates a row with the values of an item, which is not part of a batch.
+  public static Row copyOf(Item item) {
+    return of(item.table(), item.id()).take(item, item.present());
+  }
+
+  @Override
   public Table table() {
     return table;
   }
 
-  /// A bit mask of the columns that have a value.
+  @Override
   public long present() {
     return set & ~empty;
   }
 
-  /// Whether a column has a value.
-  public boolean has(int column) {
-    return (present() & 1L << column) != 0;
-  }
-
   /// Takes over the columns that another row of the same table sets.
   public Row apply(Row change) {
-    for (long left = change.set; left != 0; left &= left - 1) {
+    return take(change, change.set);
+  }
+
+  private Row take(Item from, long columns) {
+    for (long left = columns; left != 0; left &= left - 1) {
       int column = Long.numberOfTrailingZeros(left);
-      if (change.isEmpty(column)) clear(column);
-      else if (table.columns().get(column).isText()) set(column, change.text(column));
-      else set(column, change.number(column));
+      if (!from.has(column)) clear(column);
+      else if (table.columns().get(column).isText())
+        setCell(column, requireNonNull(from.cell(column)));
+      else set(column, from.number(column));
     }
     return this;
   }
@@ -80,6 +86,7 @@ public final class Row {
     return isDiscarded;
   }
 
+  @Override
   public long id() {
     return id;
   }
@@ -107,17 +114,6 @@ public final class Row {
     return (empty & 1L << column) != 0;
   }
 
-  /// Returns a bit mask of those of the given columns in which another row has the same value.
-  long sameAs(Row other, long columns) {
-    long same = columns & ~(empty ^ other.empty);
-    for (long left = same & ~empty; left != 0; left &= left - 1) {
-      int column = Long.numberOfTrailingZeros(left);
-      if (numbers[column] != other.numbers[column]
-          || !Objects.equals(text(column), other.text(column))) same &= ~(1L << column);
-    }
-    return same;
-  }
-
   /// A bit mask of the columns to write.
   long set() {
     return set;
@@ -127,14 +123,19 @@ public final class Row {
     return (set & 1L << column) != 0;
   }
 
-  /// The number that was set, 0 if none was.
+  @Override
   public long number(int column) {
     return numbers[column];
   }
 
-  /// The text that was set, `null` if none was.
+  @Override
+  public @Nullable Object cell(int column) {
+    return texts == null || !has(column) ? null : texts[column];
+  }
+
+  @Override
   public @Nullable String text(int column) {
-    if (texts == null) return null;
+    if (texts == null || !has(column)) return null;
     if (texts[column] instanceof Supplier<?> later) texts[column] = later.get();
     return (String) texts[column];
   }
@@ -201,15 +202,16 @@ public final class Row {
 
   /// Sets a text, or clears it if it is `null`.
   public Row set(int column, @Nullable String text) {
-    return text == null ? clear(column) : setText(column, text);
+    return text == null ? clear(column) : setCell(column, text);
   }
 
   /// Sets a text that is computed lazily, and not at all if it is replaced before it is read.
   public Row setLater(TypedField<String> field, Supplier<String> text) {
-    return setText(table.column(field), text);
+    return setCell(table.column(field), text);
   }
 
-  private Row setText(int column, Object text) {
+  /// Sets a text in one of the forms of [Item#cell].
+  public Row setCell(int column, Object text) {
     if (texts == null) texts = new Object[numbers.length];
     texts[column] = text;
     set |= 1L << column;

@@ -2,9 +2,7 @@ package io.skep.adapter.history.store;
 
 import static java.util.Objects.requireNonNull;
 
-import io.skep.adapter.history.store.value.SharedColumn;
 import io.skep.domain.view.Entity;
-import io.skep.domain.view.ProcessInstanceFields;
 import io.skep.domain.view.field.Field;
 import io.skep.domain.view.field.FieldType;
 import java.util.ArrayList;
@@ -12,13 +10,13 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.StringJoiner;
 
-/// Describes the SQLite table of an [Entity]: one row per item, and one column per field that is
-/// not derived from elsewhere, see [FieldSource].
+/// Describes how the items of an [Entity] are stored: one row per item, and one column per field
+/// that is not derived from elsewhere, see [FieldSource]. Deployed resources are rows of the live
+/// SQLite file, and all other items are in runs and blocks.
 ///
-/// Each row has a numeric ID, which is the item's key if that is a number. New fields become new
-/// columns of the existing tables, see [Schema].
+/// Each row has a numeric ID, which is the item's key if that is a number. A new field becomes a
+/// new column, which is empty in existing items.
 public final class Table {
   /// The column that refers to [ElementDictionary].
   public static final String PLACE = "place";
@@ -37,6 +35,14 @@ public final class Table {
 
   private static final Map<Entity, Table> ALL = all();
 
+  /// The tables whose items are in runs. Process instances come first.
+  public static final List<Table> OF_RUNS =
+      ALL.values().stream().filter(each -> !each.isView() && !each.entity.isEverywhere()).toList();
+
+  /// Those of them whose items are packed, expire and move together with their process instance.
+  public static final List<Table> OF_FAMILIES =
+      OF_RUNS.stream().filter(Table::isOfFamilies).toList();
+
   private final Entity entity;
   private final String name;
   private final List<Column> columns = new ArrayList<>();
@@ -45,6 +51,7 @@ public final class Table {
   private final int[] columnOfField;
 
   private final int placeColumn;
+  private final int instanceColumn;
 
   /// A column of a table.
   ///
@@ -65,6 +72,8 @@ public final class Table {
       columnOfField[field.index()] = isOwn ? columns.size() : -1;
       if (isOwn) columns.add(new Column(field.name(), isText(field.type())));
     }
+    Field instance = entity.processInstanceField();
+    instanceColumn = instance == null ? -1 : columnOfField[instance.index()];
   }
 
   private static Map<Entity, Table> all() {
@@ -104,26 +113,23 @@ public final class Table {
     return columns;
   }
 
-  /// The SQL expressions for the full values of all [#columns], in their order and comma-separated.
-  ///
-  /// @param alias the name that the statement gives to the table
-  public String plainColumns(String alias) {
-    var all = new StringJoiner(", ");
-    for (int i = 0; i < columns.size(); i++) all.add(plainColumn(i, alias));
-    return all.toString();
-  }
-
-  /// Like [#plainColumns], for the column with an index.
-  public String plainColumn(int column, String alias) {
-    return SharedColumn.plain(entity, columns.get(column).name(), alias);
+  /// The column with the key of the item's process instance, -1 if there is none.
+  public int instanceColumn() {
+    return instanceColumn;
   }
 
   /// Whether its rows belong to process instances, and are of no use without them.
   public boolean isOfInstances() {
-    return entity != Entity.PROCESS_INSTANCE
-        && entity != Entity.AUDIT_LOG
-        && !isView()
-        && hasColumn(ProcessInstanceFields.PROCESS_INSTANCE_KEY.name());
+    return instanceColumn >= 0 && entity != Entity.AUDIT_LOG && !isView();
+  }
+
+  /// Whether its items are always in the same place as their process instance. That holds for the
+  /// [#OF_FAMILIES], and for the views of them.
+  public boolean isOfFamilies() {
+    return entity == Entity.PROCESS_INSTANCE
+        || (instanceColumn >= 0
+            && entity != Entity.AUDIT_LOG
+            && entity != Entity.BATCH_OPERATION_ITEM);
   }
 
   public boolean hasColumn(String name) {

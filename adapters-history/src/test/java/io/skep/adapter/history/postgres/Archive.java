@@ -4,7 +4,7 @@ import io.skep.adapter.history.search.Searcher;
 import io.skep.adapter.history.store.ArchiveBatch;
 import io.skep.adapter.history.store.Database;
 import io.skep.adapter.history.store.Removal;
-import io.skep.adapter.history.store.Schema;
+import io.skep.adapter.history.store.rows.EarlierRelease;
 import io.skep.domain.engine.admin.history.Expiry;
 import io.skep.domain.engine.admin.history.HistoryEvent.HistoryExpired;
 import io.skep.domain.search.Hits;
@@ -39,7 +39,7 @@ final class Archive implements AutoCloseable {
   Archive(Path file, PostgresSettings settings) throws SQLException, IOException {
     database = new Database(file);
     files = database.openForWriting();
-    Schema.prepare(files);
+    EarlierRelease.createTables(files);
     postgres = new PostgresHistory(settings, new SystemTime());
   }
 
@@ -100,7 +100,7 @@ final class Archive implements AutoCloseable {
   private void read(Entity entity, String column, Collection<Long> keys, Searcher.Taker taker)
       throws SQLException {
     try (Connection connection = database.openForReading()) {
-      new Searcher(connection).each(entity, column, keys, taker);
+      new Searcher(connection, database).each(entity, column, keys, taker);
     }
   }
 
@@ -112,7 +112,7 @@ final class Archive implements AutoCloseable {
   /// Reads the files in one transaction.
   <T> T inFiles(Question<T> question) throws SQLException {
     try (Connection connection = database.openForReading()) {
-      var searcher = new Searcher(connection);
+      var searcher = new Searcher(connection, database);
       return searcher.atOnce(() -> question.ask(searcher));
     }
   }

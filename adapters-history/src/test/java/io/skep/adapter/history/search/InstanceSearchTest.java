@@ -12,18 +12,14 @@ import static io.skep.domain.view.ProcessInstanceFields.START_DATE;
 import static io.skep.domain.view.ProcessInstanceFields.STATE;
 import static io.skep.domain.view.ProcessInstanceFields.TENANT_ID;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.adapter.history.StoreFixture;
+import io.skep.adapter.history.retention.ExpiredRows;
 import io.skep.adapter.history.store.Batch;
-import io.skep.adapter.history.store.BatchWriter;
-import io.skep.adapter.history.store.Database;
-import io.skep.adapter.history.store.ExpiredRows;
 import io.skep.adapter.history.store.Removal;
-import io.skep.adapter.history.store.Retention;
 import io.skep.adapter.history.store.Row;
-import io.skep.adapter.history.store.RunningItems;
-import io.skep.adapter.history.store.Schema;
+import io.skep.adapter.history.store.pack.Layout;
 import io.skep.domain.Seeds;
 import io.skep.domain.engine.admin.history.Expiry;
 import io.skep.domain.search.Cursor;
@@ -44,8 +40,6 @@ import io.skep.domain.view.value.IncidentState;
 import io.skep.domain.view.value.ProcessInstanceState;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
@@ -60,7 +54,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Kept counts, and the plans that build on them, give what a look at each instance gives.
+/// Summaries, and the plans that build on them, give what a look at each instance gives.
 class InstanceSearchTest {
   private static final int SEEDS = Integer.getInteger("seeds", 3);
   private static final int PLACES = 8;
@@ -74,39 +68,31 @@ class InstanceSearchTest {
       new Expiry(
           new Expiry.Cut(3, List.of()), Expiry.Cut.NONE, Expiry.Cut.NONE, true, 0, List.of());
 
-  @TempDir private Path directory;
-  private final Batch batch = new Batch();
-  private final List<Connection> readings = new ArrayList<>();
   private final Map<Integer, Searcher> searchers = new HashMap<>();
-  private Database database;
-  private Connection connection;
-  private BatchWriter writer;
+  @TempDir private Path directory;
+
+  private StoreFixture store;
+  private Batch batch;
 
   /// Four processes, `p0` to `p3`, of two versions each; the last is of another tenant.
   @BeforeEach
   void open() throws SQLException, IOException {
-    database = new Database(directory.resolve("1.db"));
-    connection = database.openForWriting();
-    execute("PRAGMA synchronous = OFF");
-    Schema.prepare(connection);
+    store = new StoreFixture(directory.resolve("1.db"));
+    batch = store.batch;
     for (int place = 0; place < PLACES; place++)
       execute(
           "INSERT INTO place(id, processDefinitionId, processDefinitionVersion, tenantId) VALUES(%d, 'p%d', %d, 't%d')"
               .formatted(place, place / 2, 1 + place % 2, place / 6));
-    writer = new BatchWriter(connection);
   }
 
   @AfterEach
   void close() throws SQLException {
-    for (Connection reading : readings) reading.close();
-    connection.close();
+    store.close();
   }
 
   private Searcher searcher(int mostCounted) throws SQLException {
-    if (!searchers.containsKey(mostCounted)) {
-      readings.add(database.openForReading());
-      searchers.put(mostCounted, new Searcher(readings.getLast(), mostCounted));
-    }
+    if (!searchers.containsKey(mostCounted))
+      searchers.put(mostCounted, new Searcher(store.reader(), store.database, mostCounted));
     return searchers.get(mostCounted);
   }
 
@@ -118,7 +104,7 @@ class InstanceSearchTest {
           for (int round = 0; round < 25; round++) {
             // when
             change(draw, 40, 20);
-            if (draw.random().nextInt(8) == 0) RunningItems.remove(connection);
+            if (draw.random().nextInt(8) == 0) store.removeRunningItems();
 
             // then
             var searcher = searcher(1_000);
@@ -127,7 +113,8 @@ class InstanceSearchTest {
             model.check(all, searcher.count(all));
             var ended = Condition.compare(ProcessInstanceFields.END_DATE, Operator.EXISTS, true);
             assertEquals(
-                model.search(newest(ended)).total(), new ExpiredRows(connection).surplus(0, false));
+                model.search(newest(ended)).total(),
+                new ExpiredRows(store.contents()).surplus(0, false));
             var some =
                 new Tally(PROCESS_INSTANCE, ofGroups(draw), List.of(draw.oneOf(BY_ALL)), null);
             model.check(some, searcher.count(some));
@@ -167,37 +154,6 @@ class InstanceSearchTest {
   }
 
   @Test
-  void shouldRecountAfterAVersionThatKeepsNoCounts() throws SQLException {
-    // given what such a version does with the file
-    fill(1, 100, 0, "eu");
-    execute("DROP INDEX process_instance_place");
-    execute("CREATE INDEX process_instance_place ON process_instance(place)");
-    execute("DELETE FROM process_instance WHERE id > 70");
-
-    // when
-    Schema.prepare(connection);
-
-    // then
-    assertEquals(70, searcher(1_000).search(newest(Condition.ALWAYS)).total());
-  }
-
-  @Test
-  void shouldTakeNoMoreStepsAmongTenTimesAsMany() throws SQLException {
-    // given an old process, and a value that all have
-    fill(1, 300, 0, "eu");
-    fill(301, 1_000, 2, "eu");
-    List<Long> amongFew = steps();
-
-    // when
-    fill(1_001, 10_000, 2, "eu");
-    List<Long> amongMany = steps();
-
-    // then
-    for (int i = 0; i < amongFew.size(); i++)
-      assertTrue(amongMany.get(i) <= amongFew.get(i) + 4_000, amongFew + " " + amongMany);
-  }
-
-  @Test
   void shouldFindAValueThatOnlyOldInstancesHave() throws SQLException {
     // given
     fill(1, 50, 0, "eu");
@@ -213,58 +169,6 @@ class InstanceSearchTest {
     assertTrue(found.isTotalOpen());
   }
 
-  @Test
-  void shouldSeeTheSameStateAfterAPlanWasGivenUp() throws SQLException {
-    fill(1, 2_000, 0, "eu");
-    try (Connection reading = database.openForReading()) {
-      // given
-      var interruption = new StatementInterrupt(reading);
-      reading.setAutoCommit(false);
-      assertNull(interruption.within(0, () -> sumOfStates(reading)));
-
-      // when
-      execute("UPDATE process_instance SET state = 1");
-
-      // then
-      assertEquals(0, sumOfStates(reading));
-    }
-  }
-
-  private static long sumOfStates(Connection reading) throws SQLException {
-    try (Statement statement = reading.createStatement();
-        ResultSet found = statement.executeQuery("SELECT sum(state) FROM process_instance")) {
-      return found.getLong(1);
-    }
-  }
-
-  /// How much SQLite does for each of some searches.
-  private List<Long> steps() throws SQLException {
-    var searcher = searcher(100);
-    Condition running = STATE.equalTo(ProcessInstanceState.ACTIVE);
-    Condition eu = with("region", "eu");
-    var steps = new ArrayList<Long>();
-    var tally = new Tally(PROCESS_INSTANCE, running, BY_ALL, null);
-    steps.add(steps(searcher, () -> searcher.count(tally)));
-    steps.add(steps(searcher, () -> searcher.search(newest(eu))));
-    for (String id : List.of("p0", "p1")) {
-      Condition process = PROCESS_DEFINITION_ID.equalTo(id);
-      for (Search search :
-          List.of(
-              newest(process),
-              newest(Condition.all(process, running)),
-              newest(Condition.all(process, eu)),
-              new Search(PROCESS_INSTANCE, process, List.of(), Page.first(10), false)))
-        steps.add(steps(searcher, () -> searcher.search(search)));
-    }
-    return steps;
-  }
-
-  private static long steps(Searcher searcher, Searcher.Reading<?> reading) throws SQLException {
-    long before = searcher.steps();
-    reading.read();
-    return searcher.steps() - before;
-  }
-
   private static Search newest(Condition condition) {
     return new Search(PROCESS_INSTANCE, condition, NEWEST, Page.first(10), false);
   }
@@ -278,7 +182,7 @@ class InstanceSearchTest {
           .set(STATE, ProcessInstanceState.ACTIVE);
       assign(key, key, "region", region);
     }
-    write();
+    store.show();
   }
 
   private void assign(long key, long instanceKey, String name, String value) {
@@ -295,13 +199,13 @@ class InstanceSearchTest {
     if (random.nextInt(30) == 0) batch.purge();
     for (int i = 0; i < changes; i++) {
       long key = 1L + random.nextInt(keys);
-      // Processes and values come and go with time, so that some plans are given up.
+      // Processes and values come and go with time.
       int place =
           random.nextInt(8) > 0 ? (int) (key * PLACES / (keys + 1)) : random.nextInt(PLACES);
       switch (random.nextInt(14)) {
         case 0 -> batch.change(PROCESS_INSTANCE, key).setPlace(place);
         case 1, 2 -> become(batch.change(PROCESS_INSTANCE, key), draw);
-        case 3 -> batch.change(PROCESS_INSTANCE, key).set(PARENT_PROCESS_INSTANCE_KEY, key / 2);
+        case 3 -> batch.change(PROCESS_INSTANCE, key).setPlace(PLACES - 1L - place);
         case 4 -> batch.remove(PROCESS_INSTANCE, key);
         case 5 -> batch.delete(Removal.Kind.PROCESS_INSTANCE, key);
         case 6 ->
@@ -311,6 +215,9 @@ class InstanceSearchTest {
                 .set(IncidentFields.STATE, draw.oneOf(List.of(IncidentState.values())));
         default -> {
           Row row = batch.begin(PROCESS_INSTANCE, key).setPlace(place);
+          // Of eight instances, the first calls the second, which calls the third.
+          if (key % 8 == 2 || key % 8 == 3)
+            row.set(PARENT_PROCESS_INSTANCE_KEY, key - 1).set(Layout.ROOT, key / 8 * 8 + 1);
           become(
               row.setTime(START_DATE, random.nextInt(9) == 0 ? Row.UNKNOWN_TIME : key / 3), draw);
           assign(2 * key, key, "a", Integer.toString(place / 3));
@@ -319,21 +226,13 @@ class InstanceSearchTest {
       }
     }
     if (random.nextInt(3) == 0) batch.expire(EXPIRY);
-    write();
+    store.store(random);
   }
 
   private static void become(Row row, RandomSearch draw) {
     ProcessInstanceState state = draw.oneOf(STATES);
     long endMs = state.isRunning() ? Row.UNKNOWN_TIME : 1 + draw.random().nextInt(9);
     row.set(STATE, state).setTime(ProcessInstanceFields.END_DATE, endMs);
-  }
-
-  private void write() throws SQLException {
-    connection.setAutoCommit(false);
-    writer.write(batch);
-    new Retention(connection, false).apply(batch);
-    connection.setAutoCommit(true);
-    batch.clear();
   }
 
   /// Reads the rows, past the counts and the plans.
@@ -423,7 +322,7 @@ class InstanceSearchTest {
   }
 
   private void execute(String sql) throws SQLException {
-    try (Statement statement = connection.createStatement()) {
+    try (Statement statement = store.connection.createStatement()) {
       statement.execute(sql);
     }
   }

@@ -130,6 +130,8 @@ public record RandomSearch(SplittableRandom random, boolean isWithinInstances) {
         var related =
             new Condition.Related(
                 other, field(other, isKey), field(entity, isKey), condition(other, depth - 1));
+        // The engine keeps a variable in the instance of its scope, and random keys do not.
+        if (ItemRelation.isInOwnInstance(entity, related)) yield condition(entity, depth);
         yield random.nextBoolean() ? related : new Condition.Unrelated(related);
       }
       default -> comparison(field(entity, field -> field.is(Use.FILTER)));

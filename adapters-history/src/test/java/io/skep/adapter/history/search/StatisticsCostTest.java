@@ -7,10 +7,9 @@ import static io.skep.domain.view.JobFields.TYPE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.adapter.history.StoreFixture;
 import io.skep.adapter.history.sql.Statements;
-import io.skep.adapter.history.store.Database;
-import io.skep.adapter.history.store.Schema;
-import io.skep.adapter.history.store.sum.ItemSums;
+import io.skep.adapter.history.store.Batch;
 import io.skep.domain.search.Order;
 import io.skep.domain.search.Page;
 import io.skep.domain.search.Search;
@@ -20,16 +19,16 @@ import io.skep.domain.view.Entity;
 import io.skep.domain.view.IncidentFields;
 import io.skep.domain.view.JobFields;
 import io.skep.domain.view.ProcessInstanceFields;
+import io.skep.domain.view.VariableFields;
 import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Field;
 import io.skep.domain.view.field.Operator;
+import io.skep.domain.view.value.ElementInstanceState;
 import io.skep.domain.view.value.IncidentState;
 import io.skep.domain.view.value.ProcessInstanceState;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
-import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,54 +36,60 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The queries behind the statistics read a small part of a large history. Prints their CPU times;
-/// `-Dinstances=` sets the number of waiting instances.
+/// The queries behind the statistics and the usual searches read a small part of a large history.
+/// Each item that a search reads is an object, so the allocated bytes measure that. Prints their
+/// CPU times; `-Dinstances=` sets the number of waiting instances.
 class StatisticsCostTest {
-  private static final int INSTANCES = Integer.getInteger("instances", 15_000);
-
-  /// A real instance takes about eight keys. More give a small history as many blocks as a large
-  /// one.
-  private static final int KEYS_EACH = Math.max(8, 2_000_000 / INSTANCES);
+  private static final int INSTANCES = Integer.getInteger("instances", 100_000);
 
   @TempDir private Path directory;
 
-  private record Cost(Object result, long steps, double ms) {}
+  private record Cost(long bytes, double ms) {}
 
   @Test
   void shouldNotReadEveryItem() throws Exception {
-    try (Connection connection = new Database(directory.resolve("1.db")).openForWriting()) {
+    try (var store = new StoreFixture(directory.resolve("1.db"))) {
       // given
-      Schema.prepare(connection);
-      fill(connection);
-      var searcher = new Searcher(connection);
-      Map<String, Searcher.Reading<?>> queries = queries(searcher);
-      var scans = new ArrayList<Cost>();
-      for (var query : queries.values()) scans.add(cost(searcher, query));
+      fill(store);
+      var searcher = new Searcher(store.reader(), store.database);
+      Cost scan =
+          cost(
+              () ->
+                  searcher.search(
+                      new Search(
+                          JOB,
+                          JobFields.RETRIES.equalTo(1L),
+                          List.of(new Order(JobFields.ERROR_CODE, true)),
+                          Page.first(1),
+                          false)));
+      System.out.printf("%d instances, a scan: %.1f ms%n", INSTANCES, scan.ms);
 
-      // when
-      var sums = new ItemSums(connection);
-      Cost summing = cost(searcher, () -> sums.advance(INSTANCES / 150, Integer.MAX_VALUE));
-      System.out.printf("%d instances: summed in %.0f ms%n", INSTANCES, summing.ms);
+      for (var query : queries(searcher).entrySet()) {
+        // when
+        Cost cost = cost(query.getValue());
 
-      // then
-      for (var query : queries.entrySet()) {
-        Cost scan = scans.removeFirst();
-        Cost summed = cost(searcher, query.getValue());
-        System.out.printf("%s: scan %.1f ms, sums %.1f ms%n", query.getKey(), scan.ms, summed.ms);
-        assertEquals(scan.result, summed.result, query.getKey());
+        // then
+        System.out.printf("%s: %.1f ms%n", query.getKey(), cost.ms);
         assertTrue(
-            summed.steps < scan.steps / 4,
-            "%s: %d steps, and %d for a scan".formatted(query.getKey(), summed.steps, scan.steps));
+            cost.bytes < scan.bytes / 4,
+            "%s: %d bytes, and %d for a scan".formatted(query.getKey(), cost.bytes, scan.bytes));
       }
+      assertEquals(
+          Set.of(new Tally.Group(List.of("t", "pay"), INSTANCES - 10)),
+          queries(searcher).get("backlog").read());
     }
   }
 
-  private static Cost cost(Searcher searcher, Searcher.Reading<?> query) throws SQLException {
-    long steps = searcher.steps();
-    long nanos = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
-    Object result = query.read();
-    nanos = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - nanos;
-    return new Cost(result, searcher.steps() - steps, nanos / 1e6);
+  private static Cost cost(Searcher.Reading<?> query) throws SQLException {
+    var threads = (com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean();
+    // Loads the classes.
+    query.read();
+    long bytes = threads.getCurrentThreadAllocatedBytes();
+    long nanos = threads.getCurrentThreadCpuTime();
+    query.read();
+    return new Cost(
+        threads.getCurrentThreadAllocatedBytes() - bytes,
+        (threads.getCurrentThreadCpuTime() - nanos) / 1e6);
   }
 
   private static Map<String, Searcher.Reading<?>> queries(Searcher searcher) {
@@ -122,6 +127,32 @@ class StatisticsCostTest {
     queries.put("oldest job", () -> searcher.search(first(Condition.all(pay, backlog), false)));
     var none = new Search(JOB, TYPE.equalTo("none"), List.of(), Page.first(100), false);
     queries.put("type without jobs", () -> searcher.search(none));
+    Entity instance = Entity.PROCESS_INSTANCE;
+    List<Field> byState = List.of(ProcessInstanceFields.STATE, ProcessInstanceFields.HAS_INCIDENT);
+    queries.put("tasks", () -> searcher.search(RandomFiles.all(Entity.TASK)));
+    queries.put("instances", () -> count(searcher, instance, Condition.ALWAYS, byState));
+    var byValue =
+        new Condition.Related(
+            Entity.VARIABLE,
+            VariableFields.PROCESS_INSTANCE_KEY,
+            instance.key(),
+            Condition.all(
+                VariableFields.NAME.equalTo("number"), VariableFields.VALUE.equalTo("5000")));
+    List<Order> newest = List.of(new Order(ProcessInstanceFields.START_DATE, true));
+    for (var each :
+        Map.of(
+                "newest instances",
+                Condition.ALWAYS,
+                "a value",
+                byValue,
+                "with an incident",
+                ProcessInstanceFields.HAS_INCIDENT.equalTo(true))
+            .entrySet())
+      queries.put(
+          each.getKey(),
+          () ->
+              searcher.search(
+                  new Search(instance, each.getValue(), newest, Page.first(10), false)));
     return queries;
   }
 
@@ -135,22 +166,49 @@ class StatisticsCostTest {
     return new Search(JOB, condition, orders, Page.first(1), false);
   }
 
-  /// Each instance has passed a start event and waits for a job. Ten have an incident.
-  private static void fill(Connection connection) throws SQLException {
-    String statements =
-        """
-        INSERT INTO place(id, processDefinitionKey, tenantId, elementId) \
-        VALUES (0, 7, 't', 'order'), (1, 7, 't', 'start'), (2, 7, 't', 'pay')
-        WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < %d) \
-        INSERT INTO process_instance(id, place, state, startDate) SELECT i * %d, 0, 0, i FROM n
-        INSERT INTO element_instance(id, place, state, processInstanceKey) \
-        SELECT p.id + value, value, 2 - value, p.id FROM process_instance p CROSS JOIN json_each('[1,2]')
-        INSERT INTO job(id, place, type, state, creationTime, lastUpdateTime, processInstanceKey) \
-        SELECT id + 3, 2, 'pay', 0, startDate, startDate, id FROM process_instance
-        INSERT INTO incident(id, place, state, jobKey, elementInstanceKey, processInstanceKey) \
-        SELECT id + 4, 2, 0, id + 3, id + 2, id FROM process_instance LIMIT 10
-        """
-            .formatted(INSTANCES, KEYS_EACH);
-    for (String sql : statements.lines().toList()) Statements.execute(connection, sql);
+  /// Each instance has passed a start event and waits for a job. Ten, far apart, have an incident.
+  private static void fill(StoreFixture store) throws SQLException {
+    Statements.execute(
+        store.connection,
+        "INSERT INTO place(id, processDefinitionKey, tenantId, elementId) VALUES (1, 7, 't', 'order'), (2, 7, 't', 'start'), (3, 7, 't', 'pay')");
+    Batch batch = store.batch;
+    for (long i = 1; i <= INSTANCES; i++) {
+      long key = 8 * i;
+      batch
+          .begin(Entity.PROCESS_INSTANCE, key)
+          .setPlace(1)
+          .set(ProcessInstanceFields.STATE, ProcessInstanceState.ACTIVE)
+          .set(ProcessInstanceFields.START_DATE, i);
+      for (int element = 1; element <= 2; element++)
+        batch
+            .begin(ELEMENT_INSTANCE, key + element)
+            .setPlace(1L + element)
+            .set(
+                ElementInstanceFields.STATE,
+                element == 1 ? ElementInstanceState.COMPLETED : ElementInstanceState.ACTIVE)
+            .set(ElementInstanceFields.PROCESS_INSTANCE_KEY, key);
+      batch
+          .begin(JOB, key + 3)
+          .setPlace(3)
+          .set(TYPE, "pay")
+          .set(JobFields.RETRIES, 1 + i % 2)
+          .set(CREATION_TIME, i)
+          .set(JobFields.PROCESS_INSTANCE_KEY, key);
+      batch
+          .begin(Entity.VARIABLE, key + 4)
+          .set(VariableFields.NAME, "number")
+          .set(VariableFields.VALUE, Long.toString(i))
+          .set(VariableFields.PROCESS_INSTANCE_KEY, key);
+      if (i % (INSTANCES / 10) != 0) continue;
+      batch
+          .begin(Entity.INCIDENT, key + 5)
+          .setPlace(3)
+          .set(IncidentFields.STATE, IncidentState.ACTIVE)
+          .set(IncidentFields.JOB_KEY, key + 3)
+          .set(IncidentFields.ELEMENT_INSTANCE_KEY, key + 2)
+          .set(IncidentFields.PROCESS_INSTANCE_KEY, key);
+      store.write();
+    }
+    store.write();
   }
 }

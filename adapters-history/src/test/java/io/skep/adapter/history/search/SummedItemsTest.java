@@ -5,22 +5,14 @@ import static io.skep.domain.view.Entity.INCIDENT;
 import static io.skep.domain.view.Entity.JOB;
 import static io.skep.domain.view.Entity.PROCESS_INSTANCE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
 
-import io.skep.adapter.history.sql.ResultReader;
-import io.skep.adapter.history.sql.SearchSql;
-import io.skep.adapter.history.sql.Statements;
+import io.skep.adapter.history.StoreFixture;
 import io.skep.adapter.history.store.Batch;
-import io.skep.adapter.history.store.BatchWriter;
-import io.skep.adapter.history.store.Database;
 import io.skep.adapter.history.store.Removal;
-import io.skep.adapter.history.store.Retention;
 import io.skep.adapter.history.store.Row;
-import io.skep.adapter.history.store.RunningItems;
-import io.skep.adapter.history.store.Schema;
 import io.skep.adapter.history.store.Table;
-import io.skep.adapter.history.store.sum.ItemSums;
-import io.skep.adapter.history.store.sum.SumTable;
+import io.skep.adapter.history.store.pack.Layout;
+import io.skep.adapter.history.store.rows.EarlierRelease;
 import io.skep.domain.Seeds;
 import io.skep.domain.engine.admin.history.Expiry;
 import io.skep.domain.search.Order;
@@ -46,7 +38,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// After random changes, the sums give the same results as a scan. `-Dseed=` repeats a failed run.
+/// After random changes, the summaries of runs give the same results as SQL on rows. `-Dseed=`
+/// repeats a failed run.
 @Tag("slow")
 class SummedItemsTest {
   private static final int SEEDS = Integer.getInteger("seeds", 2);
@@ -55,81 +48,96 @@ class SummedItemsTest {
   private static final int ITEMS = 120;
   private static final int INSTANCES = 12;
 
-  /// Between the keys of items, so that a block has about eight.
   private static final long KEY_STEP = 4_000;
 
   private static final List<String> TEXTS = List.of("", "a", "a\0", "1");
+
+  private static final SumTable JOBS =
+      new SumTable(
+          JOB,
+          List.of(
+              JobFields.TYPE,
+              JobFields.WORKER,
+              JobFields.STATE,
+              JobFields.KIND,
+              JobFields.HAS_FAILED_WITH_RETRIES_LEFT,
+              JobFields.IS_RELEASED,
+              JobFields.IS_LEASED),
+          List.of(JobFields.ERROR_CODE, JobFields.ERROR_MESSAGE),
+          List.of(
+              JobFields.CREATION_TIME,
+              JobFields.LAST_UPDATE_TIME,
+              JobFields.END_TIME,
+              JobFields.DEADLINE,
+              JobFields.FAILURE_TIME));
+  private static final SumTable ELEMENTS =
+      new SumTable(ELEMENT_INSTANCE, List.of(ElementInstanceFields.STATE), List.of(), List.of());
+
+  /// The fields that statistics use.
+  private record SumTable(
+      Entity entity, List<Field> shared, List<Field> optional, List<Field> times) {
+    boolean hasOwner() {
+      return entity == ELEMENT_INSTANCE;
+    }
+  }
 
   @TempDir private Path directory;
   private int files;
   private SplittableRandom random;
   private RandomSearch draw;
-  private Connection connection;
+  private StoreFixture store;
 
   @Test
   void shouldAnswerAsAScanDoes() {
     Seeds.of(SEEDS, this::run);
   }
 
-  private void run(SplittableRandom seeded) {
+  private void run(SplittableRandom seeded) throws Exception {
     random = seeded;
     draw = new RandomSearch(random);
-    try (Connection opened = new Database(directory.resolve(++files + ".db")).openForWriting()) {
-      connection = opened;
-      Schema.prepare(connection);
-      new RandomFiles(draw).fill(connection, List.of());
-      var searcher = new Searcher(connection, 5);
-      connection.setAutoCommit(false);
+    try (var opened = new StoreFixture(directory.resolve(++files + ".db"))) {
+      store = opened;
+      new RandomFiles(draw).fill(store, List.of());
+      var searcher = new Searcher(store.reader(), store.database);
       write(4 * ITEMS);
       for (int round = 0; round < ROUNDS; round++) {
         change();
-        for (int i = 0; i < QUERIES; i++) compare(searcher);
+        try (Connection rows =
+            EarlierRelease.copy(store.database, directory.resolve(++files + ".db"))
+                .openForReading()) {
+          var oracle = new RowOracle(rows);
+          for (int i = 0; i < QUERIES; i++) compare(oracle, searcher);
+        }
       }
-    } catch (Exception e) {
-      throw new AssertionError(e);
     }
   }
 
   private void change() throws SQLException {
-    new ItemSums(connection).advance(random.nextInt(10), 1 + random.nextInt(ITEMS));
-    connection.commit();
-    write(40);
-    var batch = new Batch();
-    switch (random.nextInt(16)) {
-      case 0, 1, 2 -> batch.delete(Removal.Kind.PROCESS_INSTANCE, key(PROCESS_INSTANCE));
+    write(20);
+    write(20);
+    switch (random.nextInt(12)) {
+      case 0, 1, 2 -> store.batch.delete(Removal.Kind.PROCESS_INSTANCE, key(PROCESS_INSTANCE));
       case 3, 4 -> {
         var cut = new Expiry.Cut(1 + random.nextInt(30), List.of());
         Expiry.Cut none = Expiry.Cut.NONE;
-        batch.expire(new Expiry(cut, none, none, random.nextBoolean(), 0, List.of(), List.of()));
+        store.batch.expire(
+            new Expiry(cut, none, none, random.nextBoolean(), 0, List.of(), List.of()));
       }
-      case 5 -> RunningItems.remove(connection);
+      case 5 -> store.removeRunningItems();
       case 6 -> {
-        batch.purge();
-        new BatchWriter(connection).write(batch);
+        store.batch.purge();
         write(4 * ITEMS);
       }
-      case 7 -> {
-        // As a crash does.
-        new ItemSums(connection).advance(0, ITEMS);
-        connection.rollback();
-      }
-      case 8 -> {
-        // An earlier release drops the indexes that it does not know, and ignores the sums.
-        for (SumTable table : SumTable.ALL) {
-          Statements.execute(connection, "DROP INDEX " + table.name() + "_empty");
-          Statements.execute(connection, "UPDATE " + table.items() + " SET state = 1");
-        }
-        Schema.prepare(connection);
-      }
+      // As a crash does.
+      case 7 -> store.restart();
       default -> {}
     }
-    new Retention(connection, false).apply(batch);
-    connection.commit();
+    store.write();
   }
 
   /// Adds, replaces, changes and removes rows.
   private void write(int rows) throws SQLException {
-    var batch = new Batch();
+    Batch batch = store.batch;
     for (int i = 0; i < rows; i++) {
       Entity entity =
           draw.oneOf(List.of(JOB, JOB, JOB, ELEMENT_INSTANCE, ELEMENT_INSTANCE, PROCESS_INSTANCE));
@@ -141,7 +149,7 @@ class SummedItemsTest {
         default -> fill(batch.begin(entity, key), entity, 8);
       }
     }
-    new BatchWriter(connection).write(batch);
+    store.store(random);
   }
 
   private long key(Entity entity) {
@@ -167,31 +175,48 @@ class SummedItemsTest {
       }
       if (random.nextInt(10) == 0) row.clear(column);
     }
+    relate(row, entity);
   }
 
-  private void compare(Searcher searcher) throws SQLException {
-    SumTable table = draw.oneOf(List.of(SumTable.JOBS, SumTable.JOBS, SumTable.ELEMENTS));
+  /// As in the engine, an incident is in the instance of its job and its element, a called instance
+  /// names its root, and an instance has a state.
+  private void relate(Row row, Entity entity) {
+    long key = entity == INCIDENT ? key(JOB) : row.id();
+    long instance = KEY_STEP * (1 + key / KEY_STEP % INSTANCES);
+    if (entity == INCIDENT)
+      row.set(IncidentFields.JOB_KEY, key).set(IncidentFields.ELEMENT_INSTANCE_KEY, key);
+    if (entity != PROCESS_INSTANCE) {
+      row.set(row.table().instanceColumn(), instance);
+      return;
+    }
+    row.setPlace(1 + random.nextInt(4)).set(Layout.STATE, random.nextInt(3));
+    row.clear(ProcessInstanceFields.PARENT_PROCESS_INSTANCE_KEY)
+        .clear(ProcessInstanceFields.PARENT_ELEMENT_INSTANCE_KEY)
+        .clear(Layout.ROOT);
+    if (key > 3 * KEY_STEP || key == KEY_STEP) return;
+    row.set(ProcessInstanceFields.PARENT_PROCESS_INSTANCE_KEY, key - KEY_STEP)
+        .set(
+            ProcessInstanceFields.PARENT_ELEMENT_INSTANCE_KEY,
+            KEY_STEP * (INSTANCES + key / KEY_STEP - 2))
+        .set(Layout.ROOT, KEY_STEP);
+  }
+
+  private void compare(RowOracle oracle, Searcher searcher) throws SQLException {
+    SumTable table = draw.oneOf(List.of(JOBS, JOBS, ELEMENTS));
     Entity entity = table.entity();
     Condition condition = condition(table, 2);
-    assertNotNull(SumCondition.of(entity, condition), condition::toString);
-    ResultReader reader = searcher.reader();
-    SearchSql scan = SearchSql.of(SqliteDialect.PLAIN, entity, condition);
-
     var by = new ArrayList<>(List.of(shared(table), shared(table)));
     if (table.hasOwner() && random.nextBoolean()) by.add(ElementInstanceFields.HAS_INCIDENT);
     var tally = new Tally(entity, condition, by, null);
     assertEquals(
-        new HashSet<>(reader.groups(scan, tally)),
-        new HashSet<>(searcher.count(tally)),
-        tally::toString);
+        new HashSet<>(oracle.count(tally)), new HashSet<>(searcher.count(tally)), tally::toString);
     if (entity != JOB) return;
 
     Field sorted = random.nextInt(4) == 0 ? JobFields.TYPE : draw.oneOf(table.times());
     var page = new Page(random.nextInt(6), random.nextInt(5) / 4, null, null);
     var search =
         new Search(JOB, condition, List.of(new Order(sorted, random.nextBoolean())), page, true);
-    long total = reader.numbers(scan.total(6)).getFirst();
-    assertEquals(reader.page(scan, search, total, 5), searcher.search(search), search::toString);
+    assertEquals(oracle.search(search), searcher.search(search), search::toString);
   }
 
   private Field shared(SumTable table) {

@@ -95,6 +95,12 @@ public interface HistoryFeed {
   /// The position up to which the accepted turns are written.
   long writtenPosition(int partitionId);
 
+  /// The position up to which the accepted turns have left the store's queue. They may not be
+  /// written.
+  default long indexedPosition(int partitionId) {
+    return writtenPosition(partitionId);
+  }
+
   /// The gaps that are recorded, oldest first. Empty while the store is not written to.
   List<HistoryGap> gaps(int partitionId);
 

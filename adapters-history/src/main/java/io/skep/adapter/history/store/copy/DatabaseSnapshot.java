@@ -2,8 +2,7 @@ package io.skep.adapter.history.store.copy;
 
 import io.skep.adapter.history.store.Coverage;
 import io.skep.adapter.history.store.Database;
-import io.skep.adapter.history.store.segment.Segment;
-import io.skep.adapter.history.store.segment.SegmentCatalog;
+import io.skep.adapter.history.store.rows.RowExport;
 import io.skep.adapter.history.store.segment.SegmentFiles;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -34,16 +33,12 @@ public final class DatabaseSnapshot implements AutoCloseable {
   }
 
   /// Writes the snapshot to a new file with owner-only permissions, and hard-links or copies the
-  /// segments next to it.
+  /// segments and runs next to it.
   ///
   /// @throws SegmentLoss if a segment is missing or has the wrong length
   public void writeTo(Path file) throws SQLException, IOException {
     var target = new Database(file);
     target.prepareFile();
-    for (Segment segment : new SegmentCatalog(connection).written()) {
-      if (!segments.has(segment)) segments.verify(segment.file());
-      segments.linkInto(target.segments(), segment.file());
-    }
     int result =
         connection
             .unwrap(SQLiteConnection.class)
@@ -51,6 +46,10 @@ public final class DatabaseSnapshot implements AutoCloseable {
             .backup("main", file.toString(), null);
     if (result != SQLiteErrorCode.SQLITE_OK.code)
       throw new IOException(SQLiteErrorCode.getErrorCode(result).message);
+    for (var each : RowExport.apply(target, segments).entrySet()) {
+      if (!segments.has(each.getKey(), each.getValue())) segments.verify(each.getKey());
+      segments.linkInto(target.segments(), each.getKey());
+    }
   }
 
   @Override

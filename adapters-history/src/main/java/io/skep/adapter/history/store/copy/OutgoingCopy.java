@@ -1,7 +1,7 @@
 package io.skep.adapter.history.store.copy;
 
 import io.skep.adapter.history.store.Database;
-import io.skep.adapter.history.store.segment.Segment;
+import io.skep.adapter.history.store.rows.RowExport;
 import io.skep.adapter.history.store.segment.SegmentCatalog;
 import io.skep.adapter.history.store.segment.SegmentFiles;
 import io.skep.adapter.history.store.segment.SegmentLoss;
@@ -13,13 +13,11 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 
-/// The bytes of one copy of a history for another broker: the segments which that broker lacks, and
-/// then a copy of the live file. See [FileHeader]. For one thread at a time.
+/// The bytes of one copy of a history for another broker: the segments and runs which that broker
+/// lacks, and then a copy of the live file. See [FileHeader]. For one thread at a time.
 final class OutgoingCopy {
   private final Database database;
   private final Database copy;
@@ -42,28 +40,24 @@ final class OutgoingCopy {
 
   /// Chooses the files, and copies the live file if the receiver needs it. To be called once.
   void make(CopyHistory wanted) throws IOException, SQLException {
-    List<Segment> lost =
-        segmentsOf(database, segment -> wanted.lostSegments().contains(segment.file()));
-    if (!lost.isEmpty() && lost.size() == wanted.lostSegments().size()) {
-      for (Segment segment : lost) add(segment);
+    Map<String, Long> files;
+    try (Connection connection = database.openAlone()) {
+      files = new SegmentCatalog(connection).files();
+    }
+    if (!wanted.lostSegments().isEmpty() && files.keySet().containsAll(wanted.lostSegments())) {
+      files.keySet().retainAll(wanted.lostSegments());
+      add(files);
       add(FileHeader.END, true);
       return;
     }
     copyLiveFile();
-    var there = new HashSet<>(wanted.segments());
-    List<Segment> lacking = segmentsOf(copy, segment -> !there.contains(segment.file()));
-    for (Segment segment : lacking) add(segment);
+    Map<String, Long> lacking = RowExport.apply(copy, database.segments());
+    lacking.keySet().removeAll(new HashSet<>(wanted.segments()));
+    add(lacking);
     var live = new FileHeader("", Files.size(copy.file()));
     if (!lacking.isEmpty()) add(live, true);
     add(live, false);
     if (!lacking.isEmpty()) add(FileHeader.END, true);
-  }
-
-  private static List<Segment> segmentsOf(Database live, Predicate<Segment> which)
-      throws IOException, SQLException {
-    try (Connection connection = live.openAlone()) {
-      return new SegmentCatalog(connection).written().stream().filter(which).toList();
-    }
   }
 
   private void copyLiveFile() throws IOException, SQLException {
@@ -76,11 +70,14 @@ final class OutgoingCopy {
     }
   }
 
-  private void add(Segment segment) throws IOException, SegmentLoss {
-    if (!database.segments().has(segment)) database.segments().verify(segment.file());
-    var header = new FileHeader(segment.file(), segment.bytes());
-    add(header, true);
-    add(header, false);
+  private void add(Map<String, Long> files) throws IOException, SegmentLoss {
+    for (var file : files.entrySet()) {
+      if (!database.segments().has(file.getKey(), file.getValue()))
+        database.segments().verify(file.getKey());
+      var header = new FileHeader(file.getKey(), file.getValue());
+      add(header, true);
+      add(header, false);
+    }
   }
 
   private void add(FileHeader header, boolean isHeader) {

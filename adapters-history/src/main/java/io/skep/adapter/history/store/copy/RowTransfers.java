@@ -1,17 +1,21 @@
 package io.skep.adapter.history.store.copy;
 
+import static java.util.Objects.requireNonNull;
+
+import io.skep.adapter.history.sql.UncheckedSqlException;
 import io.skep.adapter.history.store.ElementDictionary;
-import io.skep.adapter.history.store.Families;
-import io.skep.adapter.history.store.Retention;
+import io.skep.adapter.history.store.Items;
 import io.skep.adapter.history.store.Row;
 import io.skep.adapter.history.store.Table;
 import io.skep.adapter.history.store.copy.RowTransfer.Cell;
 import io.skep.adapter.history.store.copy.RowTransfer.Item;
+import io.skep.adapter.history.store.value.FormerValues;
 import io.skep.domain.engine.admin.history.HistoryCommand;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.ProcessInstanceFields;
 import io.skep.port.out.history.HistoryRetention;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
@@ -24,8 +28,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/// Reads rows of a partition that is being removed, and sends them to the partition that takes
-/// over, in chunks that fit into a log entry.
+/// Sends the items of a partition that is being removed to the partition that takes over, in chunks
+/// that fit into a log entry.
 public final class RowTransfers {
   /// The maximum size of a cell without its text, in bytes.
   private static final int CELL_BYTES = 48;
@@ -45,6 +49,7 @@ public final class RowTransfers {
 
   /// Creates a sender.
   ///
+  /// @param connection to the live file, which has the places
   /// @param origin see [RowTransfer#origin]
   /// @param maxBytes the maximum size of a log entry
   public RowTransfers(
@@ -56,35 +61,43 @@ public final class RowTransfers {
     this.heir = heir;
   }
 
-  /// Sends root instances with their called instances and all their items. The end date of a root
-  /// is sent last: until then, the receiver neither deletes the family nor moves it into a segment.
+  /// Sends a root instance with its called instances and all their items. The end date of the root
+  /// is sent last: until then, the receiver neither deletes nor packs the family.
   ///
-  /// @param roots keys that are not in the file are skipped
-  public void addFamilies(List<Long> roots) throws SQLException, IOException {
-    List<Long> keys = Families.withCalled(connection, roots);
-    for (Entity entity : Entity.values())
-      if (Table.of(entity).isOfInstances() && entity != Entity.BATCH_OPERATION_ITEM)
-        add(entity, "processInstanceKey", keys);
-    read(
-        Entity.PROCESS_INSTANCE,
-        "id",
-        roots,
-        root -> {
-          List<Long> family = Families.withCalled(connection, List.of(root.id()));
-          var called = new ArrayList<Item>();
-          read(Entity.PROCESS_INSTANCE, "id", family.subList(1, family.size()), called::add);
-          addInstances(root, called);
-        });
+  /// @throws UncheckedIOException if the receiver does not take the rows
+  public void addFamily(long rootKey, Items items) throws SQLException {
+    Item root = null;
+    var called = new ArrayList<Item>();
+    for (long key : items.family(rootKey)) {
+      items.allOf(
+          key,
+          each -> {
+            if (each.table().entity() != Entity.PROCESS_INSTANCE)
+              add(FormerValues.whole(each, items));
+            return true;
+          });
+      Item instance = item(Row.copyOf(requireNonNull(items.find(Entity.PROCESS_INSTANCE, key))));
+      if (key == rootKey) root = instance;
+      else called.add(instance);
+    }
+    try {
+      addInstances(requireNonNull(root), called);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
-  /// Like [#addFamilies], for the rows of a packed family, whose first is the root's.
-  public void addFamily(List<Row> rows) throws SQLException, IOException {
-    var called = new ArrayList<Item>();
-    for (Row row : rows.subList(1, rows.size())) {
-      if (row.table().isOfInstances()) addInPieces(item(row));
-      else called.add(item(row));
+  /// Sends any item but a process instance.
+  ///
+  /// @throws UncheckedIOException if the receiver does not take the rows
+  public void add(Row row) {
+    try {
+      addInPieces(item(row));
+    } catch (SQLException e) {
+      throw new UncheckedSqlException(e);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
-    addInstances(item(rows.getFirst()), called);
   }
 
   private static Item item(Row row) {
@@ -114,46 +127,6 @@ public final class RowTransfers {
         new Item(root.table(), key, false, root.cells().stream().filter(isEnd.negate()).toList()));
     for (Item each : called) addInPieces(each);
     add(new Item(root.table(), key, true, root.cells().stream().filter(isEnd).toList()));
-  }
-
-  /// Sends standalone decisions, which belong to no process instance.
-  public void addDecisions(List<Long> ids) throws SQLException, IOException {
-    add(Entity.DECISION_INSTANCE, "id", ids);
-  }
-
-  /// Sends entries of the audit log.
-  public void addAuditEntries(List<Long> keys) throws SQLException, IOException {
-    add(Entity.AUDIT_LOG, "id", keys);
-  }
-
-  /// Sends batch operations, after their items.
-  public void addBatches(List<Long> keys) throws SQLException, IOException {
-    add(Entity.BATCH_OPERATION_ITEM, "batchOperationKey", keys);
-    add(Entity.BATCH_OPERATION, "id", keys);
-  }
-
-  private void add(Entity entity, String column, List<Long> keys) throws SQLException, IOException {
-    read(entity, column, keys, this::addInPieces);
-  }
-
-  @FunctionalInterface
-  private interface Taker {
-    void take(Item item) throws SQLException, IOException;
-  }
-
-  private void read(Entity entity, String column, List<Long> keys, Taker taker)
-      throws SQLException, IOException {
-    Table table = Table.of(entity);
-    List<String> names = table.columns().stream().map(Table.Column::name).toList();
-    for (String list : Retention.lists(keys)) {
-      try (Statement statement = connection.createStatement();
-          ResultSet found =
-              statement.executeQuery(
-                  "SELECT t.id, %s FROM %s t WHERE t.%s IN %s"
-                      .formatted(table.plainColumns("t"), table.name(), column, list))) {
-        while (found.next()) taker.take(item(table.name(), names, found));
-      }
-    }
   }
 
   /// @param names of the columns after the first, which is the row's ID

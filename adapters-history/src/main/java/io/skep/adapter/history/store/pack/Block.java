@@ -1,13 +1,15 @@
 package io.skep.adapter.history.store.pack;
 
 import io.skep.adapter.history.sql.UncheckedSqlException;
+import io.skep.domain.view.Entity;
 import java.sql.SQLException;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// A stored block: up to a few hundred ended families. It can be read only while the connection
 /// that listed it is in use, see [Blocks]. Not thread-safe.
-public final class Block {
-  private final BlockTable table;
+public final class Block implements Portion {
+  private final Parts parts;
   private final Position position;
   private final EncodedBlock.Bounds bounds;
   private final Summary summary;
@@ -22,14 +24,30 @@ public final class Block {
   /// @param number its number within that segment
   record Position(long id, boolean isLive, long segment, long number) {}
 
+  /// Reads a part of a block, or returns an empty array if it has no such part.
+  @FunctionalInterface
+  interface Parts {
+    byte[] read(String name) throws SQLException;
+  }
+
+  /// Wraps a block that is not stored yet.
+  static Block of(EncodedBlock block) {
+    return new Block(
+        name -> block.parts().getOrDefault(name, new byte[0]),
+        new Position(0, true, 0, 0),
+        block.bounds(),
+        new Summary(block.summary()),
+        new ValueFilter(block.textFilter()));
+  }
+
   /// @param texts `null` if the filter has not been read with the block
   Block(
-      BlockTable table,
+      Parts parts,
       Position position,
       EncodedBlock.Bounds bounds,
       Summary summary,
       @Nullable ValueFilter texts) {
-    this.table = table;
+    this.parts = parts;
     this.position = position;
     this.bounds = bounds;
     this.summary = summary;
@@ -48,12 +66,17 @@ public final class Block {
     return summary;
   }
 
-  /// Returns `false` only if no cell has the text with a [ValueFilter#hash].
+  @Override
+  public List<Group> groups(Entity entity) {
+    return summary.groups(entity);
+  }
+
+  @Override
   public boolean mayHaveText(long hash) {
     return texts == null || texts.mayContain(hash);
   }
 
-  /// Returns `false` only if no row has this ID, and no cell this key.
+  @Override
   public boolean mayHaveKey(long key) {
     if (keys == null) keys = new ValueFilter(part(EncodedBlock.KEY_FILTER));
     return keys.mayContain(key);
@@ -66,7 +89,7 @@ public final class Block {
 
   byte[] part(String name) {
     try {
-      return table.part(position.id, name);
+      return parts.read(name);
     } catch (SQLException e) {
       throw new UncheckedSqlException(e);
     }

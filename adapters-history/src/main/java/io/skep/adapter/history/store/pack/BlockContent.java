@@ -4,25 +4,30 @@ import com.github.luben.zstd.Zstd;
 import com.github.luben.zstd.ZstdException;
 import io.skep.adapter.history.sql.UncheckedSqlException;
 import io.skep.adapter.history.store.DatabaseDamage;
+import io.skep.adapter.history.store.Item;
+import io.skep.adapter.history.store.Items;
 import io.skep.adapter.history.store.Row;
 import io.skep.adapter.history.store.Table;
 import io.skep.domain.view.Entity;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
+import java.util.function.LongFunction;
+import java.util.function.Predicate;
 import org.agrona.collections.Long2LongHashMap;
+import org.agrona.collections.Long2ObjectHashMap;
+import org.jspecify.annotations.Nullable;
 
-/// The rows of a [Block]. Each part is read and decompressed when it is first needed, so methods
-/// can throw [UncheckedSqlException]. Not thread-safe.
-public final class BlockContent {
+/// The items of a [Block]. Each part is read and decompressed when it is first needed. Not
+/// thread-safe.
+public final class BlockContent implements Items {
   private final Block block;
   private final Map<Entity, PackedTable> tables = new EnumMap<>(Entity.class);
-  private final Long2LongHashMap instanceRows = new Long2LongHashMap(-1);
+  private final Map<Entity, Long2LongHashMap> rowsById = new EnumMap<>(Entity.class);
+  private final Map<Entity, Long2ObjectHashMap<List<Item>>> byInstance =
+      new EnumMap<>(Entity.class);
   private final List<ByteSource> longBytes = new ArrayList<>();
   private final Map<Integer, String> longTexts = new HashMap<>();
 
@@ -30,52 +35,54 @@ public final class BlockContent {
     this.block = block;
   }
 
-  /// The rows of an entity; none unless it has one of the [Layout#TABLES].
-  public Cells cells(Entity entity) {
-    return table(Table.of(entity));
+  /// The items of an entity; none unless it has one of the [Layout#TABLES].
+  public List<Item> all(Entity entity) {
+    PackedTable table = table(entity);
+    var items = new ArrayList<Item>(table.size());
+    for (int row = 0; row < table.size(); row++) items.add(table.item(row));
+    return items;
   }
 
-  private PackedTable table(Table table) {
+  private PackedTable table(Entity entity) {
+    Table table = Table.of(entity);
     return tables.computeIfAbsent(
-        table.entity(), _ -> new PackedTable(table, decompressed(table.name()), this::longText));
+        entity, _ -> new PackedTable(table, decompressed(table.name()), this::longText));
   }
 
-  /// The index of a process instance in its [#cells], -1 if the block does not have it.
-  public int instanceRow(long key) {
-    if (instanceRows.isEmpty()) {
-      Cells instances = table(Layout.INSTANCES);
-      for (int row = 0; row < instances.size(); row++) instanceRows.put(instances.id(row), row);
+  @Override
+  public @Nullable Item find(Entity entity, long id) {
+    PackedTable table = table(entity);
+    Long2LongHashMap rows = rowsById.computeIfAbsent(entity, _ -> new Long2LongHashMap(-1));
+    if (rows.isEmpty())
+      for (int row = 0; row < table.size(); row++) rows.put(table.item(row).id(), row);
+    long row = rows.get(id);
+    return row < 0 ? null : table.item((int) row);
+  }
+
+  @Override
+  public boolean ofInstance(Entity entity, long instanceKey, Predicate<Item> visitor) {
+    List<Item> items = byInstance.computeIfAbsent(entity, this::groupByInstance).get(instanceKey);
+    if (items != null) for (Item item : items) if (!visitor.test(item)) return false;
+    return true;
+  }
+
+  private Long2ObjectHashMap<List<Item>> groupByInstance(Entity entity) {
+    var groups = new Long2ObjectHashMap<List<Item>>();
+    LongFunction<List<Item>> empty = _ -> new ArrayList<>();
+    for (Item item : all(entity)) {
+      groups.computeIfAbsent(item.instanceKey(), empty).add(item);
+      if (entity == Entity.PROCESS_INSTANCE && item.has(Layout.ROOT))
+        groups.computeIfAbsent(item.number(Layout.ROOT), empty).add(item);
     }
-    return (int) instanceRows.get(key);
-  }
-
-  /// The key of the instance with which an instance expires: its root, or itself if that is gone.
-  public long familyOf(int instanceRow) {
-    Cells instances = table(Layout.INSTANCES);
-    long root = instances.number(instanceRow, Layout.ROOT);
-    return root != 0 && instanceRow(root) >= 0 ? root : instances.id(instanceRow);
+    return groups;
   }
 
   /// Decodes all rows, table by table.
   List<Row> rows() {
     var rows = new ArrayList<Row>();
-    for (Table each : Layout.TABLES) {
-      PackedTable table = table(each);
-      for (int row = 0; row < table.size(); row++) rows.add(table.row(row));
-    }
+    for (Table table : Layout.TABLES)
+      for (Item item : all(table.entity())) rows.add(Row.copyOf(item));
     return rows;
-  }
-
-  /// Decodes the rows of each of the families with the given roots. The root's own row comes first.
-  public Collection<List<Row>> families(Set<Long> roots) {
-    var families = new TreeMap<Long, List<Row>>();
-    for (Row row : rows()) {
-      long root = familyOf(instanceRow(Layout.ownerOf(row)));
-      if (!roots.contains(root)) continue;
-      List<Row> family = families.computeIfAbsent(root, _ -> new ArrayList<>());
-      family.add(row.table().equals(Layout.INSTANCES) && row.id() == root ? 0 : family.size(), row);
-    }
-    return families.values();
   }
 
   private String longText(int number) {

@@ -91,11 +91,11 @@ final class BlockEncoder {
     return new EncodedBlock(bounds(summary), summary.toBytes(), texts.bytes(), parts);
   }
 
-  private void summarize(Layout layout, List<Row> ofTable, Summary.Builder.Part groups) {
+  private void summarize(Layout layout, List<Row> ofTable, Summary.Groups groups) {
     var single = new Group(layout);
     Row owner = null;
     for (Row row : ofTable) {
-      long key = layout.owner < 0 ? row.id() : row.number(layout.owner);
+      long key = row.instanceKey();
       if (owner == null || owner.id() != key) owner = requireNonNull(instances.get(key));
       single.set(row, owner);
       groups.add(single);
@@ -113,7 +113,7 @@ final class BlockEncoder {
     var keys = new LongSummaryStatistics();
     for (Entity entity : rows.keySet()) {
       if (!Layout.isKeyed(entity)) continue;
-      for (Group group : summary.of(Table.of(entity)).groups()) {
+      for (Group group : summary.of(Table.of(entity)).list()) {
         for (int slot : new int[] {Group.ID, Group.ROOT}) {
           keys.accept(group.lowest(slot));
           keys.accept(group.highest(slot));

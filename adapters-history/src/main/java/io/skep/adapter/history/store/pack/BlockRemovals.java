@@ -1,5 +1,7 @@
 package io.skep.adapter.history.store.pack;
 
+import io.skep.adapter.history.store.ExpiredInstances;
+import io.skep.adapter.history.store.Item;
 import io.skep.adapter.history.store.Removal;
 import io.skep.adapter.history.store.Row;
 import io.skep.adapter.history.store.segment.Segment;
@@ -9,10 +11,10 @@ import io.skep.domain.engine.admin.history.Expiry;
 import io.skep.domain.view.Entity;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Deletes the packed items that the log deletes or expires, within the open transaction. A block
@@ -20,12 +22,11 @@ import org.jspecify.annotations.Nullable;
 /// until [SegmentWriter] replaces the segment.
 public record BlockRemovals(Segments segments) {
   public void delete(List<Removal> removals) throws SQLException {
-    var blocks = new Blocks(segments);
+    var blocks = new Blocks(segments, List.of());
     blocks.find(
         Entity.PROCESS_INSTANCE,
         List.of(Removal.of(Removal.Kind.PROCESS_INSTANCE, removals)),
-        (block, content, keys) ->
-            delete(block, content, row -> keys.contains(Layout.ownerOf(row))));
+        (block, content, keys) -> delete(block, content, row -> keys.contains(row.instanceKey())));
     blocks.find(
         Entity.DECISION_INSTANCE,
         List.of(Removal.of(Removal.Kind.DECISION_INSTANCE, removals)),
@@ -61,7 +62,7 @@ public record BlockRemovals(Segments segments) {
     var expired = new ArrayList<Long>();
     long beforeMs = expiry.instances().beforeMs();
     if (expiry.instances().isEmpty()) return expired;
-    var blocks = new Blocks(segments);
+    var blocks = new Blocks(segments, List.of());
     var selection = Blocks.Selection.endedBy(beforeMs, !expiry.isMoved());
     Blocks.Visitor<List<Block>> visitor =
         all -> {
@@ -84,7 +85,7 @@ public record BlockRemovals(Segments segments) {
       if (keys.isEmpty()) return;
       expired.addAll(keys);
       if (keys.size() < block.bounds().instances())
-        rest = without(content, row -> keys.contains(Layout.ownerOf(row)));
+        rest = without(content, row -> keys.contains(row.instanceKey()));
     }
     replace(block, rest);
     if (block.position().segment() != 0)
@@ -92,18 +93,11 @@ public record BlockRemovals(Segments segments) {
   }
 
   private static Set<Long> expiredIn(BlockContent content, Expiry expiry) {
-    Expiry.Cut cut = expiry.instances();
-    var listed = new HashSet<>(cut.ids());
-    var keys = new HashSet<Long>();
-    Cells instances = content.cells(Entity.PROCESS_INSTANCE);
-    for (int row = 0; row < instances.size(); row++) {
-      int deciding = expiry.isMoved() ? row : content.instanceRow(content.familyOf(row));
-      long endMs = instances.number(deciding, Layout.END);
-      if (endMs < cut.beforeMs()
-          || (endMs == cut.beforeMs() && listed.contains(instances.id(deciding))))
-        keys.add(instances.id(row));
-    }
-    return keys;
+    Predicate<Item> isExpired = ExpiredInstances.of(expiry, content);
+    return content.all(Entity.PROCESS_INSTANCE).stream()
+        .filter(isExpired)
+        .map(Item::id)
+        .collect(Collectors.toSet());
   }
 
   /// Returns `null` if no row is left.

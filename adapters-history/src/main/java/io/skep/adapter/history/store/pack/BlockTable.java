@@ -2,7 +2,6 @@ package io.skep.adapter.history.store.pack;
 
 import io.skep.adapter.history.sql.Sql;
 import io.skep.adapter.history.sql.Statements;
-import io.skep.adapter.history.store.Retention;
 import io.skep.adapter.history.store.pack.EncodedBlock.Bounds;
 import io.skep.adapter.history.store.segment.Segment;
 import java.sql.Connection;
@@ -97,7 +96,7 @@ public record BlockTable(Connection connection) {
             + ", "
             + BOUNDS
             + " FROM block WHERE id IN "
-            + Retention.lists(ids).getFirst()
+            + Statements.lists(ids).getFirst()
             + " ORDER BY id",
         row -> {
           long id = row.getLong(1);
@@ -114,7 +113,9 @@ public record BlockTable(Connection connection) {
                   row.getLong(10),
                   row.getLong(11));
           ValueFilter filter = withTextFilters ? new ValueFilter(row.getBytes(5)) : null;
-          blocks.add(new Block(this, position, bounds, new Summary(row.getBytes(4)), filter));
+          blocks.add(
+              new Block(
+                  name -> part(id, name), position, bounds, new Summary(row.getBytes(4)), filter));
         });
     return blocks;
   }
@@ -132,7 +133,7 @@ public record BlockTable(Connection connection) {
   }
 
   /// Adds blocks that belong to no segment yet.
-  void add(List<EncodedBlock> blocks) throws SQLException {
+  public void add(List<EncodedBlock> blocks) throws SQLException {
     for (EncodedBlock block : blocks) add(block, 0, 0, 0);
   }
 

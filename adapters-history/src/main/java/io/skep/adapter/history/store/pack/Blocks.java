@@ -2,10 +2,12 @@ package io.skep.adapter.history.store.pack;
 
 import io.skep.adapter.history.sql.Statements;
 import io.skep.adapter.history.sql.UncheckedSqlException;
+import io.skep.adapter.history.store.Item;
 import io.skep.adapter.history.store.segment.Segment;
 import io.skep.adapter.history.store.segment.Segments;
 import io.skep.domain.view.Entity;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
@@ -13,22 +15,23 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Access to all blocks of a partition, in the live file and in packed segments. A reader uses it
 /// within a transaction and a [SegmentFiles#hold].
-public record Blocks(Segments segments) {
-  /// Which blocks of a file to list.
+///
+/// @param unwritten the blocks that the writer has in memory, which count as those of the live file
+public record Blocks(Segments segments, List<EncodedBlock> unwritten) {
+  /// Which blocks of a file to list, by their [EncodedBlock.Bounds]. All limits are inclusive.
   ///
-  /// @param condition in SQL, on the columns of [EncodedBlock.Bounds]
   /// @param withTextFilters whether [Block#mayHaveText] is used
-  public record Selection(String condition, boolean withTextFilters) {
-    /// Selects the blocks that may have a key in a range. Both bounds are inclusive.
+  public record Selection(
+      long lowestKey, long highestKey, long firstEnd, long firstRootEnd, boolean withTextFilters) {
+    public static final Selection ALL = ofKeys(Long.MIN_VALUE, Long.MAX_VALUE, false);
+
+    /// Selects the blocks that may have a key in a range.
     public static Selection ofKeys(long lowest, long highest, boolean withTextFilters) {
-      boolean isAll = lowest == Long.MIN_VALUE && highest == Long.MAX_VALUE;
-      return new Selection(
-          isAll ? "TRUE" : "highKey >= " + lowest + " AND lowKey <= " + highest, withTextFilters);
+      return new Selection(lowest, highest, Long.MAX_VALUE, Long.MAX_VALUE, withTextFilters);
     }
 
     /// Selects the blocks with an instance that ended by a time, in epoch milliseconds.
@@ -36,7 +39,24 @@ public record Blocks(Segments segments) {
     /// @param areRoots whether only the instances count that expire by their own end
     public static Selection endedBy(long timeMs, boolean areRoots) {
       return new Selection(
-          "firstEnd <= " + timeMs + (areRoots ? " AND firstRootEnd <= " + timeMs : ""), false);
+          Long.MIN_VALUE, Long.MAX_VALUE, timeMs, areRoots ? timeMs : Long.MAX_VALUE, false);
+    }
+
+    /// Names no needless column, so that SQLite chooses the right index.
+    String condition() {
+      return "TRUE"
+          + (lowestKey == Long.MIN_VALUE
+              ? ""
+              : " AND highKey >= " + lowestKey + " AND lowKey <= " + highestKey)
+          + (firstEnd == Long.MAX_VALUE ? "" : " AND firstEnd <= " + firstEnd)
+          + (firstRootEnd == Long.MAX_VALUE ? "" : " AND firstRootEnd <= " + firstRootEnd);
+    }
+
+    boolean has(EncodedBlock.Bounds bounds) {
+      return bounds.highKey() >= lowestKey
+          && bounds.lowKey() <= highestKey
+          && bounds.firstEnd() <= firstEnd
+          && bounds.firstRootEnd() <= firstRootEnd;
     }
   }
 
@@ -52,11 +72,10 @@ public record Blocks(Segments segments) {
     void found(Block block, BlockContent content, Set<Long> ids) throws SQLException;
   }
 
-  /// Whether the partition has any block.
-  public boolean exist() throws SQLException {
-    return Statements.number(segments.live(), "SELECT 1 FROM block WHERE instances > 0 LIMIT 1")
-            == 1
-        || !segments.packed().isEmpty();
+  /// The number of process instances in the blocks that are in no segment's file.
+  public long liveInstances() throws SQLException {
+    return new BlockTable(segments.live()).instances()
+        + unwritten.stream().mapToLong(block -> block.bounds().instances()).sum();
   }
 
   /// Passes the visible blocks of a file to a visitor, a few hundred at a time and oldest first.
@@ -77,7 +96,12 @@ public record Blocks(Segments segments) {
       throws SQLException {
     var live = new BlockTable(segments.live());
     if (segment == null) {
+      var newest = new ArrayList<Block>();
+      for (EncodedBlock block : unwritten)
+        if (selection.has(block.bounds())) newest.add(Block.of(block));
+      if (!isOldestFirst && !newest.isEmpty()) visit(visitor, newest);
       live.read(0, selection, isOldestFirst, blocks -> visit(visitor, blocks));
+      if (isOldestFirst && !newest.isEmpty()) visit(visitor, newest);
       return;
     }
     Set<Long> replaced = segment.isMasked() ? live.replacedIn(segment) : Set.of();
@@ -86,12 +110,10 @@ public record Blocks(Segments segments) {
           blocks.removeIf(block -> replaced.contains(block.position().number()));
           visit(visitor, blocks);
         };
-    segments.readBlocks(
+    segments.read(
         segment,
-        view -> {
-          new BlockTable(view.connection())
-              .read(segment.number(), selection, isOldestFirst, ofVisible);
-          return this;
+        file -> {
+          new BlockTable(file).read(segment.number(), selection, isOldestFirst, ofVisible);
         });
   }
 
@@ -111,16 +133,15 @@ public record Blocks(Segments segments) {
     Selection selection =
         Layout.isKeyed(entity)
             ? Selection.ofKeys(Collections.min(ids), Collections.max(ids), false)
-            : new Selection("TRUE", false);
+            : Selection.ALL;
     Visitor<List<Block>> visitor =
         blocks -> {
           for (Block block : blocks) {
             if (block.summary().within(entity, ids).stream().noneMatch(block::mayHaveKey)) continue;
             BlockContent content = block.open();
-            Cells cells = content.cells(entity);
             Set<Long> found =
-                IntStream.range(0, cells.size())
-                    .mapToObj(cells::id)
+                content.all(entity).stream()
+                    .map(Item::id)
                     .filter(wanted::contains)
                     .collect(Collectors.toSet());
             if (!found.isEmpty()) finder.found(block, content, found);
@@ -139,6 +160,7 @@ public record Blocks(Segments segments) {
   public long firstEnd() throws SQLException {
     var ends = new TreeSet<>(List.of(Long.MAX_VALUE));
     ends.addAll(Statements.numbers(segments.live(), "SELECT min(firstEnd) FROM block"));
+    for (EncodedBlock block : unwritten) ends.add(block.bounds().firstEnd());
     for (Segment segment : segments.packed()) {
       long fromMs = segments.ranges(segment).ends().lowest();
       if (!segment.isMasked()) ends.add(fromMs);

@@ -5,13 +5,13 @@ import com.github.luben.zstd.ZstdCompressCtx;
 import java.util.Arrays;
 
 /// A growing array of bytes with variable-length numbers, which [ByteSource] reads.
-final class ByteSink {
+public final class ByteSink {
   private static final int MOST_NUMBER_BYTES = 10;
   private byte[] bytes = new byte[256];
   private int size;
 
   /// Writes seven bits per byte, lowest first. A negative number takes ten bytes.
-  void unsigned(long number) {
+  public void unsigned(long number) {
     reserve(MOST_NUMBER_BYTES);
     long left = number;
     for (; (left & ~0x7fL) != 0; left >>>= 7) bytes[size++] = (byte) (left | 0x80);
@@ -19,17 +19,17 @@ final class ByteSink {
   }
 
   /// Writes a number so that small negative ones are short too.
-  void signed(long number) {
+  public void signed(long number) {
     unsigned((number << 1) ^ (number >> 63));
   }
 
   /// Writes the length of an array, and its bytes.
-  void array(byte[] array) {
+  public void array(byte[] array) {
     array(array, array.length);
   }
 
   /// Writes the content of another sink as an array, and empties that sink.
-  void drain(ByteSink other) {
+  public void drain(ByteSink other) {
     array(other.bytes, other.size);
     other.size = 0;
   }
@@ -45,19 +45,19 @@ final class ByteSink {
     if (size + more > bytes.length) bytes = Arrays.copyOf(bytes, Math.max(2 * size, size + more));
   }
 
-  int size() {
+  public int size() {
     return size;
   }
 
   /// Returns the content, and empties the sink.
-  byte[] take() {
+  public byte[] take() {
     byte[] taken = Arrays.copyOf(bytes, size);
     size = 0;
     return taken;
   }
 
   /// Returns the content as a Zstandard frame, and empties the sink.
-  byte[] compress(ZstdCompressCtx compressor) {
+  public byte[] compress(ZstdCompressCtx compressor) {
     var frame = new byte[(int) Zstd.compressBound(size)];
     int length = compressor.compressByteArray(frame, 0, frame.length, bytes, 0, size);
     size = 0;

@@ -3,13 +3,13 @@ package io.skep.adapter.history.store.pack;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /// Reads a range of bytes that a [ByteSink] has written.
-final class ByteSource {
+public final class ByteSource {
   private final byte[] bytes;
   private final int from;
   private final int to;
   private int at;
 
-  ByteSource(byte[] bytes) {
+  public ByteSource(byte[] bytes) {
     this(bytes, 0, bytes.length);
   }
 
@@ -20,11 +20,11 @@ final class ByteSource {
     at = from;
   }
 
-  boolean hasMore() {
+  public boolean hasMore() {
     return at < to;
   }
 
-  long unsigned() {
+  public long unsigned() {
     long number = 0;
     for (int shift = 0; ; shift += 7) {
       byte next = bytes[at++];
@@ -33,24 +33,24 @@ final class ByteSource {
     }
   }
 
-  int count() {
+  public int count() {
     return Math.toIntExact(unsigned());
   }
 
-  long signed() {
+  public long signed() {
     long number = unsigned();
     return (number >>> 1) ^ -(number & 1);
   }
 
   /// Skips an array, and returns a source for its bytes.
-  ByteSource array() {
+  public ByteSource array() {
     int length = count();
     at += length;
     return new ByteSource(bytes, at - length, at);
   }
 
   /// Decodes the whole range.
-  String text() {
+  public String text() {
     return new String(bytes, from, to - from, UTF_8);
   }
 }

@@ -26,7 +26,7 @@ public record EncodedBlock(
       long instances, long firstEnd, long firstRootEnd, long lastEnd, long lowKey, long highKey) {}
 
   /// The size in a file, approximately.
-  long bytes() {
+  public long bytes() {
     return summary.length
         + textFilter.length
         + parts.values().stream().mapToLong(part -> part.length).sum();

@@ -2,8 +2,11 @@ package io.skep.adapter.history.store.pack;
 
 import static java.util.Objects.requireNonNull;
 
+import io.skep.adapter.history.store.Item;
+import io.skep.adapter.history.store.Items;
 import io.skep.adapter.history.store.Row;
 import io.skep.adapter.history.store.Table;
+import io.skep.adapter.history.store.value.FormerValues;
 import io.skep.domain.view.ElementInstanceFields;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.IncidentFields;
@@ -15,10 +18,11 @@ import io.skep.domain.view.value.IncidentState;
 import io.skep.domain.view.value.MessageSubscriptionState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /// The rows of a root instance and of the instances that it has called, collected for packing.
 final class Family {
-  /// A larger family stays in rows, where indexes find its items and values are shared.
+  /// A larger family stays in runs, where an item is read without the others.
   private static final int MOST_CHARS = 4 << 20;
 
   static final int MOST_ROWS = 20_000;
@@ -50,10 +54,26 @@ final class Family {
     return Table.of(entity).column(field);
   }
 
-  long root() {
-    return root;
+  /// Reads a family whose items are all stored.
+  ///
+  /// @param stored receives the items that were read
+  static Family read(long root, Items items, Consumer<Item> stored) {
+    var family = new Family(root);
+    items.ofInstance(
+        Entity.PROCESS_INSTANCE,
+        root,
+        instance ->
+            items.allOf(
+                instance.id(),
+                item -> {
+                  stored.accept(item);
+                  family.add(FormerValues.whole(item, items));
+                  return !family.isExcluded;
+                }));
+    return family;
   }
 
+  /// @param row with its full texts
   void add(Row row) {
     if (isExcluded) return;
     rows.add(row);
@@ -63,8 +83,8 @@ final class Family {
     if (isOpen(row) || chars > MOST_CHARS || rows.size() > MOST_ROWS) exclude();
   }
 
-  /// Keeps the family in rows.
-  void exclude() {
+  /// Keeps the family in runs.
+  private void exclude() {
     isExcluded = true;
     rows.clear();
   }
@@ -92,6 +112,15 @@ final class Family {
 
   boolean canBePacked() {
     return hasRoot && !isExcluded;
+  }
+
+  /// The earliest end of its instances, in epoch milliseconds.
+  long firstEnd() {
+    return rows.stream()
+        .filter(row -> row.table().equals(Layout.INSTANCES))
+        .mapToLong(row -> row.number(Layout.END))
+        .min()
+        .orElseThrow();
   }
 
   /// The length of all texts.

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.skep.adapter.history.store.Row;
 import io.skep.adapter.history.store.Table;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +37,8 @@ public final class Group {
   private long present;
   private long count;
 
-  Group(Layout layout) {
+  /// Creates a group without items.
+  public Group(Layout layout) {
     this.layout = layout;
     low = new long[EXTRA + layout.table.columns().size()];
     high = new long[low.length];
@@ -74,23 +76,42 @@ public final class Group {
   ///
   /// @param owner the row of its process instance
   void set(Row row, Row owner) {
-    count = 1;
-    present = row.present();
-    set(ID, row.id());
-    set(ROOT, owner.has(Layout.ROOT) ? owner.number(Layout.ROOT) : owner.id());
-    set(OWNER_PLACE, owner.number(Layout.INSTANCES.placeColumn()));
-    set(OWNER_STATE, owner.number(Layout.STATE));
-    for (long left = present & ~layout.texts; left != 0; left &= left - 1) {
+    begin(
+        row.id(),
+        row.present(),
+        owner.has(Layout.ROOT) ? owner.number(Layout.ROOT) : owner.id(),
+        owner.number(Layout.INSTANCES.placeColumn()),
+        owner.number(Layout.STATE));
+    for (long left = present; left != 0; left &= left - 1) {
       int column = Long.numberOfTrailingZeros(left);
-      set(column, row.number(column));
-    }
-    for (long left = layout.grouping & layout.texts; left != 0; left &= left - 1) {
-      int column = Long.numberOfTrailingZeros(left);
-      texts[column] = row.has(column) ? row.text(column) : null;
+      if (!layout.isText(column)) setNumber(column, row.number(column));
+      else if (layout.isGrouping(column)) setText(column, row.text(column));
     }
   }
 
-  private void set(int slot, long value) {
+  /// Makes this the group of a single item. Its numbers and grouping texts have to be set next.
+  ///
+  /// @param present see [Item#present]
+  public void begin(long id, long present, long root, long ownerPlace, long ownerState) {
+    count = 1;
+    this.present = present;
+    setNumber(ID, id);
+    setNumber(ROOT, root);
+    setNumber(OWNER_PLACE, ownerPlace);
+    setNumber(OWNER_STATE, ownerState);
+    Arrays.fill(texts, null);
+  }
+
+  public void setText(int column, @Nullable String text) {
+    texts[column] = text;
+  }
+
+  /// Counts one item less. The bounds stay.
+  public void subtractOne() {
+    count--;
+  }
+
+  public void setNumber(int slot, long value) {
     low[EXTRA + slot] = value;
     high[EXTRA + slot] = value;
   }
@@ -142,7 +163,7 @@ public final class Group {
   }
 
   /// Writes groups of one table: the hashes of their columns, and then each group.
-  static void write(Layout layout, List<Group> groups, ByteSink out) {
+  public static void write(Layout layout, List<Group> groups, ByteSink out) {
     long columns = 0;
     for (Group group : groups) columns |= group.present;
     out.unsigned(Long.bitCount(columns));
@@ -171,7 +192,7 @@ public final class Group {
   }
 
   /// Reads what [#write] has written.
-  static List<Group> read(Layout layout, ByteSource in) {
+  public static List<Group> read(Layout layout, ByteSource in) {
     var columns = new int[in.count()];
     long areTexts = 0;
     for (int i = 0; i < columns.length; i++) {

@@ -1,10 +1,6 @@
 package io.skep.adapter.history.store.pack;
 
-import static java.util.Objects.requireNonNull;
-
-import io.skep.adapter.history.store.Row;
 import io.skep.adapter.history.store.Table;
-import io.skep.adapter.history.store.segment.Segment;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.JobFields;
 import io.skep.domain.view.ProcessInstanceFields;
@@ -16,23 +12,24 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.agrona.collections.Int2IntHashMap;
+import org.jspecify.annotations.Nullable;
 
-/// How the columns of a table are treated in blocks. Sets of columns are bit masks.
+/// How the columns of a table are treated in blocks and runs. Sets of columns are bit masks.
 ///
 /// Blocks name tables and columns by the hash of their names, so a later release can add columns.
 public final class Layout {
   /// The tables that blocks contain. Ended instances have no timers and event subscriptions.
   public static final List<Table> TABLES =
-      Segment.TABLES.stream()
+      Table.OF_FAMILIES.stream()
           .filter(
               table ->
                   table.entity() != Entity.TIMER && table.entity() != Entity.EVENT_SUBSCRIPTION)
           .toList();
 
-  static final Table INSTANCES = Table.of(Entity.PROCESS_INSTANCE);
-  static final int ROOT = INSTANCES.column(ProcessInstanceFields.ROOT_PROCESS_INSTANCE_KEY);
-  static final int STATE = INSTANCES.column(ProcessInstanceFields.STATE);
-  static final int END = INSTANCES.column(ProcessInstanceFields.END_DATE);
+  public static final Table INSTANCES = Table.of(Entity.PROCESS_INSTANCE);
+  public static final int ROOT = INSTANCES.column(ProcessInstanceFields.ROOT_PROCESS_INSTANCE_KEY);
+  public static final int STATE = INSTANCES.column(ProcessInstanceFields.STATE);
+  public static final int END = INSTANCES.column(ProcessInstanceFields.END_DATE);
 
   /// The entities whose row IDs are keys, and so lie close to the keys of their instances.
   private static final Set<Entity> KEYED =
@@ -57,15 +54,11 @@ public final class Layout {
   /// The columns in which the items of a [Group] have the same value.
   final long grouping;
 
-  /// The column with the key of the process instance, -1 if there is none.
-  final int owner;
-
   private final Int2IntHashMap columnsByHash = new Int2IntHashMap(-1);
 
   private Layout(Entity entity) {
     table = Table.of(entity);
-    owner =
-        table.isOfInstances() ? table.column(requireNonNull(entity.processInstanceField())) : -1;
+
     long ofTexts = 0;
     for (int i = 0; i < table.columns().size(); i++) {
       if (table.columns().get(i).isText()) ofTexts |= 1L << i;
@@ -97,7 +90,7 @@ public final class Layout {
   }
 
   @SuppressWarnings("EnumOrdinal") // It indexes a list in memory.
-  static Layout of(Table table) {
+  public static Layout of(Table table) {
     return ALL.get(table.entity().ordinal());
   }
 
@@ -106,10 +99,24 @@ public final class Layout {
     return KEYED.contains(entity);
   }
 
-  /// The key of the process instance that a row belongs to, 0 if the row does not have it.
-  static long ownerOf(Row row) {
-    int column = of(row.table()).owner;
-    return column < 0 ? row.id() : row.number(column);
+  /// The table of runs whose name has a hash, `null` if this release has none.
+  public static @Nullable Table tableOf(long hash) {
+    for (Table table : Table.OF_RUNS) if (table.name().hashCode() == hash) return table;
+    return null;
+  }
+
+  public boolean isText(int column) {
+    return (texts & 1L << column) != 0;
+  }
+
+  /// Whether a column has keys, including those of process instances.
+  public boolean isKey(int column) {
+    return (keys & 1L << column) != 0 || column == table.instanceColumn();
+  }
+
+  /// Whether the items of a [Group] have the same value in a column.
+  public boolean isGrouping(int column) {
+    return (grouping & 1L << column) != 0;
   }
 
   int hash(int column) {
@@ -117,7 +124,7 @@ public final class Layout {
   }
 
   /// The column with a hash, -1 if this release has none.
-  int column(long hash) {
+  public int column(long hash) {
     return columnsByHash.get((int) hash);
   }
 }

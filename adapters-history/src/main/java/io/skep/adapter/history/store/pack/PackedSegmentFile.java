@@ -70,7 +70,7 @@ public record PackedSegmentFile(
     var ends = new LongSummaryStatistics();
     file.read(
         segment.number(),
-        new Blocks.Selection("TRUE", false),
+        Blocks.Selection.ALL,
         true,
         blocks -> {
           for (Block block : blocks) {

@@ -1,8 +1,6 @@
 package io.skep.adapter.history.store.pack;
 
-import static java.util.Objects.requireNonNull;
-
-import io.skep.adapter.history.store.Row;
+import io.skep.adapter.history.store.Item;
 import io.skep.adapter.history.store.Table;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -11,7 +9,7 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /// One table of a block. A column is decoded when it is first read. Not thread-safe.
-final class PackedTable implements Cells {
+final class PackedTable {
   private final Layout layout;
   private final IntFunction<String> longTexts;
   private final long[] ids;
@@ -89,43 +87,50 @@ final class PackedTable implements Cells {
     return texts.size() - 1L;
   }
 
-  @Override
-  public int size() {
+  int size() {
     return ids.length;
   }
 
-  @Override
-  public long id(int row) {
-    return ids[row];
+  Item item(int row) {
+    return new PackedItem(this, row);
   }
 
-  @Override
-  public boolean has(int row, int column) {
-    return column(column).has(row);
-  }
-
-  @Override
-  public long number(int row, int index) {
-    Column column = column(index);
-    return column.has(row) ? column.values[row] : 0;
-  }
-
-  @Override
-  public @Nullable String text(int row, int index) {
-    Column column = column(index);
-    if (!column.has(row)) return null;
-    int code = (int) column.values[row];
-    return code < 0 ? longTexts.apply(~code) : column.texts.get(code);
-  }
-
-  /// Decodes a whole row.
-  Row row(int index) {
-    Row row = Row.of(layout.table, ids[index]);
-    for (int column = 0; column < columns.length; column++) {
-      if (!has(index, column)) continue;
-      if ((layout.texts & (1L << column)) == 0) row.set(column, number(index, column));
-      else row.set(column, requireNonNull(text(index, column)));
+  private record PackedItem(PackedTable of, int row) implements Item {
+    @Override
+    public Table table() {
+      return of.layout.table;
     }
-    return row;
+
+    @Override
+    public long id() {
+      return of.ids[row];
+    }
+
+    @Override
+    public long present() {
+      long present = 0;
+      for (int column = 0; column < of.columns.length; column++)
+        if (has(column)) present |= 1L << column;
+      return present;
+    }
+
+    @Override
+    public boolean has(int column) {
+      return of.column(column).has(row);
+    }
+
+    @Override
+    public long number(int index) {
+      Column column = of.column(index);
+      return column.has(row) ? column.values[row] : 0;
+    }
+
+    @Override
+    public @Nullable String cell(int index) {
+      Column column = of.column(index);
+      if (!column.has(row)) return null;
+      int code = (int) column.values[row];
+      return code < 0 ? of.longTexts.apply(~code) : column.texts.get(code);
+    }
   }
 }

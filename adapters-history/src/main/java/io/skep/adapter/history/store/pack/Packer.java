@@ -2,11 +2,13 @@ package io.skep.adapter.history.store.pack;
 
 import io.skep.adapter.history.sql.Statements;
 import io.skep.adapter.history.store.Batch;
-import io.skep.adapter.history.store.Retention;
+import io.skep.adapter.history.store.Item;
+import io.skep.adapter.history.store.Items;
+import io.skep.adapter.history.store.Progress;
 import io.skep.adapter.history.store.Row;
 import io.skep.adapter.history.store.Table;
-import io.skep.adapter.history.store.segment.Segment;
-import io.skep.domain.cluster.Routing;
+import io.skep.adapter.history.store.run.RunStore;
+import io.skep.adapter.history.store.value.FormerValues;
 import io.skep.domain.engine.Event;
 import io.skep.domain.engine.admin.purge.PurgeEvent;
 import io.skep.domain.engine.process.element.ElementEvent;
@@ -24,73 +26,49 @@ import org.agrona.collections.LongArrayList;
 
 /// Packs ended families into blocks of the live file. The log is divided into windows of positions,
 /// and the families that end in one window are packed together, so all replicas get the same
-/// blocks. Rows that are still in the [Batch] go into their block without ever being written.
+/// blocks. Rows that are still in the [Batch] go into their block without ever being in a run.
 ///
 /// Only the writer thread uses it.
 public final class Packer {
   /// A window has about 450 instances with one task, or 40 with ten tasks and many variables.
   private static final int WINDOW_BITS = 14;
 
-  /// The rows of the table `progress` with the time at which the last window was closed, and with
-  /// the number of the open window. They are absent until the cluster packs.
-  private static final int CLOSED_AT_ID = 9;
-
-  private static final int WINDOW_ID = 10;
-
   /// Blocks of this total size are written at once, in the transaction of the next write.
   private static final int MOST_UNWRITTEN_BYTES = 4 << 20;
 
   private final Connection connection;
   private final Batch batch;
-  private final Retention retention;
+  private final RunStore store;
+  private final Statements.Work begin;
 
   /// The process instances that have ended in the open window.
   private final LongArrayList ended = new LongArrayList();
 
+  private BlockEncoder encoder = new BlockEncoder();
   private final List<EncodedBlock> unwritten = new ArrayList<>();
   private long unwrittenBytes;
-
-  /// The instances in the unwritten blocks that have rows in the file.
-  private final List<Long> stored = new ArrayList<>();
-
   private long window;
   private long closedAtMs;
   private boolean isChanged;
 
-  /// A family with its pending rows.
-  ///
-  /// @param changes the rows of the batch that are obsolete once the family is packed
-  /// @param stored the instances that have rows in the file
-  private record Candidate(Family family, List<Row> changes, List<Long> stored) {}
+  /// A family with the keys of its instances, and its rows in the batch.
+  private record Candidate(Family family, List<Long> instances, List<Row> changes) {}
 
-  public Packer(int partitionId, Connection connection, Batch batch, Retention retention)
+  /// @param begin opens the transaction of the next write, unless it is open
+  public Packer(Connection connection, Batch batch, RunStore store, Statements.Work begin)
       throws SQLException {
     this.connection = connection;
     this.batch = batch;
-    this.retention = retention;
-    closedAtMs = closedAtMs(connection);
-    window = closedAtMs == 0 ? -1 : progress(connection, WINDOW_ID);
-    // Instances from a removed partition have not ended in this log.
-    if (closedAtMs != 0)
-      ended.addAll(
-          Statements.numbers(
-              connection,
-              "SELECT id FROM process_instance WHERE endDate >= %d AND +id >= %d AND +id < %d LIMIT %d"
-                  .formatted(
-                      closedAtMs,
-                      Routing.key(partitionId, 0),
-                      Routing.key(partitionId + 1, 0),
-                      1 << WINDOW_BITS)));
+    this.store = store;
+    this.begin = begin;
+    closedAtMs = Progress.WINDOW_CLOSED_AT.read(connection);
+    window = closedAtMs == 0 ? -1 : Progress.WINDOW.read(connection);
   }
 
   /// No later block of a window has an instance that ended before this time, in epoch milliseconds.
   /// It is 0 while the cluster does not pack.
-  public static long closedAtMs(Connection connection) throws SQLException {
-    return progress(connection, CLOSED_AT_ID);
-  }
-
-  private static long progress(Connection connection, int id) throws SQLException {
-    return Statements.number(connection, "SELECT position FROM progress WHERE id = " + id);
+  public long closedAtMs() {
+    return closedAtMs;
   }
 
   /// Whether a turn of a logic version that packs has been seen.
@@ -111,7 +89,12 @@ public final class Packer {
   }
 
   private void noteEnd(Place place) {
-    if (place.scopeKey() == 0 && isEnabled()) ended.addLong(place.key());
+    if (place.scopeKey() == 0) noteEnd(place.key());
+  }
+
+  /// Records that a process instance has ended in the open window.
+  public void noteEnd(long key) {
+    if (isEnabled()) ended.addLong(key);
   }
 
   /// Discards what is not written, for a purge.
@@ -119,158 +102,151 @@ public final class Packer {
     ended.clear();
     unwritten.clear();
     unwrittenBytes = 0;
-    stored.clear();
   }
 
-  /// Leaves the families of the open window in rows.
+  /// Leaves the families of the open window in runs.
   public void skip() {
     ended.clear();
   }
 
   /// Packs the families that have ended, and opens the window of a position. The batch must have no
-  /// purge, and none of its rows may have been written ahead.
+  /// purge.
   ///
   /// @param timeMs epoch milliseconds; no family that ends later has an earlier time
-  /// @param writeAhead opens the transaction of the next write
   /// @return whether a family was packed
-  public boolean close(long position, long timeMs, Statements.Work writeAhead) throws SQLException {
+  public boolean close(long position, long timeMs) throws SQLException {
     window = position >> WINDOW_BITS;
     closedAtMs = Math.max(1, timeMs);
     isChanged = true;
     if (ended.isEmpty()) return false;
     var packed = new ArrayList<Row>();
     boolean hasPacked = false;
-    try (var file = new StoredRows(connection)) {
-      var encoder = new BlockEncoder();
-      // A family is dropped as soon as it is packed, because its stored rows take memory.
-      for (Deque<Candidate> left = candidates(file); !left.isEmpty(); ) {
-        Candidate next = left.removeFirst();
-        file.read(next.stored, next.family, row -> addStored(row, next));
-        if (next.family.canBePacked()) {
-          encoder.add(next.family);
-          packed.addAll(next.changes);
-          stored.addAll(next.stored);
-          hasPacked = true;
-        }
-        if (encoder.isEmpty() || !(encoder.isFull() || left.isEmpty())) continue;
-        add(encoder.encode(), writeAhead);
-        encoder = new BlockEncoder();
-      }
+    // A family is dropped as soon as it is packed, because its stored rows take memory.
+    for (Deque<Candidate> left = candidates(); !left.isEmpty(); ) {
+      Candidate next = left.removeFirst();
+      var stored = new ArrayList<Item>();
+      for (long key : next.instances)
+        if (!next.family.isExcluded())
+          store.items().allOf(key, item -> stored.add(item) && addStored(item, next));
+      if (!add(next.family, stored)) continue;
+      packed.addAll(next.changes);
+      hasPacked = true;
     }
+    endBlock();
     batch.discard(packed);
     ended.clear();
     return hasPacked;
   }
 
-  private void add(EncodedBlock block, Statements.Work writeAhead) throws SQLException {
+  /// Packs a family that has ended before the open window. The batch must have none of its rows.
+  /// [#endBlock] has to follow.
+  ///
+  /// @param items has the family
+  /// @param isInStore whether those are the store's items, from which the family is then removed
+  /// @return whether the family could be packed
+  public boolean pack(long root, Items items, boolean isInStore) throws SQLException {
+    var stored = new ArrayList<Item>();
+    return add(Family.read(root, items, stored::add), isInStore ? stored : List.of());
+  }
+
+  private boolean add(Family family, List<Item> stored) throws SQLException {
+    if (!family.canBePacked()) return false;
+    encoder.add(family);
+    if (!stored.isEmpty()) {
+      long endMs = family.firstEnd();
+      for (Item item : stored) store.remove(item, endMs);
+    }
+    if (encoder.isFull()) endBlock();
+    return true;
+  }
+
+  /// Whether the last family has filled a block, or none was packed since [#endBlock].
+  public boolean isAtBlockEnd() {
+    return encoder.isEmpty();
+  }
+
+  /// Encodes the families that are in no block yet.
+  public void endBlock() throws SQLException {
+    if (encoder.isEmpty()) return;
+    EncodedBlock block = encoder.encode();
+    encoder = new BlockEncoder();
     unwritten.add(block);
     unwrittenBytes += block.bytes();
+    isChanged = true;
     if (unwrittenBytes < MOST_UNWRITTEN_BYTES) return;
-    writeAhead.run();
-    write();
+    begin.run();
+    writeBlocks();
   }
 
   /// Finds the ended roots in the order of their keys, and gives them their new rows.
-  private Deque<Candidate> candidates(StoredRows file) throws SQLException {
+  private Deque<Candidate> candidates() {
     var candidates = new ArrayDeque<Candidate>();
     var byInstance = new Long2ObjectHashMap<Candidate>();
     long[] keys = ended.toLongArray();
     Arrays.sort(keys);
-    long storedUpTo = storedUpTo(keys[0]);
     for (long key : keys) {
-      Row row = batch.get(Entity.PROCESS_INSTANCE, key);
-      if (byInstance.containsKey(key) || (row != null && row.has(Layout.ROOT))) continue;
-      boolean isNew = row != null && row.isNew();
-      List<Long> inFile = isNew && key > storedUpTo ? new ArrayList<>() : file.instancesOf(key);
-      if (!isNew && !inFile.contains(key)) continue;
-      if (key <= storedUpTo && !inFile.contains(key)) inFile.add(key);
-      var candidate = new Candidate(new Family(key), new ArrayList<>(), inFile);
+      if (byInstance.containsKey(key) || !isRoot(key)) continue;
+      var candidate = new Candidate(new Family(key), store.items().family(key), new ArrayList<>());
+      if (!candidate.instances.contains(key)) candidate.instances.add(key);
       candidates.add(candidate);
-      byInstance.put(key, candidate);
-      for (long instance : inFile) byInstance.put(instance, candidate);
+      for (long instance : candidate.instances) byInstance.put(instance, candidate);
     }
     for (Row row : batch.part(Entity.PROCESS_INSTANCE).rows) {
-      Candidate ofRoot =
-          row.isNew() && row.has(Layout.ROOT) ? byInstance.get(row.number(Layout.ROOT)) : null;
-      if (ofRoot != null && byInstance.put(row.id(), ofRoot) == null && row.id() <= storedUpTo)
-        ofRoot.stored.add(row.id());
+      Candidate ofRoot = row.has(Layout.ROOT) ? byInstance.get(row.number(Layout.ROOT)) : null;
+      if (ofRoot != null && byInstance.put(row.id(), ofRoot) == null)
+        ofRoot.instances.add(row.id());
     }
-    for (Table table : Segment.TABLES) addNew(table, byInstance);
+    for (Table table : Table.OF_FAMILIES) {
+      for (Row row : batch.part(table.entity()).rows) {
+        Candidate candidate = row.isNew() ? byInstance.get(row.instanceKey()) : null;
+        if (candidate == null) continue;
+        if (!row.isRemoved()) candidate.family.add(row);
+        candidate.changes.add(row);
+      }
+    }
     return candidates;
   }
 
-  /// The highest instance of a key's partition with variables or causes in the file. If a turn left
-  /// work for a later one, they were written before the instance's own row.
-  private long storedUpTo(long key) throws SQLException {
-    String highest =
-        "ifnull((SELECT max(processInstanceKey) FROM %s WHERE processInstanceKey < "
-            + Routing.key(Routing.ofKey(key) + 1, 0)
-            + "), 0)";
-    return Statements.number(
-        connection,
-        "SELECT max(" + highest.formatted("variable") + ", " + highest.formatted("cause") + ")");
+  private boolean isRoot(long key) {
+    Row row = batch.get(Entity.PROCESS_INSTANCE, key);
+    if (row != null && (row.isNew() || row.has(Layout.ROOT))) return !row.has(Layout.ROOT);
+    Item stored = store.items().find(Entity.PROCESS_INSTANCE, key);
+    return stored != null && !stored.has(Layout.ROOT);
   }
 
-  private void addNew(Table table, Long2ObjectHashMap<Candidate> byInstance) {
-    for (Row row : batch.part(table.entity()).rows) {
-      Candidate candidate = row.isNew() ? byInstance.get(Layout.ownerOf(row)) : null;
-      if (candidate == null) continue;
-      if (!row.isRemoved()) candidate.family.add(row);
-      // A stored event subscription is deleted by its own row only.
-      if (candidate.stored.isEmpty() || table.entity() != Entity.EVENT_SUBSCRIPTION)
-        candidate.changes.add(row);
-    }
-  }
-
-  private void addStored(Row row, Candidate candidate) {
-    Row change = batch.get(row.table().entity(), row.id());
-    if (change != null && change.isNew()) return;
+  /// Returns whether the family can still be packed.
+  private boolean addStored(Item item, Candidate candidate) {
+    Row change = batch.get(item.table().entity(), item.id());
+    if (change != null && change.isNew()) return true;
     if (change != null) candidate.changes.add(change);
-    if (change == null) candidate.family.add(row);
-    else if (!change.isRemoved()) candidate.family.add(row.apply(change));
+    if (change != null && change.isRemoved()) return true;
+    Row row = FormerValues.whole(item, store.items());
+    candidate.family.add(change == null ? row : row.apply(change));
+    return !candidate.family.isExcluded();
   }
 
-  /// Whether there are blocks that searches of the file do not find yet.
-  public boolean hasUnwritten() {
-    return !unwritten.isEmpty();
+  /// The blocks that are not in the live file yet.
+  public List<EncodedBlock> unwritten() {
+    return List.copyOf(unwritten);
   }
 
-  /// Whether [#finish] has work.
+  /// Whether [#write] has work.
   public boolean isChanged() {
     return isChanged;
   }
 
-  /// Deletes the stored rows of packed families, within the open transaction. Call it before the
-  /// rows of the batch are written: they then reuse the freed pages, which would otherwise be
-  /// written as zeros.
-  public void removeRows() throws SQLException {
-    retention.removePacked(stored);
-    stored.clear();
-  }
-
-  /// Replaces the rows of packed families by their blocks, within the open transaction.
-  private void write() throws SQLException {
-    removeRows();
+  private void writeBlocks() throws SQLException {
     new BlockTable(connection).add(unwritten);
     unwritten.clear();
     unwrittenBytes = 0;
   }
 
-  /// Like [#write], and records the open window. Call it after the rows of the batch are written.
-  public void finish() throws SQLException {
+  /// Stores the blocks and the open window, within the open transaction.
+  public void write() throws SQLException {
     if (!isChanged) return;
-    write();
-    Statements.execute(
-        connection,
-        "INSERT OR REPLACE INTO progress VALUES("
-            + CLOSED_AT_ID
-            + ", "
-            + closedAtMs
-            + "), ("
-            + WINDOW_ID
-            + ", "
-            + window
-            + ")");
+    writeBlocks();
+    Progress.WINDOW_CLOSED_AT.write(connection, closedAtMs);
+    Progress.WINDOW.write(connection, window);
     isChanged = false;
   }
 }

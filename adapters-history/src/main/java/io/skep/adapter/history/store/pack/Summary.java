@@ -7,11 +7,11 @@ import java.util.Collection;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import org.agrona.collections.Long2ObjectHashMap;
+import org.agrona.collections.Long2LongHashMap;
 
 /// The [Group]s of a block or a segment. They answer most counts, and show where a search need not
 /// look. Not thread-safe.
-public final class Summary {
+public final class Summary implements Portion {
   private final byte[] bytes;
   private final Map<Entity, List<Group>> decoded = new EnumMap<>(Entity.class);
 
@@ -20,7 +20,7 @@ public final class Summary {
     this.bytes = bytes;
   }
 
-  /// The groups of one of the [Layout#TABLES]; none for any other entity.
+  @Override
   public List<Group> groups(Entity entity) {
     return decoded.computeIfAbsent(entity, this::decode);
   }
@@ -50,37 +50,38 @@ public final class Summary {
     return ids.stream().filter(id -> lowest <= id && id <= highest).toList();
   }
 
-  /// Merges groups into a summary.
-  static final class Builder {
-    private final Map<Entity, Part> parts = new EnumMap<>(Entity.class);
-    private int size;
+  /// Merges the groups of one table, in the order of their first items.
+  public static final class Groups {
+    private final List<Group> groups = new ArrayList<>();
+    private final Long2LongHashMap byShape = new Long2LongHashMap(-1);
 
-    /// The groups of a table, in the order of their first items.
-    final class Part {
-      private final List<Group> groups = new ArrayList<>();
-      private final Long2ObjectHashMap<Group> byShape = new Long2ObjectHashMap<>();
-
-      /// Adds the items of a group, which the caller may change afterwards.
-      void add(Group group) {
-        long shape = group.shape();
-        Group known = byShape.get(shape);
-        while (known != null && !known.isAlike(group)) known = byShape.get(++shape);
-        if (known != null) {
-          known.merge(group);
-          return;
-        }
-        groups.add(group.copy());
-        byShape.put(shape, groups.getLast());
-        size++;
+    /// Adds the items of a group, which the caller may change afterwards.
+    ///
+    /// @return the index of the group that has them now
+    public int add(Group group) {
+      long shape = group.shape();
+      int known = (int) byShape.get(shape);
+      while (known >= 0 && !groups.get(known).isAlike(group)) known = (int) byShape.get(++shape);
+      if (known >= 0) {
+        groups.get(known).merge(group);
+        return known;
       }
-
-      List<Group> groups() {
-        return groups;
-      }
+      groups.add(group.copy());
+      byShape.put(shape, groups.size() - 1L);
+      return groups.size() - 1;
     }
 
-    Part of(Table table) {
-      return parts.computeIfAbsent(table.entity(), _ -> new Part());
+    public List<Group> list() {
+      return groups;
+    }
+  }
+
+  /// Merges groups into a summary.
+  static final class Builder {
+    private final Map<Entity, Groups> parts = new EnumMap<>(Entity.class);
+
+    Groups of(Table table) {
+      return parts.computeIfAbsent(table.entity(), _ -> new Groups());
     }
 
     void add(Summary other) {
@@ -90,7 +91,7 @@ public final class Summary {
 
     /// The number of groups.
     int size() {
-      return size;
+      return parts.values().stream().mapToInt(part -> part.groups.size()).sum();
     }
 
     byte[] toBytes() {

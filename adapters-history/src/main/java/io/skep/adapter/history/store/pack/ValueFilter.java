@@ -5,7 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
-/// A Bloom filter of the keys or texts in a block. Each value sets five bits of one 64-bit word.
+/// A Bloom filter of the keys or texts in a block or a slice. Each value sets five bits of one
+/// 64-bit word.
 public final class ValueFilter {
   private static final int BITS_PER_VALUE = 5;
   private final ByteBuffer words;
@@ -16,7 +17,7 @@ public final class ValueFilter {
 
   /// Creates an empty filter. With 10 bits per value, 2% of absent values seem present; with 16,
   /// 0.5%.
-  static ValueFilter ofBits(long bits) {
+  public static ValueFilter ofBits(long bits) {
     return new ValueFilter(new byte[(int) (bits / Long.SIZE + 1) * Long.BYTES]);
   }
 
@@ -25,22 +26,33 @@ public final class ValueFilter {
     return hash(text.getBytes(UTF_8));
   }
 
-  static long hash(byte[] text) {
+  /// Like [#hash(String)], for a text in UTF-8.
+  public static long hash(byte[] text) {
     var checksum = new CRC32C();
     checksum.update(text, 0, text.length);
     return ((long) text.length << Integer.SIZE) | checksum.getValue();
   }
 
-  void add(long value) {
+  /// The length in bytes of the text with a hash.
+  public static int lengthOf(long hash) {
+    return (int) (hash >>> Integer.SIZE);
+  }
+
+  public void add(long value) {
     long mixed = mix(value);
-    int at = offset(mixed);
+    int at = offset(mixed, words.capacity());
     words.putLong(at, words.getLong(at) | bits(mixed));
   }
 
   /// Returns `false` only if the value was not added.
   public boolean mayContain(long value) {
+    return mayContain(words, 0, words.capacity(), value);
+  }
+
+  /// Like [#mayContain(long)], for the filter in a range of a buffer.
+  public static boolean mayContain(ByteBuffer buffer, int from, int length, long value) {
     long mixed = mix(value);
-    return (~words.getLong(offset(mixed)) & bits(mixed)) == 0;
+    return (~buffer.getLong(from + offset(mixed, length)) & bits(mixed)) == 0;
   }
 
   /// The finalizer of SplitMix64.
@@ -50,8 +62,8 @@ public final class ValueFilter {
     return mixed ^ (mixed >>> 31);
   }
 
-  private int offset(long mixed) {
-    return (int) (((mixed >>> 32) * (words.capacity() / Long.BYTES)) >>> 32) * Long.BYTES;
+  private static int offset(long mixed, int length) {
+    return (int) (((mixed >>> 32) * (length / Long.BYTES)) >>> 32) * Long.BYTES;
   }
 
   private static long bits(long mixed) {
@@ -60,7 +72,7 @@ public final class ValueFilter {
     return bits;
   }
 
-  byte[] bytes() {
+  public byte[] bytes() {
     return words.array();
   }
 }

@@ -3,40 +3,43 @@ package io.skep.adapter.history.store.segment;
 import io.skep.adapter.history.sql.Statements;
 import io.skep.adapter.history.store.Coverage;
 import io.skep.adapter.history.store.Database;
+import io.skep.adapter.history.store.Progress;
+import io.skep.adapter.history.store.run.RunCatalog;
 import io.skep.domain.search.HistoryGap;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
-/// Finds, verifies and abandons segments that the live file lists, but whose files are missing or
-/// damaged.
+/// Finds, verifies and abandons the segments and runs that the live file lists, but whose files are
+/// missing or damaged.
 public final class LostSegments {
   private LostSegments() {}
 
-  /// Finds lost segments by file name and length only, and moves files of the wrong length aside.
-  /// The writer must be stopped.
-  public static List<Segment> find(Connection live, SegmentFiles files)
+  /// Finds the names of lost files by their lengths only, and moves those that exist aside. The
+  /// writer must be stopped.
+  public static List<String> find(Connection live, SegmentFiles files)
       throws SQLException, IOException {
-    var lost = new ArrayList<Segment>();
-    for (Segment segment : new SegmentCatalog(live).written()) {
-      if (files.has(segment)) continue;
-      files.moveAside(segment.file());
-      lost.add(segment);
+    var lost = new ArrayList<String>();
+    for (var file : new SegmentCatalog(live).files().entrySet()) {
+      if (files.has(file.getKey(), file.getValue())) continue;
+      files.moveAside(file.getKey());
+      lost.add(file.getKey());
     }
     return lost;
   }
 
-  /// Reads all segments, and moves the damaged ones aside. The writer may be running.
+  /// Reads all files, and records the damaged ones. The writer may be running.
   ///
   /// @throws SegmentLoss after all were read, if any is missing or damaged
   public static void verifyAll(Database database) throws SQLException, IOException {
     SegmentLoss last = null;
     try (var _ = database.segments().hold()) {
-      for (Segment segment : written(database)) {
+      for (String name : names(database)) {
         try {
-          database.segments().verify(segment.file());
+          database.segments().verify(name);
         } catch (SegmentLoss e) {
           last = e;
         }
@@ -45,31 +48,44 @@ public final class LostSegments {
     if (last != null) throw last;
   }
 
-  private static List<Segment> written(Database database) throws SQLException, IOException {
+  private static Set<String> names(Database database) throws SQLException, IOException {
     try (Connection connection = database.openAlone()) {
-      return new SegmentCatalog(connection).written();
+      return new SegmentCatalog(connection).files().keySet();
     }
   }
 
-  /// Takes the lost segments out of the catalog, and records a gap for each. The writer must be
+  /// Takes the lost files out of the catalog, and records a gap for each. The writer must be
   /// stopped.
   public static void abandon(Database database) throws SQLException, IOException {
     try (Connection connection = database.openForWriting()) {
-      var catalog = new SegmentCatalog(connection);
-      for (Segment segment : find(connection, database.segments())) {
-        SegmentRanges.Range ends = catalog.ranges(segment).ends();
-        // The positions of its instances are unknown, so the gap uses the closing command's.
-        long position = segment.number();
-        Statements.inTransaction(
-            connection,
-            () -> {
-              if (segment.visible() > 0)
-                Coverage.add(
-                    connection,
-                    new HistoryGap(position - 1, position, ends.lowest(), ends.highest()));
-              catalog.drop(segment);
-            });
-      }
+      List<String> lost = find(connection, database.segments());
+      Statements.inTransaction(
+          connection,
+          () -> {
+            for (Segment segment : new SegmentCatalog(connection).written())
+              if (lost.contains(segment.file())) abandon(segment, connection);
+            for (String name : lost)
+              if (new RunCatalog(connection).drop(name)) abandonRun(connection);
+          });
     }
+  }
+
+  private static void abandon(Segment segment, Connection live) throws SQLException {
+    var catalog = new SegmentCatalog(live);
+    SegmentRanges.Range ends = catalog.ranges(segment).ends();
+    // The positions of its instances are unknown, so the gap uses the closing command's.
+    long position = segment.number();
+    if (segment.visible() > 0)
+      Coverage.add(live, new HistoryGap(position - 1, position, ends.lowest(), ends.highest()));
+    catalog.drop(segment);
+  }
+
+  /// A run may have items of any time. Position 0 has the running ones read from the state again.
+  private static void abandonRun(Connection live) throws SQLException {
+    long position = Progress.POSITION.read(live);
+    if (position == 0) return;
+    Coverage.clear(live);
+    Coverage.add(live, new HistoryGap(0, position, 0, Progress.TIME.read(live)));
+    Progress.POSITION.write(live, 0);
   }
 }

@@ -5,21 +5,23 @@ import io.skep.adapter.history.sql.Statements;
 import io.skep.adapter.history.store.pack.BlockTable;
 import io.skep.adapter.history.store.pack.PackedSegmentFile;
 import io.skep.adapter.history.store.pack.Summary;
+import io.skep.adapter.history.store.run.RunCatalog;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.agrona.collections.LongHashSet;
 import org.jspecify.annotations.Nullable;
 
 /// The tables of the live file that list its segments and their masks, see [Segment]. They change
 /// in the same transactions as the rows of the live file, so a reader finds each item once.
 public record SegmentCatalog(Connection connection) {
   /// The table of the deleted or expired items in each segment, numbered in that order.
-  static final String HIDDEN = "segment_hidden";
-
-  /// The row of the table `progress` with the time at which rows were last adopted.
-  static final int ADOPTED_ID = 7;
+  private static final String HIDDEN = "segment_hidden";
 
   public static void createTables(Statement statement) throws SQLException {
     statement.execute(
@@ -59,7 +61,7 @@ public record SegmentCatalog(Connection connection) {
         connection,
         "SELECT number, beforeMs, file, bytes, instances, visible, movedUpTo, firstHidden,"
             + " nextHidden, staleBefore, hiddenSinceMs, expiredMs, "
-            + (hasKinds.getFirst() > 0 ? "isPacked, isConverted" : "0, 0")
+            + (hasKinds.getFirst() > 0 ? "isPacked" : "0")
             + " FROM segment ORDER BY number",
         row ->
             all.add(
@@ -76,8 +78,7 @@ public record SegmentCatalog(Connection connection) {
                     row.getLong(10),
                     row.getLong(11),
                     row.getLong(12),
-                    row.getBoolean(13),
-                    row.getBoolean(14))));
+                    row.getBoolean(13))));
     return all;
   }
 
@@ -105,10 +106,46 @@ public record SegmentCatalog(Connection connection) {
     return found.isEmpty() ? null : found.getFirst();
   }
 
-  void plan(long number, long beforeMs, boolean isPacked) throws SQLException {
-    Sql sql = new Sql().add("INSERT OR IGNORE INTO segment(number, beforeMs, isPacked) VALUES(");
-    Statements.update(
-        connection, sql.add(number).add(", ").add(beforeMs).add(", " + isPacked + ")"));
+  /// The size in bytes of each file that belongs to the live file, by its name: segments and runs.
+  public Map<String, Long> files() throws SQLException {
+    var files = new LinkedHashMap<String, Long>();
+    for (Segment segment : written()) files.put(segment.file(), segment.bytes());
+    files.putAll(new RunCatalog(connection).files());
+    return files;
+  }
+
+  /// The process instances or the decision instances that the mask of a segment of rows hides.
+  LongHashSet hidden(Segment segment, boolean areDecisions) throws SQLException {
+    var ids = new LongHashSet();
+    if (segment.nextHidden() > segment.firstHidden())
+      Statements.query(
+          connection,
+          "SELECT id FROM "
+              + HIDDEN
+              + " WHERE segment = "
+              + segment.number()
+              + " AND isDecision = "
+              + areDecisions,
+          row -> ids.add(row.getLong(1)));
+    return ids;
+  }
+
+  /// Ends the move of rows into a segment that an earlier release has begun.
+  ///
+  /// @param unmoved the instances of its file that are still in the live file
+  void endMove(Segment segment, List<Long> unmoved) throws SQLException {
+    hide(segment, unmoved, false);
+    set(segment, "movedUpTo = " + Segment.ALL + ", staleBefore = nextHidden");
+  }
+
+  void plan(long number, long beforeMs) throws SQLException {
+    Statements.execute(
+        connection,
+        "INSERT OR IGNORE INTO segment(number, beforeMs, isPacked) VALUES("
+            + number
+            + ", "
+            + beforeMs
+            + ", TRUE)");
   }
 
   /// Gives a planned packed segment its blocks, or drops it if there are none.
@@ -132,13 +169,12 @@ public record SegmentCatalog(Connection connection) {
     set(segment, "hiddenSinceMs = iif(hiddenSinceMs = 0, " + atMs + ", hiddenSinceMs)");
   }
 
-  /// Hides instances that are now in blocks.
+  /// Hides instances that are now in blocks or runs.
   ///
-  /// @param isDone whether no further family of the segment can be packed
+  /// @param isDone whether no instance of the segment is left
   public void converted(Segment segment, List<Long> keys, boolean isDone) throws SQLException {
     hide(segment, keys, false);
-    set(segment, "visible = visible - " + keys.size());
-    if (isDone) set(segment, "isConverted = TRUE, staleBefore = nextHidden");
+    set(segment, isDone ? "visible = 0" : "visible = visible - " + keys.size());
   }
 
   /// Registers a segment's first file, or its replacement.
@@ -146,18 +182,19 @@ public record SegmentCatalog(Connection connection) {
   /// @param from the segment as it was when the build started
   void register(Segment from, SegmentBuilder.Built built) throws SQLException {
     Sql sql = new Sql().add("UPDATE segment SET file = ").bind(built.name());
-    sql.add(", bytes = ").add(built.bytes()).add(", instances = ").add(built.instances());
-    sql.add(", ranges = ").bind(built.ranges().text());
+    sql.add(", bytes = ")
+        .add(built.bytes())
+        .add(", instances = ")
+        .add(built.blocks().instancesWithout(Set.of()));
+    sql.add(", ranges = ")
+        .bind(SegmentRanges.ofEnds(built.blocks().firstEnd(), built.blocks().lastEnd()));
     Statements.update(connection, sql.add(" WHERE number = ").add(from.number()));
-    PackedSegmentFile blocks = built.blocks();
-    if (blocks != null) registerBlocks(from, blocks);
-    else if (!from.isWritten()) return;
+    registerBlocks(from, built.blocks());
     // Instances may have expired while the file was written.
     set(from, "firstHidden = " + from.nextHidden());
     set(
         from,
         "hiddenSinceMs = iif(nextHidden > firstHidden, (SELECT position FROM progress WHERE id = 2), 0)");
-    forgetHidden(from, from.nextHidden());
   }
 
   private void registerBlocks(Segment from, PackedSegmentFile file) throws SQLException {
@@ -174,13 +211,6 @@ public record SegmentCatalog(Connection connection) {
     if (summary == null) sql.add("NULL");
     else sql.bind(summary);
     Statements.update(connection, sql.add(" WHERE number = ").add(from.number()));
-  }
-
-  /// Records that root instances up to a key have left the live file.
-  ///
-  /// @param instances how many instances become visible in the segment as a result
-  void moved(Segment segment, long upTo, int instances) throws SQLException {
-    set(segment, "movedUpTo = " + upTo + ", visible = visible + " + instances);
   }
 
   /// Hides instances that are visible, and have expired.
@@ -232,19 +262,9 @@ public record SegmentCatalog(Connection connection) {
 
   void drop(Segment segment) throws SQLException {
     Statements.execute(connection, "DELETE FROM segment WHERE number = " + segment.number());
-    forgetHidden(segment, Long.MAX_VALUE);
-    if (segment.isPacked()) new BlockTable(connection).release(segment);
-  }
-
-  private void forgetHidden(Segment segment, long before) throws SQLException {
     Statements.execute(
-        connection,
-        "DELETE FROM "
-            + HIDDEN
-            + " WHERE segment = "
-            + segment.number()
-            + " AND number < "
-            + before);
+        connection, "DELETE FROM " + HIDDEN + " WHERE segment = " + segment.number());
+    if (segment.isPacked()) new BlockTable(connection).release(segment);
   }
 
   private void set(Segment segment, String assignments) throws SQLException {

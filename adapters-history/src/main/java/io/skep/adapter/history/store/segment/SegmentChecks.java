@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Verifies the checksums of a partition's segments in the background: each once a day, but at most
-/// one every ten minutes. Only the writer thread uses it.
+/// Verifies the checksums of a partition's segments and runs in the background: each once a day,
+/// but at most one every ten minutes. Only the writer thread uses it.
 final class SegmentChecks {
   private static final Logger LOG = LoggerFactory.getLogger(SegmentChecks.class);
   static final Duration LEAST_PAUSE = Duration.ofMinutes(10);
@@ -44,11 +44,11 @@ final class SegmentChecks {
     task = null;
     long now = nanoTime.getAsLong();
     if (now - nextNanos < 0) return;
-    List<Segment> all = catalog.written();
+    List<String> all = List.copyOf(catalog.files().keySet());
     nextNanos =
         now + Math.max(LEAST_PAUSE.toNanos(), all.isEmpty() ? 0 : ROUND.toNanos() / all.size());
     if (all.isEmpty()) return;
-    String name = all.get(turn++ % all.size()).file();
+    String name = all.get(turn++ % all.size());
     task =
         SegmentTask.start(
             files,

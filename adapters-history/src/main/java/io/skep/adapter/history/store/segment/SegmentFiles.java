@@ -2,7 +2,9 @@ package io.skep.adapter.history.store.segment;
 
 import static java.util.Objects.requireNonNull;
 
+import io.skep.adapter.history.sql.UncheckedSqlException;
 import io.skep.adapter.history.store.Database;
+import io.skep.adapter.history.store.run.Run;
 import io.skep.disk.Disk;
 import io.skep.port.out.backup.PartitionCopy.CopiedFile;
 import java.io.IOException;
@@ -30,9 +32,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The directory with the files of a partition's segments. A file's name contains its checksum, so
-/// files with the same name are equal. Readers take a [#hold] so that files are not deleted while
-/// they use them. Thread-safe.
+/// The directory with the files of a partition's segments and runs. A file's name contains its
+/// checksum, so files with the same name are equal. Readers take a [#hold] so that files are not
+/// deleted while they use them. Thread-safe.
 public final class SegmentFiles {
   private static final Logger LOG = LoggerFactory.getLogger(SegmentFiles.class);
   private static final Pattern NAME = Pattern.compile("\\d{1,19}-\\d{1,19}\\.crc-[0-9a-f]{8}");
@@ -41,6 +43,11 @@ public final class SegmentFiles {
   private final Path aside;
   private final SegmentViews views;
   private final Map<String, SegmentRanges> ranges = new ConcurrentHashMap<>();
+
+  private final Map<String, Run> runs = new ConcurrentHashMap<>();
+
+  /// The runs in which a reader has found damage. A mapped file cannot be moved on all systems.
+  private final Set<String> damagedRuns = ConcurrentHashMap.newKeySet();
 
   /// Incremented whenever a file is found to be unused.
   private long epoch;
@@ -69,7 +76,10 @@ public final class SegmentFiles {
     this.views = views;
   }
 
-  static String name(long number, long instances, int checksum) {
+  /// The name of a file.
+  ///
+  /// @param instances of a segment; for a run, its rows
+  public static String name(long number, long instances, int checksum) {
     return CopiedFile.nameWithChecksum(number + "-" + instances, checksum);
   }
 
@@ -107,7 +117,7 @@ public final class SegmentFiles {
     }
   }
 
-  void createDirectory() throws IOException {
+  public void createDirectory() throws IOException {
     if (exist()) return;
     Database.createDirectories(directory);
     Disk.REAL.syncDirectory(requireNonNull(directory.getParent()));
@@ -117,6 +127,7 @@ public final class SegmentFiles {
   public void publish(Path synced, String name) throws IOException {
     createDirectory();
     Files.move(synced, path(name), StandardCopyOption.ATOMIC_MOVE);
+    damagedRuns.remove(name);
     Disk.REAL.syncDirectory(directory);
   }
 
@@ -147,6 +158,36 @@ public final class SegmentFiles {
     holds.computeIfPresent(since, (_, count) -> count == 1 ? null : count - 1);
   }
 
+  /// Opens a run, which stays open until its file is deleted or [#reset] is called.
+  ///
+  /// @throws SegmentLoss if it is missing or damaged
+  public synchronized Run run(String name) throws SQLException {
+    Run run = runs.get(name);
+    if (run != null) return run;
+    try {
+      run = Run.map(path(name), () -> loseRun(name));
+    } catch (NoSuchFileException _) {
+      throw loseRun(name);
+    } catch (IOException e) {
+      throw new SQLException(e.toString(), e);
+    } catch (UncheckedSqlException e) {
+      throw e.failure();
+    }
+    runs.put(name, run);
+    return run;
+  }
+
+  private SegmentLoss loseRun(String name) {
+    damagedRuns.add(name);
+    lost = path(name);
+    return new SegmentLoss(path(name));
+  }
+
+  private void closeRun(String name) {
+    Run run = runs.remove(name);
+    if (run != null) run.close();
+  }
+
   SegmentViews views() {
     return views;
   }
@@ -163,15 +204,17 @@ public final class SegmentFiles {
   public void reset() {
     views.close(file -> file.startsWith(directory));
     ranges.clear();
+    runs.keySet().forEach(this::closeRun);
     lost = null;
   }
 
   // ---- damage
 
-  /// Whether a segment's file is there and has the right length. Reads none of it.
-  public boolean has(Segment segment) throws IOException {
+  /// Whether a file is there, has the right length, and is not known to be damaged. Reads none of
+  /// it.
+  public boolean has(String name, long bytes) throws IOException {
     try {
-      return Files.size(path(segment.file())) == segment.bytes();
+      return Files.size(path(name)) == bytes && !damagedRuns.contains(name);
     } catch (NoSuchFileException _) {
       return false;
     }
@@ -184,6 +227,7 @@ public final class SegmentFiles {
     Path file = path(name);
     try {
       if (isIntact(file, name)) return;
+      if (runs.containsKey(name)) throw loseRun(name);
       moveAside(name);
     } catch (NoSuchFileException _) {
       // It is missing, which the exception says.
@@ -211,7 +255,9 @@ public final class SegmentFiles {
 
   /// Does nothing if there is no such file.
   synchronized void moveAside(String name) throws IOException {
+    damagedRuns.remove(name);
     if (!Files.exists(path(name))) return;
+    closeRun(name);
     Database.createDirectories(aside);
     Files.move(path(name), aside.resolve(name), StandardCopyOption.REPLACE_EXISTING);
     LOG.warn(
@@ -241,6 +287,7 @@ public final class SegmentFiles {
   void delete(String name) throws IOException {
     views.close(path(name)::equals);
     ranges.remove(name);
+    closeRun(name);
     Files.deleteIfExists(path(name));
   }
 

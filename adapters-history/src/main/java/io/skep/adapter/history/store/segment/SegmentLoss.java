@@ -3,7 +3,8 @@ package io.skep.adapter.history.store.segment;
 import java.nio.file.Path;
 import java.sql.SQLException;
 
-/// The file of a segment is missing or damaged. Unlike with [DatabaseDamage], the live file stays.
+/// The file of a segment or a run is missing or damaged. Unlike with [DatabaseDamage], the live
+/// file stays.
 public final class SegmentLoss extends SQLException {
   private static final long serialVersionUID = 1;
 

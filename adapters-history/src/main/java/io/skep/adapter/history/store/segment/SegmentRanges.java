@@ -1,7 +1,5 @@
 package io.skep.adapter.history.store.segment;
 
-import io.skep.adapter.history.sql.Statements;
-import io.skep.adapter.history.store.FieldSource;
 import io.skep.adapter.history.store.Table;
 import io.skep.domain.search.ConditionCheck;
 import io.skep.domain.view.Entity;
@@ -9,10 +7,6 @@ import io.skep.domain.view.ProcessInstanceFields;
 import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Field;
 import io.skep.domain.view.field.FieldType;
-import java.sql.Connection;
-import java.sql.ResultSet;
-import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -51,44 +45,14 @@ public final class SegmentRanges {
     this.ranges = ranges;
   }
 
-  /// The ranges of a packed segment, which has a summary for everything else.
-  static SegmentRanges ofEnds(long firstMs, long lastMs) {
-    return new SegmentRanges(
-        Map.of(
-            key(Entity.PROCESS_INSTANCE, ProcessInstanceFields.END_DATE.name()),
-            new Range(firstMs, lastMs, false, 0)));
-  }
-
-  /// Reads all rows of a segment's file.
-  static SegmentRanges measure(Connection connection) throws SQLException {
-    var ranges = new TreeMap<String, Range>();
-    for (Entity entity : Segment.ENTITIES) {
-      var names = new ArrayList<>(List.of(ID));
-      var sql = new StringBuilder("SELECT count(*)").append(aggregates("t.id", false));
-      for (Field field : entity.fields()) {
-        String value = FieldSource.expression(entity, field, "t");
-        // A value from another table would take a lookup for each row.
-        if (!isRanged(field) || value.contains("SELECT")) continue;
-        names.add(field.name());
-        sql.append(aggregates(value, !choices(field).isEmpty()));
-      }
-      Statements.query(
-          connection,
-          sql + " FROM " + Table.of(entity).name() + " t",
-          row -> {
-            for (int i = 0; i < names.size() && row.getLong(1) > 0; i++)
-              ranges.put(key(entity, names.get(i)), range(row, 2 + 4 * i));
-          });
-    }
-    return new SegmentRanges(ranges);
-  }
-
-  private static boolean isRanged(Field field) {
-    return switch (field.type()) {
-      case KEY, DATE, BOOLEAN -> true;
-      case CHOICE -> field.choices().size() < Long.SIZE;
-      case TEXT, TEXTS, JSON, INTEGER -> false;
-    };
+  /// The stored ranges of a packed segment, which has a summary for everything else.
+  static String ofEnds(long firstMs, long lastMs) {
+    return key(Entity.PROCESS_INSTANCE, ProcessInstanceFields.END_DATE.name())
+        + " "
+        + firstMs
+        + " "
+        + lastMs
+        + " false 0\n";
   }
 
   private static List<?> choices(Field field) {
@@ -96,44 +60,11 @@ public final class SegmentRanges {
     return field.type() == FieldType.CHOICE ? field.choices() : List.of();
   }
 
-  private static String aggregates(String value, boolean isChoice) {
-    String choices = isChoice ? "sum(DISTINCT 1 << " + value + ")" : "0";
-    return ", count(%1$s), min(%1$s), max(%1$s), %2$s".formatted(value, choices);
-  }
-
-  private static Range range(ResultSet row, int column) throws SQLException {
-    long values = row.getLong(column);
-    if (values == 0) return new Range(Long.MAX_VALUE, Long.MIN_VALUE, true, 0);
-    return new Range(
-        row.getLong(column + 1),
-        row.getLong(column + 2),
-        values < row.getLong(1),
-        row.getLong(column + 3));
-  }
-
   private static String key(Entity entity, String field) {
     return Table.of(entity).name() + '.' + field;
   }
 
-  /// Serializes the ranges, one per line.
-  String text() {
-    var text = new StringBuilder();
-    ranges.forEach(
-        (key, range) ->
-            text.append(
-                key
-                    + " "
-                    + range.lowest
-                    + " "
-                    + range.highest
-                    + " "
-                    + range.hasEmpty
-                    + " "
-                    + range.choices
-                    + "\n"));
-    return text.toString();
-  }
-
+  /// Reads the stored form, which has one range per line.
   static SegmentRanges parse(String text) {
     var ranges = new TreeMap<String, Range>();
     for (String line : text.lines().toList()) {

@@ -1,8 +1,9 @@
 package io.skep.adapter.history.store.segment;
 
-import io.skep.adapter.history.store.Families;
+import io.skep.adapter.history.retention.Retention;
+import io.skep.adapter.history.search.OpenSearch;
+import io.skep.adapter.history.sql.Statements;
 import io.skep.adapter.history.store.Removal;
-import io.skep.adapter.history.store.Retention;
 import io.skep.adapter.history.store.Table;
 import io.skep.domain.engine.admin.history.Expiry;
 import io.skep.domain.view.Entity;
@@ -10,9 +11,10 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.agrona.collections.LongHashSet;
 
-/// Hides the items in segments that the log deletes or expires, within the open transaction. No
-/// file changes here: [SegmentWriter] replaces or deletes it afterwards.
+/// Hides the items in segments of rows that the log deletes or expires, within the open
+/// transaction. No file changes here: it is deleted when the rest of its items is converted.
 public record SegmentRemovals(Segments segments) {
   /// The longest time that expired instances stay in a file, in milliseconds.
   private static final long MOST_HIDDEN_MS = Duration.ofDays(1).toMillis();
@@ -22,41 +24,45 @@ public record SegmentRemovals(Segments segments) {
     List<Long> instances = List.of(Removal.of(Removal.Kind.PROCESS_INSTANCE, removals));
     List<Long> decisions = List.of(Removal.of(Removal.Kind.DECISION_INSTANCE, removals));
     SegmentCatalog catalog = segments.catalog();
-    for (Segment segment : catalog.all()) {
-      if (segment.isPacked()) continue;
-      if (!segment.isWritten()) {
-        // The file that is being written may have them. The move notices missing instances.
-        catalog.deleteDecisions(segment, decisions);
-        continue;
-      }
-      catalog.deleteDecisions(
-          segment, select(segment, "main.", Entity.DECISION_INSTANCE, decisions));
-      // Includes instances that are already hidden, because they must now leave the file.
-      List<Long> stored = select(segment, "main.", Entity.PROCESS_INSTANCE, instances);
-      catalog.delete(segment, stored, select(segment, "", Entity.PROCESS_INSTANCE, stored).size());
+    for (Segment segment : segments.ofRows()) {
+      catalog.deleteDecisions(segment, stored(segment, Entity.DECISION_INSTANCE, decisions));
+      List<Long> stored = stored(segment, Entity.PROCESS_INSTANCE, instances);
+      if (stored.isEmpty()) continue;
+      // Instances that are already hidden must now leave the file too.
+      LongHashSet hidden = catalog.hidden(segment, false);
+      catalog.delete(
+          segment, stored, (int) stored.stream().filter(key -> !hidden.contains(key)).count());
     }
   }
 
-  /// @param schema empty for the visible items, `main.` for all in the file
-  private List<Long> select(Segment segment, String schema, Entity entity, List<Long> ids)
-      throws SQLException {
-    List<Long> within = segments.ranges(segment).within(entity, ids);
-    if (within.isEmpty()) return within;
-    return segments.readRows(
-        segment,
-        view -> Families.select(view.connection(), schema + Table.of(entity).name(), "id", within));
+  /// Those of the row IDs that the file has, whether they are hidden or not.
+  private List<Long> stored(Segment segment, Entity entity, List<Long> ids) throws SQLException {
+    var stored = new ArrayList<Long>();
+    for (String list : Statements.lists(segments.ranges(segment).within(entity, ids)))
+      segments.read(
+          segment,
+          file ->
+              stored.addAll(
+                  Statements.numbers(
+                      file, "SELECT id FROM " + Table.of(entity) + " WHERE id IN " + list)));
+    return stored;
   }
 
   /// Returns the keys of the instances that have expired.
   public List<Long> expire(Expiry expiry) throws SQLException {
     var expired = new ArrayList<Long>();
     long beforeMs = expiry.instances().beforeMs();
-    for (Segment segment : segments.visible()) {
+    for (Segment segment : segments.ofRows()) {
       if (segments.ranges(segment).ends().lowest() <= beforeMs) {
-        long fromMs = expiry.isMoved() ? 0 : segment.expiredMs();
-        List<Long> keys =
-            segments.readRows(
-                segment, view -> Retention.expiredInstances(view.connection(), expiry, fromMs));
+        var keys = new ArrayList<Long>();
+        segments.readRows(
+            segment,
+            rows ->
+                keys.addAll(
+                    Retention.expiredInstances(
+                        new OpenSearch(segments.live(), rows),
+                        expiry,
+                        expiry.isMoved() ? 0 : segment.expiredMs())));
         segments.catalog().expire(segment, keys, beforeMs, expiry.atMs());
         expired.addAll(keys);
       }

@@ -10,9 +10,9 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
-/// A cancellable background task on a segment's file, which runs concurrently with the writer. The
-/// tasks of all partitions share one thread, so they use at most one processor.
-final class SegmentTask<T> {
+/// A cancellable background task on the file of a segment or a run, which runs concurrently with
+/// the writer. The tasks of all partitions share one thread, so they use at most one processor.
+public final class SegmentTask<T> {
   private static final Executor THREAD =
       new ThreadPoolExecutor(
           0,
@@ -27,14 +27,14 @@ final class SegmentTask<T> {
   private volatile long tookNanos;
 
   @FunctionalInterface
-  interface Work<T> {
+  public interface Work<T> {
     T run(BooleanSupplier isWanted) throws SQLException, IOException;
   }
 
   /// Starts a task.
   ///
   /// @param files protected from deletion while the task runs
-  static <T> SegmentTask<T> start(SegmentFiles files, Work<T> work) {
+  public static <T> SegmentTask<T> start(SegmentFiles files, Work<T> work) {
     var task = new SegmentTask<T>();
     SegmentFiles.Hold hold = files.hold();
     var _ = task.result.whenComplete((_, _) -> hold.close());
@@ -55,20 +55,25 @@ final class SegmentTask<T> {
     }
   }
 
-  Future<T> result() {
+  public Future<T> result() {
     return result;
   }
 
   /// How long the work took, once it has succeeded.
-  long tookNanos() {
+  public long tookNanos() {
     return tookNanos;
   }
 
   /// Cancels the task, and waits until it has no file open.
-  void cancel() {
+  public void cancel() {
     isWanted = false;
     synchronized (this) {
       result.cancel(false);
     }
+  }
+
+  /// Runs an action when the task has ended in any way.
+  public void whenDone(Runnable action) {
+    var _ = result.whenComplete((_, _) -> action.run());
   }
 }

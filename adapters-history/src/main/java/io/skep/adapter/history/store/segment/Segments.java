@@ -1,18 +1,15 @@
 package io.skep.adapter.history.store.segment;
 
+import io.skep.adapter.history.sql.UncheckedSqlException;
 import io.skep.adapter.history.store.DatabaseDamage;
-import io.skep.adapter.history.store.Families;
-import io.skep.adapter.history.store.pack.Blocks;
-import io.skep.adapter.history.store.segment.SegmentView.Kind;
-import io.skep.domain.view.Entity;
+import io.skep.adapter.history.store.rows.RowTables;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
+import org.agrona.collections.LongHashSet;
 
 /// Access to a partition's segments, as one connection to the live file sees them. A reader uses it
 /// within a transaction and a [SegmentFiles#hold].
@@ -21,7 +18,7 @@ public record Segments(Connection live, SegmentFiles files) {
   /// Reads a segment.
   @FunctionalInterface
   public interface Reading<T> {
-    T read(SegmentView view) throws SQLException;
+    void read(T file) throws SQLException;
   }
 
   public SegmentCatalog catalog() {
@@ -29,8 +26,8 @@ public record Segments(Connection live, SegmentFiles files) {
   }
 
   /// The segments of rows that have visible items, oldest first.
-  public List<Segment> visible() throws SQLException {
-    return catalog().all().stream().filter(each -> each.visible() > 0 && !each.isPacked()).toList();
+  public List<Segment> ofRows() throws SQLException {
+    return catalog().all().stream().filter(Segment::isUnconverted).toList();
   }
 
   /// The packed segments that have visible items, oldest first.
@@ -38,51 +35,36 @@ public record Segments(Connection live, SegmentFiles files) {
     return catalog().all().stream().filter(each -> each.visible() > 0 && each.isPacked()).toList();
   }
 
-  /// Reads the file of a packed segment, including hidden blocks. See [Blocks].
-  public <T> T readBlocks(Segment segment, Reading<T> reading) throws SQLException {
-    return read(segment, Kind.BLOCKS, reading);
-  }
-
   /// The ranges of a segment that is written.
   public SegmentRanges ranges(Segment segment) throws SQLException {
     return files.ranges(catalog(), segment);
   }
 
-  /// Reads the visible items of a segment. Its counts and sums must not be used.
+  /// Reads the visible items of a segment of rows.
   ///
   /// @throws SegmentLoss if the file is missing or damaged
-  public <T> T readRows(Segment segment, Reading<T> reading) throws SQLException {
-    return read(segment, segment.isMasked() ? Kind.ROWS : Kind.PLAIN, reading);
+  public void readRows(Segment segment, Reading<RowTables> reading) throws SQLException {
+    LongHashSet instances = catalog().hidden(segment, false);
+    LongHashSet decisions = catalog().hidden(segment, true);
+    read(
+        segment,
+        file -> {
+          try (var rows = new RowTables(file, instances, decisions)) {
+            reading.read(rows);
+          }
+        });
   }
 
-  /// Like [#readRows], but the counts and sums are valid too.
-  public <T> T readWithSums(Segment segment, Reading<T> reading) throws SQLException {
-    return read(segment, segment.isMasked() ? Kind.SUMS : Kind.PLAIN, reading);
-  }
-
-  /// Returns those of the given process instances that are visible in a segment or a block.
-  public Set<Long> present(List<Long> keys) throws SQLException {
-    var present = new HashSet<Long>();
-    for (Segment segment : visible()) {
-      List<Long> within = ranges(segment).within(Entity.PROCESS_INSTANCE, keys);
-      if (within.isEmpty()) continue;
-      present.addAll(
-          readRows(
-              segment,
-              view -> Families.select(view.connection(), "process_instance", "id", within)));
-    }
-    new Blocks(this).find(Entity.PROCESS_INSTANCE, keys, (_, _, found) -> present.addAll(found));
-    return present;
-  }
-
-  private <T> T read(Segment segment, Kind kind, Reading<T> reading) throws SQLException {
+  /// Reads the file of a segment, including what its mask hides.
+  ///
+  /// @throws SegmentLoss if the file is missing or damaged
+  public void read(Segment segment, Reading<Connection> reading) throws SQLException {
     Path file = files.path(segment.file());
-    SegmentView view = null;
+    SegmentViews.View view = null;
     try {
-      view = files.views().take(file, kind);
-      view.follow(live, segment);
-      return reading.read(view);
-    } catch (SQLException e) {
+      view = files.views().take(file);
+      reading.read(view.connection());
+    } catch (SQLException | UncheckedSqlException e) {
       // If the file is intact, the damage is in the live file.
       if (DatabaseDamage.isShownBy(e) || !Files.exists(file)) verify(segment);
       throw e;

@@ -6,8 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Computes a [Difference], in time that is proportional to the two texts. It copies their common
 /// start and end, and looks up blocks of the base in the rest by a rolling hash.
-///
-/// The result goes into segments. Replicas whose results differ must transfer these files.
+
 final class DifferenceSearch {
   private static final int BLOCK = 32;
   private static final int FACTOR = 0x01000193;
@@ -36,7 +35,7 @@ final class DifferenceSearch {
   /// @param distance from the ID of the text's row to that of the base, 1 or more
   static byte @Nullable [] between(byte[] base, byte[] text, long distance, int ordinal) {
     var search = new DifferenceSearch(base, text);
-    Difference.writeHeader(search.out, distance, ordinal, text.length);
+    Pieces.writeHeader(search.out, distance, ordinal, text.length);
     return search.run() ? search.out.toByteArray() : null;
   }
 
@@ -121,8 +120,8 @@ final class DifferenceSearch {
 
   /// Writes a copy, after a literal with the bytes that were skipped.
   private void copy(int inBase, int inText, int length) {
-    Difference.writeLiteral(out, text, written, inText);
-    Difference.writeCopy(out, inBase, length);
+    Pieces.writeLiteral(out, text, written, inText);
+    Pieces.writeCopy(out, inBase, length);
     written = inText + length;
   }
 }

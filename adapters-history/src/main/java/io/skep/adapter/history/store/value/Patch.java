@@ -17,14 +17,15 @@ final class Patch {
   private record Piece(int start, int length, boolean isCopy, int offset) {}
 
   /// Starts with the difference that describes the wanted text.
-  Patch(byte[] newest) {
-    text = new byte[new Difference(newest).length];
+  Patch(Difference newest) {
+    text = new byte[new Pieces(newest.bytes()).length];
     gaps = List.of(new Gap(0, 0, text.length));
     apply(newest);
   }
 
   /// Applies the difference that describes the base of the previous one.
-  void apply(byte[] cell) {
+  void apply(Difference difference) {
+    byte[] cell = difference.bytes();
     List<Piece> pieces = pieces(cell);
     int[] starts = pieces.stream().mapToInt(Piece::start).toArray();
     var left = new ArrayList<Gap>();
@@ -45,7 +46,7 @@ final class Patch {
 
   private static List<Piece> pieces(byte[] cell) {
     var pieces = new ArrayList<Piece>();
-    var difference = new Difference(cell);
+    var difference = new Pieces(cell);
     for (int start = 0; difference.next(); start += difference.pieceLength)
       pieces.add(
           new Piece(start, difference.pieceLength, difference.isCopy, difference.pieceOffset));

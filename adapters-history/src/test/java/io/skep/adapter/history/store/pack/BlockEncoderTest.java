@@ -41,7 +41,11 @@ class BlockEncoderTest {
 
             // then
             var blocks = new ArrayList<Block>();
-            table.read(0, new Blocks.Selection("TRUE", true), true, blocks::addAll);
+            table.read(
+                0,
+                Blocks.Selection.ofKeys(Long.MIN_VALUE, Long.MAX_VALUE, true),
+                true,
+                blocks::addAll);
             Block block = blocks.getFirst();
             assertEquals(
                 rows.stream().map(BlockEncoderTest::cells).toList(),
@@ -62,16 +66,16 @@ class BlockEncoderTest {
     var rows = new ArrayList<Row>();
     int instances = 1 + random.nextInt(5);
     for (Table table : Layout.TABLES) {
-      Layout layout = Layout.of(table);
-      for (int i = layout.owner < 0 ? instances : random.nextInt(12); i > 0; i--) {
-        Row row = Row.of(table, layout.owner < 0 ? i : number(random));
+      int owner = table.instanceColumn();
+      for (int i = owner < 0 ? instances : random.nextInt(12); i > 0; i--) {
+        Row row = Row.of(table, owner < 0 ? i : number(random));
         for (int column = 0; column < table.columns().size(); column++) {
           if (random.nextInt(3) == 0) continue;
           if (table.columns().get(column).isText())
             row.set(column, draw.text().repeat(random.nextBoolean() ? 1 : 100));
           else row.set(column, number(random));
         }
-        rows.add(layout.owner < 0 ? row : row.set(layout.owner, 1 + random.nextInt(instances)));
+        rows.add(owner < 0 ? row : row.set(owner, 1 + random.nextInt(instances)));
       }
     }
     return rows;

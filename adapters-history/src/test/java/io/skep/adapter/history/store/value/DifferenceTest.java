@@ -5,16 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.skep.adapter.history.sql.Statements;
-import io.skep.adapter.history.store.Batch;
-import io.skep.adapter.history.store.BatchWriter;
-import io.skep.adapter.history.store.Database;
-import io.skep.adapter.history.store.Schema;
-import io.skep.adapter.history.store.Table;
+import io.skep.adapter.history.StoreFixture;
+import io.skep.adapter.history.store.Item;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.VariableValueFields;
 import java.nio.file.Path;
-import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -25,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class DifferenceTest {
-  private static final Table FORMER = Table.of(Entity.VARIABLE_VALUE);
+
   private static final int[] CHARACTERS = "ab\"{},0123456789ä€😀\0".codePoints().toArray();
 
   @TempDir private Path directory;
@@ -73,7 +68,7 @@ class DifferenceTest {
     for (int round = 0; round < 100; round++) {
       String value = text(3_000);
       byte[] whole = value.getBytes(UTF_8);
-      var chain = new ArrayList<byte[]>();
+      var chain = new ArrayList<Difference>();
       for (int i = 0; i < 30; i++) {
         // given
         byte[] base = value.getBytes(UTF_8);
@@ -91,10 +86,10 @@ class DifferenceTest {
         }
         differences++;
         assertTrue(cell.length <= text.length / 2, hint);
-        var patch = new Patch(cell);
+        var patch = new Patch(new Difference(cell));
         chain.reversed().forEach(patch::apply);
         assertArrayEquals(text, patch.finish(whole), hint);
-        chain.add(cell);
+        chain.add(new Difference(cell));
       }
     }
     assertTrue(differences > 1_000, hint);
@@ -118,39 +113,27 @@ class DifferenceTest {
     assertTrue(cell.length < 300, cell.length + " bytes");
   }
 
-  /// Writes the former values of two variables, and returns the cells as they are stored.
-  private List<String> write(Connection connection, List<String> values, int perBatch)
-      throws Exception {
-    Schema.prepare(connection);
-    connection.setAutoCommit(false);
-    var writer = new BatchWriter(connection);
-    writer.largeValues().share(true);
-    var batch = new Batch();
+  /// Stores the former values of two variables, and returns their items.
+  private List<Item> write(StoreFixture store, List<String> values, int perBatch) throws Exception {
     for (int i = 0; i < values.size(); i++) {
-      batch
+      store
+          .batch
           .begin(Entity.VARIABLE_VALUE, (1L << 51) + 3L * i)
           .set(VariableValueFields.VARIABLE_KEY, 1 + i % 2)
           .set(VariableValueFields.PROCESS_INSTANCE_KEY, 7)
           .set(VariableValueFields.VALUE, values.get(i));
       if (random.nextInt(perBatch) > 0) continue;
-      writer.write(batch);
-      batch.clear();
+      if (random.nextInt(20) == 0) store.store(random);
+      else store.show();
     }
-    writer.write(batch);
-    return select(connection, "hex(value)");
-  }
-
-  private static List<String> select(Connection connection, String expression) throws Exception {
-    var texts = new ArrayList<String>();
-    Statements.query(
-        connection,
-        "SELECT " + expression + " FROM variable_value t ORDER BY id",
-        row -> texts.add(row.getString(1)));
-    return texts;
+    store.show();
+    return IntStream.range(0, values.size())
+        .mapToObj(i -> store.contents().open().find(Entity.VARIABLE_VALUE, (1L << 51) + 3L * i))
+        .toList();
   }
 
   @Test
-  void shouldStoreTheSameShortChainsWhereverTransactionsEnd() throws Exception {
+  void shouldStoreShortChainsWhereverTransactionsEnd() throws Exception {
     // given: one variable changes at random, and the other counts in a long text
     var values = new ArrayList<String>();
     String changing = text(3_000);
@@ -159,24 +142,28 @@ class DifferenceTest {
       values.add(changing);
       values.add("x".repeat(600) + i);
     }
-    try (Connection one = new Database(directory.resolve("1.db")).openForWriting();
-        Connection other = new Database(directory.resolve("2.db")).openForWriting()) {
-      // when
-      List<String> cells = write(one, values, 3);
+    for (int perBatch : List.of(3, 700)) {
+      try (var store = new StoreFixture(directory.resolve(perBatch + ".db"))) {
+        // when
+        List<Item> items = write(store, values, perBatch);
 
-      // then
-      assertEquals(cells, write(other, values, 700), hint);
-      String plain = FORMER.plainColumn(FORMER.column(VariableValueFields.VALUE), "t");
-      assertEquals(values, select(one, plain), hint);
-      var depths = new HashMap<Long, Integer>();
-      Statements.query(
-          one,
-          "SELECT id, CAST(value AS INTEGER) FROM variable_value WHERE variableKey = 2 ORDER BY id",
-          row ->
-              depths.put(
-                  row.getLong(1), 1 + depths.getOrDefault(row.getLong(1) - row.getLong(2), -1)));
-      assertEquals(1, depths.values().stream().filter(depth -> depth == 0).count());
-      assertEquals(2 * 31, depths.values().stream().mapToInt(depth -> depth).max().orElseThrow());
+        // then
+        assertEquals(
+            values,
+            items.stream().map(item -> FormerValues.text(item, store.contents().open())).toList(),
+            hint);
+        var depths = new HashMap<Long, Integer>();
+        for (int i = 1; i < items.size(); i += 2) {
+          Item item = items.get(i);
+          depths.put(
+              item.id(),
+              item.cell(FormerValues.VALUE) instanceof Difference link
+                  ? 1 + depths.get(item.id() - link.distance())
+                  : 0);
+        }
+        assertEquals(1, depths.values().stream().filter(depth -> depth == 0).count());
+        assertEquals(2 * 31, depths.values().stream().mapToInt(depth -> depth).max().orElseThrow());
+      }
     }
   }
 }
