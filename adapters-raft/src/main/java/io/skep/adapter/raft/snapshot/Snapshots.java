@@ -32,6 +32,7 @@ public final class Snapshots {
   private final SnapshotStore store;
   private final Scrubbing scrubbing;
   private final BackgroundCheck check;
+  private final CheckpointLines lines;
   private final Executor writer;
   private final Replica replica;
   private final int partitionId;
@@ -69,6 +70,7 @@ public final class Snapshots {
     this.store = store;
     this.scrubbing = new Scrubbing(store);
     this.check = new BackgroundCheck(store, writer);
+    this.lines = new CheckpointLines(partitionId, LOG::info, LOG::debug);
     this.writer = writer;
     this.replica = replica;
     this.partitionId = partitionId;
@@ -179,15 +181,7 @@ public final class Snapshots {
       scrubbing.stored(erased, rewrites ? System.nanoTime() - start : 0);
       lastBytes = size.bytes();
       failure = null;
-      LOG.info(
-          "Partition {}: wrote a checkpoint as of index {} in {} ms: {} bytes, {} records changed and {} copied; total size {} bytes",
-          partitionId,
-          at.getIndex(),
-          (System.nanoTime() - start) / 1_000_000,
-          size.bytes(),
-          size.changed(),
-          size.copied(),
-          size.totalBytes());
+      lines.written(at.getIndex(), size, start, System.nanoTime());
       saved.accept(Math.min(store.purgeable(), replica.droppableIndex()));
     } catch (SupersededException e) {
       // The leader's snapshot has replaced the state.
