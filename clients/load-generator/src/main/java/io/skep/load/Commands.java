@@ -9,7 +9,16 @@ import java.util.function.Consumer;
 
 /// Sends what an operation needs after its start, and again while it is refused for want of room.
 /// On the gateway's event loop only.
-record Commands(Gateway gateway, Worker.Listener listener) {
+record Commands(Gateway gateway, Listener listener) {
+
+  /// What becomes of commands that do not succeed.
+  interface Listener {
+    /// A request was refused for want of room, and will be sent again.
+    void refused();
+
+    /// A step of an operation has failed.
+    void lost(long key, String call, Status status);
+  }
 
   /// @param call its name, for the report
   /// @param key of the operation, which is lost if the call fails

@@ -127,7 +127,9 @@ final class HttpConnections implements AutoCloseable {
         .set(HttpHeaderNames.CONTENT_TYPE, request.contentType())
         .setInt(HttpHeaderNames.CONTENT_LENGTH, request.body().length);
     if (authorization != null) message.headers().set(HttpHeaderNames.AUTHORIZATION, authorization);
-    if (target.sendsKeys() && !request.path().equals("/v2/jobs/activation"))
+    if (target.sendsKeys()
+        && !request.path().equals("/v2/jobs/activation")
+        && !request.path().endsWith("/search"))
       message.headers().set("idempotency-key", Gateway.newKey());
     return message;
   }

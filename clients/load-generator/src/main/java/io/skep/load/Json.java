@@ -15,7 +15,9 @@ final class Json {
 
   static String of(Options options, Result result) {
     var json = new Json();
-    json.fields("{\n  ", ",\n  ", "\n}\n", fields(options, result));
+    var fields = new ArrayList<>(fields(options, result));
+    if (options.scenario() == Scenario.LASTING) fields.addAll(lasting(options, result));
+    json.fields("{\n  ", ",\n  ", "\n}\n", fields);
     return json.text.toString();
   }
 
@@ -28,7 +30,6 @@ final class Json {
               failures.add(what);
               failures.add(object("count", failure.count(), "example", failure.example()));
             });
-    Result.Latency latency = result.latency();
     return List.of(
         "scenario", options.scenario().text(),
         "address", options.target().address(),
@@ -46,22 +47,40 @@ final class Json {
         "tasks", result.tasks(),
         "tasksPerSecond", result.tasksPerSecond(),
         "measured", result.measured(),
-        "latencyMs",
-            object(
-                "min", latency.min(),
-                "mean", latency.mean(),
-                "p50", latency.p50(),
-                "p90", latency.p90(),
-                "p95", latency.p95(),
-                "p99", latency.p99(),
-                "p99.9", latency.p999(),
-                "max", latency.max()),
+        "latencyMs", latency(result.latency()),
         "failed", result.lost(),
         "notEnded", result.unfinished(),
         "refused", result.refused(),
         "failures", new Fields(failures),
         "generatorBusy", result.generatorBusy(),
         "seconds", result.seconds().stream().map(Json::second).toList());
+  }
+
+  private static List<Object> lasting(Options options, Result result) {
+    return List.of(
+        "waiting", options.waiting(),
+        "ordersPerSecond", result.ordersPerSecond(),
+        "searchers", options.searchers(),
+        "searches", result.searches().stream().map(Json::searches).toList());
+  }
+
+  private static Fields searches(Result.Searches searches) {
+    return object(
+        "search", searches.search().text(),
+        "count", searches.count(),
+        "latencyMs", latency(searches.latency()));
+  }
+
+  private static Fields latency(Result.Latency latency) {
+    return object(
+        "min", latency.min(),
+        "mean", latency.mean(),
+        "p50", latency.p50(),
+        "p90", latency.p90(),
+        "p95", latency.p95(),
+        "p99", latency.p99(),
+        "p99.9", latency.p999(),
+        "max", latency.max());
   }
 
   private static Fields second(Measurement.Second second) {

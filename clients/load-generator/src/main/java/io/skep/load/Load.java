@@ -20,6 +20,9 @@ final class Load implements Worker.Listener {
   private final Requests requests;
   private final Pace pace;
   private final Measurement measurement;
+  private final StepWork steps;
+  private final WaitingOrders orders;
+  private final int waiting;
 
   private final Set<Operation> underWay = new HashSet<>();
 
@@ -33,24 +36,29 @@ final class Load implements Worker.Listener {
   private long dueUntilNanos;
   private long count;
 
-  /// @param untilNanos what is due later is not started; what was due before, but could not start,
-  ///   is
+  /// @param steps like `orders`, used only by the scenario `lasting`
   Load(
       Gateway gateway,
       Options options,
       Requests requests,
       Measurement measurement,
-      long untilNanos) {
+      StepWork steps,
+      WaitingOrders orders) {
     this.gateway = gateway;
     this.scenario = options.scenario();
     this.requests = requests;
     this.pace = options.pace();
     this.measurement = measurement;
-    this.dueUntilNanos = untilNanos;
+    this.steps = steps;
+    this.orders = orders;
+    this.waiting = options.waiting();
   }
 
   /// @param beganNanos when the run began: operations are due from then on, however late this is
-  void begin(long beganNanos) {
+  /// @param untilNanos what is due later is not started; what was due before, but could not start,
+  ///   is
+  void begin(long beganNanos, long untilNanos) {
+    this.dueUntilNanos = untilNanos;
     this.beganNanos = beganNanos;
     startWhatIsDue(System.nanoTime());
   }
@@ -128,7 +136,20 @@ final class Load implements Worker.Listener {
           gateway.createWithResult(
               requests.creationWithResult(operation.number),
               Answer.to(gateway, _ -> ended(operation), status -> failed(operation, status)));
+      case LASTING -> run(operation, orders.next(waiting));
     }
+  }
+
+  private void run(Operation operation, LastingStep step) {
+    byInstance.put(step.order(), operation);
+    steps.start(
+        step,
+        this,
+        () -> {
+          orders.completed(step);
+          taskDone();
+          completed(step.order());
+        });
   }
 
   private void created(Operation operation, long instanceKey) {

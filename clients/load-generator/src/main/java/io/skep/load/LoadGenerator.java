@@ -13,6 +13,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
 /// `skep bench`: puts load on a gateway and tells what it carried.
@@ -48,6 +49,15 @@ public final class LoadGenerator {
   /// @param arguments see `--help`
   /// @return exit code
   public int run(List<String> arguments) {
+    return run(arguments, new WaitingOrders(ThreadLocalRandom.current().nextLong()));
+  }
+
+  /// Like [#run(List)], for benchmarks that load a server in several rounds.
+  ///
+  /// @param orders those that earlier runs of the scenario `lasting` have left on the same server
+  ///   with the same `--process`. This run creates only the missing ones, and updates the object
+  /// @return [#OK], [#FAILED], or 2 if the arguments are invalid
+  public int run(List<String> arguments, WaitingOrders orders) {
     if (arguments.contains("--help") || arguments.contains("-h")) {
       out.print(Options.HELP);
       return OK;
@@ -56,7 +66,7 @@ public final class LoadGenerator {
       Options options = OptionReader.read(arguments, System.getenv());
       // Better now than after a run of an hour.
       for (Path file : new Path[] {options.json(), options.plot()}) touch(file);
-      return run(options);
+      return run(options, orders);
     } catch (UsageException e) {
       err.println(e.getMessage());
       err.println("See skep bench --help");
@@ -84,27 +94,25 @@ public final class LoadGenerator {
     }
   }
 
-  private int run(Options options) throws IOException, InterruptedException {
+  private int run(Options options, WaitingOrders orders) throws IOException, InterruptedException {
     var group = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
+    var report = new Report(out, options);
     try (var gateway = Gateway.at(options.target(), group.next());
-        var rest =
-            options.userTasks() == null
-                ? null
-                : new RestGateway(options.userTasks(), group.next())) {
+        var rest = options.rest() == null ? null : new RestGateway(options.rest(), group.next())) {
       if (rest != null) rest.topology();
-      var report = new Report(out, options);
       report.begin(gateway.topology());
       String processId = options.scenario().processId(options.processPrefix());
       for (String file : options.scenario().files()) {
         gateway.deploy(
             options.processPrefix() + "-" + file, options.scenario().model(file, processId));
       }
-      Result result = result(new Run(gateway, rest, options, report::second, stopped, restWithin));
+      Result result = result(new Run(gateway, rest, options, orders, report, stopped, restWithin));
       report.end(result);
       if (options.json() != null) Files.writeString(options.json(), Json.of(options, result));
       if (options.plot() != null) Files.writeString(options.plot(), Plot.of(options, result));
       return result.isGood() ? OK : FAILED;
     } finally {
+      if (options.scenario() == Scenario.LASTING) report.remaining(orders.size());
       group.shutdownGracefully(0, 2, TimeUnit.SECONDS);
       reported.countDown();
     }
@@ -114,13 +122,15 @@ public final class LoadGenerator {
   private Result result(Run run) throws InterruptedException {
     var hook = Thread.ofPlatform().name("stop").unstarted(this::stop);
     Runtime.getRuntime().addShutdownHook(hook);
-    Result result = run.go();
     try {
-      Runtime.getRuntime().removeShutdownHook(hook);
-    } catch (IllegalStateException _) {
-      // It runs, and waits for the report.
+      return run.go();
+    } finally {
+      try {
+        Runtime.getRuntime().removeShutdownHook(hook);
+      } catch (IllegalStateException _) {
+        // It runs, and waits for the report.
+      }
     }
-    return result;
   }
 
   /// Ends the measurement early. The run still waits for operations in flight, and reports.

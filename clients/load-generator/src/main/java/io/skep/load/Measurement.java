@@ -2,6 +2,7 @@ package io.skep.load;
 
 import io.grpc.Status;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -44,7 +45,8 @@ final class Measurement {
   private final Histogram second = histogram();
   private final List<Second> seconds = new ArrayList<>();
   private final Map<String, Failure> failures = new TreeMap<>();
-  private final long fromNanos;
+  private final Map<Search, Histogram> searches = new EnumMap<>(Search.class);
+  private long fromNanos;
   private long untilNanos;
   private long secondBeganNanos;
   private long ended;
@@ -58,7 +60,7 @@ final class Measurement {
 
   /// @param beganNanos when the run began, by [System#nanoTime], as are the others
   /// @param fromNanos what is due or ends before is warm-up
-  Measurement(long beganNanos, long fromNanos, long untilNanos) {
+  void begin(long beganNanos, long fromNanos, long untilNanos) {
     this.secondBeganNanos = beganNanos;
     this.fromNanos = fromNanos;
     this.untilNanos = untilNanos;
@@ -98,7 +100,12 @@ final class Measurement {
     unfinished++;
   }
 
-  /// An operation has failed.
+  void searched(Search search, long sentNanos, long nowNanos) {
+    if (!counts(sentNanos)) return;
+    searches.computeIfAbsent(search, _ -> histogram()).recordValue(micros(sentNanos, nowNanos));
+  }
+
+  /// An operation or a search has failed.
   void lost(long dueNanos) {
     if (counts(dueNanos)) lost++;
   }
@@ -114,6 +121,11 @@ final class Measurement {
         call + " " + status.getCode(),
         new Failure(1, example),
         (had, _) -> new Failure(had.count() + 1, had.example()));
+  }
+
+  /// The calls that have failed so far, by call and status.
+  Map<String, Failure> failures() {
+    return new TreeMap<>(failures);
   }
 
   /// Ends a second.
@@ -142,21 +154,31 @@ final class Measurement {
     return histogram.getTotalCount() == 0 ? 0 : histogram.getValueAtPercentile(percentile) / 1e3;
   }
 
+  private static Result.Latency latency(Histogram histogram) {
+    return new Result.Latency(
+        histogram.getTotalCount() == 0 ? 0 : histogram.getMinValue() / 1e3,
+        histogram.getMean() / 1e3,
+        ms(histogram, 50),
+        ms(histogram, 90),
+        ms(histogram, 95),
+        ms(histogram, 99),
+        ms(histogram, 99.9),
+        histogram.getMaxValue() / 1e3);
+  }
+
   Result result(double generatorBusy) {
     return new Result(
         Math.max(0, (untilNanos - fromNanos) * 1e-9),
         ended,
         tasks,
         all.getTotalCount(),
-        new Result.Latency(
-            all.getTotalCount() == 0 ? 0 : all.getMinValue() / 1e3,
-            all.getMean() / 1e3,
-            ms(all, 50),
-            ms(all, 90),
-            ms(all, 95),
-            ms(all, 99),
-            ms(all, 99.9),
-            all.getMaxValue() / 1e3),
+        latency(all),
+        searches.entrySet().stream()
+            .map(
+                it ->
+                    new Result.Searches(
+                        it.getKey(), it.getValue().getTotalCount(), latency(it.getValue())))
+            .toList(),
         lost,
         unfinished,
         refused,

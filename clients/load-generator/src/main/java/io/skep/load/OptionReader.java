@@ -22,6 +22,8 @@ final class OptionReader {
           "--scenario",
           "--protocol",
           "--address",
+          "--waiting",
+          "--searchers",
           "--rest-address",
           "--duration",
           "--warm-up",
@@ -39,6 +41,8 @@ final class OptionReader {
           "--help");
   private static final List<String> FLAGS = List.of("--tls", "--idempotency-keys");
   private static final int MAX_VARIABLES_BYTES = 3 * 1024 * 1024;
+  private static final int MAX_WAITING = 10_000_000;
+  private static final int MAX_SEARCHERS = Options.DEFAULT_REST_CONNECTIONS;
   private static final int DAY_SECONDS = 86_400;
 
   private final Map<String, String> given = new LinkedHashMap<>();
@@ -99,22 +103,38 @@ final class OptionReader {
             1,
             1_000);
     Target target = target(protocol, "--address", connections);
+    int waiting = numberForLasting(scenario, "--waiting", Options.DEFAULT_WAITING, MAX_WAITING);
+    int searchers = numberForLasting(scenario, "--searchers", 0, MAX_SEARCHERS);
     return new Options(
         scenario,
         target,
-        userTasks(scenario, target),
+        rest(scenario, searchers, target),
         pace(),
         duration("--warm-up", 10, 0),
         duration("--duration", 20, 1),
         streaming,
-        number(
-            "--variables-bytes",
-            scenario == Scenario.REALISTIC ? Orders.USUAL_BYTES : 100,
-            0,
-            MAX_VARIABLES_BYTES),
+        number("--variables-bytes", usualBytes(scenario), 0, MAX_VARIABLES_BYTES),
+        waiting,
+        searchers,
         process(),
         file("--json"),
         file("--plot"));
+  }
+
+  private static int usualBytes(Scenario scenario) {
+    return switch (scenario) {
+      case CREATE, TASK, RESULT, TEN_TASKS -> 100;
+      case REALISTIC -> Orders.USUAL_BYTES;
+      case LASTING -> LastingOrder.USUAL_BYTES;
+    };
+  }
+
+  /// Reads an option of the scenario `lasting`. It is 0 for the other scenarios.
+  private int numberForLasting(Scenario scenario, String name, int whenAbsent, int most) {
+    if (scenario == Scenario.LASTING) return number(name, whenAbsent, 0, most);
+    if (!given.containsKey(name)) return 0;
+    throw new UsageException(
+        "Use %s with --scenario lasting, not %s".formatted(name, scenario.text()));
   }
 
   /// Reads whole seconds: `90s`, `1h30m` or `PT2M` as the client commands do, or a plain number.
@@ -143,19 +163,24 @@ final class OptionReader {
     return Scenario.valueOf(name.toUpperCase(Locale.ROOT).replace('-', '_'));
   }
 
-  private Target userTasks(Scenario scenario, Target target) {
-    boolean isApart = scenario == Scenario.REALISTIC && target.protocol() == Protocol.GRPC;
+  private Target rest(Scenario scenario, int searchers, Target target) {
+    boolean isNeeded = scenario == Scenario.REALISTIC || searchers > 0;
+    // So that a script can vary --searchers down to 0.
+    boolean isAllowed = isNeeded || scenario == Scenario.LASTING;
+    boolean isApart = isAllowed && target.protocol() == Protocol.GRPC;
     boolean isGiven = given.containsKey("--rest-address");
     if (isGiven && !isApart) {
       throw new UsageException(
-          "Use --address for %s over %s. --rest-address is only for the realistic scenario over grpc"
+          "Use --address for %s over %s. --rest-address is only for the realistic and lasting scenarios over grpc"
               .formatted(scenario.text(), target.protocol().text()));
     }
-    if (!isApart) return scenario == Scenario.REALISTIC ? target : null;
+    if (!isNeeded) return null;
+    if (!isApart) return target;
     // At the usual port there may be another server, with tasks of the same keys.
     if (!isGiven && given.containsKey("--address")) {
       throw new UsageException(
-          "Add --rest-address to --address, because gRPC cannot complete the user task of the realistic scenario");
+          "Add --rest-address to --address, because gRPC cannot "
+              + (searchers > 0 ? "search" : "complete the user task of the realistic scenario"));
     }
     return target(Protocol.REST, "--rest-address", Options.DEFAULT_REST_CONNECTIONS);
   }

@@ -6,7 +6,9 @@ import java.util.Locale;
 
 /// What was asked for.
 ///
-/// @param userTasks the REST API, if the scenario has user tasks; else `null`
+/// @param rest the REST API, if the run completes user tasks or searches; else `null`
+/// @param waiting how many orders wait in the scenario `lasting`; else 0
+/// @param searchers how many people search in the scenario `lasting`; else 0
 /// @param processPrefix what ids of processes and types of jobs begin with
 /// @param certificates of authorities, PEM; `null` for those that the JDK trusts
 /// @param json file for the figures, or `null`
@@ -14,12 +16,14 @@ import java.util.Locale;
 record Options(
     Scenario scenario,
     Target target,
-    Target userTasks,
+    Target rest,
     Pace pace,
     Duration warmUp,
     Duration duration,
     boolean streaming,
     int variablesBytes,
+    int waiting,
+    int searchers,
     String processPrefix,
     Path json,
     Path plot) {
@@ -69,6 +73,7 @@ record Options(
   static final int DEFAULT_IN_FLIGHT = 64;
   static final int DEFAULT_OPEN_IN_FLIGHT = 4096;
   static final int DEFAULT_REST_CONNECTIONS = 100;
+  static final int DEFAULT_WAITING = 100_000;
 
   static final String HELP =
       """
@@ -85,11 +90,20 @@ record Options(
                               realistic  an order of 11 KB: a decision, a call activity, five service
                                          tasks in a multi-instance, a message, a timer that does not
                                          fire, a user task
+                              lasting    orders of 4 KB that wait, and continue in random order: three
+                                         jobs, a user task, two messages, a timer that does not fire.
+                                         An operation is one of an order's three steps: its creation or
+                                         a message, and the job that follows. So --rate 300 is 100
+                                         orders per second
+        --waiting N           For 'lasting': orders that wait (100000). They are created before the
+                              warm-up, and remain active after the run. With 0, each order continues
+                              at once
+        --searchers N         For 'lasting': people who each search through REST about once a second (0)
         --protocol grpc|rest  API to use (grpc)
         --address HOST:PORT   Gateway address (127.0.0.1:26500; for REST 127.0.0.1:8080)
         --rest-address HOST:PORT
-                              REST API address for the user task. Only for --scenario realistic over
-                              gRPC, where --address requires it (127.0.0.1:8080)
+                              REST API address for the user task of 'realistic' and for --searchers.
+                              Only over gRPC, where --address requires it (127.0.0.1:8080)
         --duration DURATION   Measurement time (20s)
         --warm-up DURATION    Warm-up time before the measurement (10s)
         --in-flight N         Concurrent operations (64); with --rate, their maximum (4096)
@@ -97,7 +111,8 @@ record Options(
                               was scheduled, even if it started later. Without --rate, an operation
                               starts when another ends
         --jobs poll|stream    How the worker gets its jobs (poll); REST has no streams
-        --variables-bytes N   Size of the variables of each instance (100; 11264 for 'realistic')
+        --variables-bytes N   Size of the variables of each instance (100; 11264 for 'realistic';
+                              4096 for 'lasting')
         --connections N       Connections to the gateway (1); for REST, the maximum for commands (100)
         --process ID          Prefix of process IDs and job types (skep-bench). Concurrent runs need
                               different prefixes, or they activate each other's jobs

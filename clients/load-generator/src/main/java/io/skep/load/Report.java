@@ -42,6 +42,23 @@ final class Report {
         options.scenario().tasks() > 0
             ? "; job " + (options.streaming() ? "streaming" : "polling")
             : "");
+    if (options.scenario() == Scenario.LASTING) {
+      print(
+          "%,d waiting orders, %d searchers; an operation is one of the %d steps of an order%n",
+          options.waiting(), options.searchers(), LastingStep.PER_ORDER);
+    }
+  }
+
+  void filling(int waiting) {
+    print("Filling: %,d of %,d orders wait%n", waiting, options.waiting());
+  }
+
+  /// Says what a run of the scenario `lasting` leaves on the server.
+  void remaining(int waiting) {
+    if (waiting == 0) return;
+    print(
+        "%,d orders remain active. To cancel them on Skep: skep instance cancel --process %s%n",
+        waiting, options.scenario().processId(options.processPrefix()));
   }
 
   static String pace(Pace pace) {
@@ -85,14 +102,8 @@ final class Report {
   void end(Result result) {
     var latency = result.latency();
     print(
-        "%n%,d operations ended in %.1f s: %,.1f %s%n",
-        result.ended(),
-        result.measuredSeconds(),
-        result.perSecond(),
-        options.scenario().tasks() > 1
-            ? String.format(
-                ROOT, "instances per second, %,.1f tasks per second", result.tasksPerSecond())
-            : "instances per second");
+        "%n%,d operations ended in %.1f s: %s%n",
+        result.ended(), result.measuredSeconds(), throughput(result));
     print(
         "Latency of the %,d operations scheduled during the measurement (ms): min %.2f, mean %.2f, p50 %.2f, p90 %.2f,"
             + " p95 %.2f, p99 %.2f, p99.9 %.2f, max %.2f%n",
@@ -105,6 +116,15 @@ final class Report {
         latency.p99(),
         latency.p999(),
         latency.max());
+    for (Result.Searches each : result.searches()) {
+      print(
+          "Latency of the %,d searches for %s (ms): p50 %.2f, p99 %.2f, max %.2f%n",
+          each.count(),
+          each.search().text(),
+          each.latency().p50(),
+          each.latency().p99(),
+          each.latency().max());
+    }
     String note = result.unfinished() > 0 ? " (their latencies are lower bounds)" : "";
     print(
         "Failed: %,d; did not end: %,d%s; requests rejected and retried: %,d%n",
@@ -120,6 +140,19 @@ final class Report {
           "The load generator was busy %.0f%% of the time and may have limited the throughput%n",
           result.generatorBusy() * 100);
     }
+  }
+
+  private String throughput(Result result) {
+    if (options.scenario() == Scenario.LASTING) {
+      return String.format(
+          ROOT,
+          "%,.1f orders per second, %,.1f steps per second",
+          result.ordersPerSecond(),
+          result.perSecond());
+    }
+    String instances = String.format(ROOT, "%,.1f instances per second", result.perSecond());
+    if (options.scenario().tasks() <= 1) return instances;
+    return String.format(ROOT, "%s, %,.1f tasks per second", instances, result.tasksPerSecond());
   }
 
   private void print(String format, Object... values) {

@@ -7,6 +7,7 @@ import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.CreateProcessInstance
 import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.PublishMessageRequest;
 import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.StreamActivatedJobsRequest;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /// What a run asks for, again and again: so it is made once.
@@ -21,6 +22,11 @@ final class Requests {
   private static final long MESSAGE_LIVES_MS = TimeUnit.SECONDS.toMillis(30);
 
   private final String processId;
+  private final int variablesBytes;
+
+  /// The variables that a worker asks for; empty for all.
+  private final List<String> fetched;
+
   private final List<CreateProcessInstanceRequest> creations;
   private final List<CreateProcessInstanceWithResultRequest> results;
 
@@ -32,6 +38,8 @@ final class Requests {
   Requests(Scenario scenario, String processId, int variablesBytes) {
     orders = scenario == Scenario.REALISTIC ? new Orders(variablesBytes) : null;
     this.processId = processId;
+    this.variablesBytes = variablesBytes;
+    fetched = scenario == Scenario.LASTING ? List.of("orderId", "customer") : List.of();
     // One on each side of the condition.
     List<String> variables = List.of(variables(7, variablesBytes), variables(700, variablesBytes));
     creations = variables.stream().map(this::creation).toList();
@@ -65,18 +73,31 @@ final class Requests {
     return orders == null ? creations.get((int) (number & 1)) : creation(orders.variables(number));
   }
 
+  CreateProcessInstanceRequest creation(LastingStep step) {
+    return creation(LastingOrder.of(step.order(), variablesBytes).json());
+  }
+
   /// By what jobs tell whose they are. Those of an order are also of a called instance.
   long key(long number, long instanceKey) {
     return orders == null ? instanceKey : orders.id(number);
   }
 
   PublishMessageRequest payment(long order) {
-    return PublishMessageRequest.newBuilder()
-        .setName(processId + "-paid")
-        .setCorrelationKey(Long.toString(order))
-        .setTimeToLive(MESSAGE_LIVES_MS)
+    return message(processId + "-paid", order)
         .setVariables("{\"payment\":{\"id\":\"payment-" + order + "\",\"method\":\"card\"}}")
         .build();
+  }
+
+  /// The message that starts a step, or empty if the step creates its order.
+  Optional<PublishMessageRequest> message(LastingStep step) {
+    return step.message(processId).map(name -> message(name, step.order()).build());
+  }
+
+  private static PublishMessageRequest.Builder message(String name, long order) {
+    return PublishMessageRequest.newBuilder()
+        .setName(name)
+        .setCorrelationKey(Long.toString(order))
+        .setTimeToLive(MESSAGE_LIVES_MS);
   }
 
   CreateProcessInstanceWithResultRequest creationWithResult(long number) {
@@ -90,6 +111,7 @@ final class Requests {
         .setTimeout(JOB_TIMEOUT_MS)
         .setMaxJobsToActivate(JOBS_AT_ONCE)
         .setRequestTimeout(POLL_MS)
+        .addAllFetchVariable(fetched)
         .build();
   }
 
@@ -98,10 +120,18 @@ final class Requests {
         .setType(processId)
         .setWorker(WORKER)
         .setTimeout(JOB_TIMEOUT_MS)
+        .addAllFetchVariable(fetched)
         .build();
   }
 
   static CompleteJobRequest completion(long jobKey) {
     return CompleteJobRequest.newBuilder().setJobKey(jobKey).build();
+  }
+
+  static CompleteJobRequest completion(long jobKey, LastingStep step) {
+    return CompleteJobRequest.newBuilder()
+        .setJobKey(jobKey)
+        .setVariables("{\"" + step.elementId() + "\":\"" + step.result() + "\"}")
+        .build();
   }
 }

@@ -66,6 +66,10 @@ final class RestBodies {
           json.writeNumberField("timeout", request.getTimeout());
           json.writeNumberField("maxJobsToActivate", request.getMaxJobsToActivate());
           json.writeNumberField("requestTimeout", request.getRequestTimeout());
+          if (request.getFetchVariableCount() == 0) return;
+          json.writeArrayFieldStart("fetchVariable");
+          for (String name : request.getFetchVariableList()) json.writeString(name);
+          json.writeEndArray();
         });
   }
 

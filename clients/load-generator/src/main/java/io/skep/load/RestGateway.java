@@ -149,6 +149,11 @@ final class RestGateway extends Gateway {
         answer);
   }
 
+  /// Sends a search, and discards what it finds. gRPC has no such call.
+  void search(String path, String json, StreamObserver<Empty> answer) {
+    post(path, json.getBytes(UTF_8), _ -> Empty.getDefaultInstance(), answer);
+  }
+
   @Override
   void activate(
       int connection, ActivateJobsRequest request, StreamObserver<ActivateJobsResponse> answer) {

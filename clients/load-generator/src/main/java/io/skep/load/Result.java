@@ -12,7 +12,8 @@ import java.util.Map;
 /// @param tasks service tasks that were completed in that time
 /// @param measured operations that were due in that time, whenever they ended
 /// @param latency of those
-/// @param lost operations, due in that time, that failed
+/// @param searches those that were sent in that time, by kind
+/// @param lost operations and searches, due in that time, that failed
 /// @param unfinished operations, due in that time, that had not ended when the run gave up
 /// @param refused requests of the whole run that had to be sent again
 /// @param failures of the whole run, by call and status
@@ -23,6 +24,7 @@ record Result(
     long tasks,
     long measured,
     Latency latency,
+    List<Searches> searches,
     long lost,
     long unfinished,
     long refused,
@@ -41,8 +43,15 @@ record Result(
       double p999,
       double max) {}
 
+  record Searches(Search search, long count, Latency latency) {}
+
   double perSecond() {
     return measuredSeconds == 0 ? 0 : ended / measuredSeconds;
+  }
+
+  /// For the scenario `lasting`, whose operations are steps.
+  double ordersPerSecond() {
+    return perSecond() / LastingStep.PER_ORDER;
   }
 
   double tasksPerSecond() {

@@ -20,7 +20,9 @@ enum Scenario {
   TEN_TASKS(10, "ten-tasks.bpmn"),
   /// Take an order through a decision, a called process with a task for each item, a message and a
   /// user task.
-  REALISTIC(Orders.ITEMS, "realistic.dmn", "realistic-items.bpmn", "realistic.bpmn");
+  REALISTIC(Orders.ITEMS, "realistic.dmn", "realistic-items.bpmn", "realistic.bpmn"),
+  /// Take a new order, or a random one of many that wait, through one [LastingStep].
+  LASTING(1, "lasting.bpmn");
 
   private final int tasks;
   private final List<String> files;

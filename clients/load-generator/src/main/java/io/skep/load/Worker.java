@@ -17,7 +17,7 @@ final class Worker {
   private static final long PAUSE_AFTER_FAILURE_MS = 100;
 
   /// What becomes of jobs.
-  interface Listener {
+  interface Listener extends Commands.Listener {
     /// The last step of an operation is acknowledged.
     ///
     /// @param key see [Requests#key]
@@ -26,14 +26,8 @@ final class Worker {
     /// The job of a service task is completed, and that is acknowledged.
     void taskDone();
 
-    /// A request was refused for want of room, and will be sent again.
-    void refused();
-
     /// A call for jobs failed, and will be made again.
     void failed(String call, Status status);
-
-    /// A step of an operation has failed.
-    void lost(long key, String call, Status status);
   }
 
   private final Gateway gateway;

@@ -12,12 +12,15 @@ import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.CreateProcessInstance
 import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.CreateProcessInstanceWithResultResponse;
 import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.DeployResourceRequest;
 import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.DeployResourceResponse;
+import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.PublishMessageRequest;
+import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.PublishMessageResponse;
 import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.StreamActivatedJobsRequest;
 import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.TopologyRequest;
 import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.TopologyResponse;
 import io.grpc.Server;
 import io.grpc.Status;
 import io.grpc.netty.NettyServerBuilder;
+import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -27,15 +30,18 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.function.LongConsumer;
 
-/// A gateway on a free port that runs one process with at most one task. One thread does all of it.
+/// A gateway on a free port that runs one process with at most one task, or that of the scenario
+/// `lasting`. One thread does all of it.
 final class FakeGateway extends GatewayImplBase implements AutoCloseable {
   private final Server server;
   private final Deque<ActivatedJob> jobs = new ArrayDeque<>();
   private final Deque<StreamObserver<ActivateJobsResponse>> polls = new ArrayDeque<>();
   private final Map<Long, Long> instanceByJob = new HashMap<>();
+  private final Map<Long, String> orderByJob = new HashMap<>();
   private long lastKey;
   private long requests;
 
@@ -44,6 +50,12 @@ final class FakeGateway extends GatewayImplBase implements AutoCloseable {
   volatile long created;
   volatile long completed;
   volatile long pushed;
+
+  /// The task or the message that each active order of the scenario `lasting` waits for.
+  final Map<String, String> orders = new ConcurrentHashMap<>();
+
+  /// What messages end with, or `null`.
+  volatile Status messageFailure;
 
   /// How many requests to refuse for want of room.
   volatile int refusals;
@@ -103,6 +115,8 @@ final class FakeGateway extends GatewayImplBase implements AutoCloseable {
     long key = ++lastKey;
     // Before the answer: it may come second.
     if (request.getBpmnProcessId().endsWith("-task")) addJob(request.getBpmnProcessId(), key);
+    if (request.getBpmnProcessId().endsWith("-lasting"))
+      addOrderJob(RestBodies.field(request.getVariables(), "orderId"), "check");
     answer(answer, CreateProcessInstanceResponse.newBuilder().setProcessInstanceKey(key).build());
   }
 
@@ -147,6 +161,43 @@ final class FakeGateway extends GatewayImplBase implements AutoCloseable {
     hand();
   }
 
+  private void addOrderJob(String order, String task) {
+    long key = ++lastKey;
+    orders.put(order, task);
+    instanceByJob.put(key, 0L);
+    orderByJob.put(key, order);
+    jobs.add(
+        ActivatedJob.newBuilder()
+            .setKey(key)
+            .setElementId(task)
+            .setVariables("{\"orderId\":\"" + order + "\"}")
+            .build());
+    hand();
+  }
+
+  /// Stricter than a broker: it rejects a message for which no order waits.
+  @Override
+  public void publishMessage(
+      PublishMessageRequest request, StreamObserver<PublishMessageResponse> answer) {
+    String order = request.getCorrelationKey();
+    if (messageFailure != null) {
+      answer.onError(messageFailure.asRuntimeException());
+    } else if (!request.getName().equals(orders.get(order))) {
+      answer.onError(Status.NOT_FOUND.asRuntimeException());
+    } else {
+      addOrderJob(order, request.getName().endsWith("-approved") ? "charge" : "close");
+      answer(answer, PublishMessageResponse.getDefaultInstance());
+    }
+  }
+
+  private static String awaitedAfter(String task) {
+    return switch (task) {
+      case "check" -> "skep-bench-lasting-approved";
+      case "charge" -> "skep-bench-lasting-delivered";
+      default -> null;
+    };
+  }
+
   private void hand() {
     if (stream != null && !jobs.isEmpty()) {
       pushed++;
@@ -161,6 +212,7 @@ final class FakeGateway extends GatewayImplBase implements AutoCloseable {
   public void activateJobs(
       ActivateJobsRequest request, StreamObserver<ActivateJobsResponse> answer) {
     polls.add(answer);
+    ((ServerCallStreamObserver<?>) answer).setOnCancelHandler(() -> polls.remove(answer));
     hand();
   }
 
@@ -178,6 +230,8 @@ final class FakeGateway extends GatewayImplBase implements AutoCloseable {
       answer.onError(Status.NOT_FOUND.asRuntimeException());
     } else {
       completed++;
+      String order = orderByJob.remove(request.getJobKey());
+      if (order != null) orders.compute(order, (_, task) -> awaitedAfter(task));
       answer(answer, CompleteJobResponse.getDefaultInstance());
     }
   }

@@ -67,6 +67,8 @@ class OptionReaderTest {
             Duration.ofSeconds(3),
             true,
             7,
+            0,
+            0,
             "x",
             Path.of("a.json"),
             Path.of("b.svg")),
@@ -76,12 +78,30 @@ class OptionReaderTest {
 
   @Test
   void shouldCompleteUserTasksByRest() {
-    assertNull(read("--protocol rest").userTasks());
-    assertEquals("127.0.0.1:8080", read("--scenario realistic").userTasks().address());
+    assertNull(read("--protocol rest").rest());
+    assertEquals("127.0.0.1:8080", read("--scenario realistic").rest().address());
     assertEquals(
-        "a:1", read("--scenario realistic --protocol rest --address a:1").userTasks().address());
+        "a:1", read("--scenario realistic --protocol rest --address a:1").rest().address());
     assertEquals(
-        "b:2", read("--scenario realistic --address a:1 --rest-address b:2").userTasks().address());
+        "b:2", read("--scenario realistic --address a:1 --rest-address b:2").rest().address());
+  }
+
+  @Test
+  void shouldKeepManyOrdersWaitingUnlessTold() {
+    assertEquals(100_000, read("--scenario lasting").waiting());
+    assertEquals(4096, read("--scenario lasting").variablesBytes());
+    assertEquals(0, read("--scenario lasting --waiting 0").waiting());
+  }
+
+  @Test
+  void shouldUseRestForLastingOrdersOnlyToSearch() {
+    assertNull(read("--scenario lasting --address a:1").rest());
+    assertNull(read("--scenario lasting --searchers 0 --rest-address b:2").rest());
+    assertEquals(
+        "b:2", read("--scenario lasting --searchers 1 --rest-address b:2").rest().address());
+    assertEquals(
+        "a:1",
+        read("--scenario lasting --searchers 1 --protocol rest --address a:1").rest().address());
   }
 
   @Test
@@ -93,7 +113,7 @@ class OptionReaderTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "--scenario tasks | Use create or task or result or ten-tasks or realistic for --scenario, not 'tasks'",
+        "--scenario tasks | Use create or task or result or ten-tasks or realistic or lasting for --scenario, not 'tasks'",
         "--address localhost | Use --address as HOST:PORT, such as 127.0.0.1:26500, not 'localhost'",
         "--address http://a:1 | Use --address as HOST:PORT, such as 127.0.0.1:26500, not 'http://a:1'",
         "--address a:x | Use a port from 1 to 65535 for --address, not 'x'",
@@ -107,9 +127,14 @@ class OptionReaderTest {
         "--scenario create --jobs poll | Use --jobs with a scenario that has a worker, not create",
         "--protocol soap | Use grpc or rest for --protocol, not 'soap'",
         "--protocol rest --jobs stream | Use --jobs poll with --protocol rest. Only gRPC can stream",
-        "--rest-address a:1 | Use --address for task over grpc. --rest-address is only for the realistic scenario over grpc",
+        "--rest-address a:1 | Use --address for task over grpc. --rest-address is only for the realistic and lasting scenarios over grpc",
         "--scenario realistic --rest-address a | Use --rest-address as HOST:PORT, such as 127.0.0.1:8080, not 'a'",
         "--scenario realistic --address a:1 | Add --rest-address to --address, because gRPC cannot complete the user task of the realistic scenario",
+        "--waiting 5 | Use --waiting with --scenario lasting, not task",
+        "--scenario realistic --searchers 1 | Use --searchers with --scenario lasting, not realistic",
+        "--scenario lasting --waiting -1 | Use a number from 0 to 10000000 for --waiting, not '-1'",
+        "--scenario lasting --searchers 101 | Use a number from 0 to 100 for --searchers, not '101'",
+        "--scenario lasting --searchers 1 --address a:1 | Add --rest-address to --address, because gRPC cannot search",
         "--process 1 | Use letters, digits, '_', '.' or '-', a letter first, for --process, not '1'",
         "--tls=maybe | Use --tls alone, without 'maybe'",
         "--ca no-such.pem | Cannot read the PEM file no-such.pem of --ca",
@@ -136,7 +161,7 @@ class OptionReaderTest {
     var names =
         Pattern.compile("--[a-z-]+").matcher(message.substring(0, message.indexOf(", not")));
     assertEquals(
-        18, names.results().map(name -> name.group()).filter(Options.HELP::contains).count());
+        20, names.results().map(name -> name.group()).filter(Options.HELP::contains).count());
   }
 
   private static Options read(String arguments) {

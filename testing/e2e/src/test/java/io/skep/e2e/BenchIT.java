@@ -102,9 +102,48 @@ class BenchIT {
     assertEquals(2 * jobsEach, completed("jobs", "type", process));
   }
 
+  @ParameterizedTest
+  @CsvSource({"grpc", "rest"})
+  void shouldLeaveLastingOrdersWaiting(String protocol) throws Exception {
+    // given
+    String rest = "127.0.0.1:" + skep.ports.rest();
+    var bench =
+        protocol.equals("grpc")
+            ? bench("--rest-address=" + rest)
+            : SkepProcess.of(
+                directory, "bench", "--protocol=rest", "--address=" + rest, "--json=a.json");
+    for (String option :
+        List.of(
+            "--scenario=lasting",
+            "--process=" + protocol,
+            "--waiting=10",
+            "--searchers=20",
+            "--rate=15",
+            "--warm-up=0",
+            "--duration=2")) {
+      bench.withArgument(option);
+    }
+
+    // when
+    int exitCode = bench.launch().exitCode();
+
+    // then
+    assertEquals(0, exitCode, bench.log());
+    assertEquals(4, figures().get("searches").size(), bench.log());
+    String process = protocol + "-lasting";
+    int active = count("process-instances", "ACTIVE", "processDefinitionId", process);
+    assertTrue(active >= 10 && bench.log().contains(active + " orders remain active"), bench.log());
+    // The filling takes 15 steps, and the measurement 30.
+    assertEquals(45, completed("jobs", "type", process));
+  }
+
   private static int completed(String things, String property, String value) {
+    return count(things, "COMPLETED", property, value);
+  }
+
+  private static int count(String things, String state, String property, String value) {
     String search =
-        "{\"filter\":{\"state\":\"COMPLETED\",\"%s\":\"%s\"}}".formatted(property, value);
+        "{\"filter\":{\"state\":\"%s\",\"%s\":\"%s\"}}".formatted(state, property, value);
     return new RestApi(skep.ports.rest())
         .post("/v2/" + things + "/search", search)
         .get("items")
