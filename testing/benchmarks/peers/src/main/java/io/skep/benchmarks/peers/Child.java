@@ -67,6 +67,13 @@ final class Child implements AutoCloseable {
             });
   }
 
+  /// @param name such as `STOP` or `CONT`
+  void signal(String name) throws IOException {
+    String kill = "kill -%s %d".formatted(name, process.pid());
+    if (new ProcessBuilder("sh", "-c", kill).inheritIO().start().onExit().join().exitValue() != 0)
+      throw new IOException("Expected '%s' to succeed, but it failed".formatted(kill));
+  }
+
   void order(String line) {
     orders.println(line);
   }

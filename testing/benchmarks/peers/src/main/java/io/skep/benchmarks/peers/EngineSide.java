@@ -16,6 +16,12 @@ final class EngineSide implements Side {
     engine.await(EngineProcess.READY);
   }
 
+  /// Creates the orders that wait in the scenario `lasting`, which only Operaton has.
+  void fill(int waiting) throws IOException {
+    engine.order(EngineProcess.FILL + " " + waiting);
+    engine.await(EngineProcess.READY);
+  }
+
   @Override
   public double perSecond(String scenario, int seconds) throws IOException {
     engine.order(scenario + " " + seconds);

@@ -1,6 +1,7 @@
 package io.skep.benchmarks.peers;
 
 import io.skep.load.LoadGenerator;
+import io.skep.load.WaitingOrders;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -10,6 +11,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -18,6 +20,7 @@ import java.util.regex.Pattern;
 /// runs here and so stays warm.
 final class GatewaySide implements Side {
   private static final Pattern RATE = Pattern.compile("\"endedPerSecond\": ([0-9.]+)");
+  private static final Pattern ORDERS = Pattern.compile("\"ordersPerSecond\": ([0-9.]+)");
   private static final String BY_KEY = "{\"filter\":{\"processInstanceKey\":\"2251799813685249\"}}";
 
   private final Child server;
@@ -26,6 +29,9 @@ final class GatewaySide implements Side {
 
   /// Where the history is searched, or `null` if there is none.
   private final URI search;
+
+  private final WaitingOrders orders = new WaitingOrders(LastingLoad.SEED);
+  private int waiting;
 
   private GatewaySide(Child server, int port, Path folder, URI search) {
     this.search = search;
@@ -64,29 +70,38 @@ final class GatewaySide implements Side {
     return new GatewaySide(server, Integer.parseInt(server.answer()), folder, null);
   }
 
+  /// Creates the orders that wait in the scenario `lasting`.
+  void fill(int waiting) throws IOException {
+    this.waiting = waiting;
+    perSecond(LASTING, 1);
+  }
+
+  /// Freezes the server while the other side is loaded, so that its background work takes neither
+  /// CPU nor disk from that side, and continues in its own next turn.
+  double pausedDuring(Side other, String scenario, int seconds) throws IOException {
+    server.signal("STOP");
+    try {
+      return other.perSecond(scenario, seconds);
+    } finally {
+      server.signal("CONT");
+    }
+  }
+
   @Override
   public double perSecond(String scenario, int seconds) throws IOException {
     var output = new ByteArrayOutputStream();
     var print = new PrintStream(output, false, StandardCharsets.UTF_8);
-    int code =
-        new LoadGenerator(print, print)
-            .run(
-                List.of(
-                    "--address",
-                    "127.0.0.1:" + port,
-                    "--scenario",
-                    scenario,
-                    "--warm-up",
-                    "0",
-                    "--duration",
-                    String.valueOf(seconds),
-                    "--json",
-                    figures.toString()));
+    var arguments = new ArrayList<>(List.of("--address", "127.0.0.1:" + port));
+    arguments.addAll(List.of("--scenario", scenario, "--json", figures.toString()));
+    arguments.addAll(List.of("--warm-up", "0", "--duration", String.valueOf(seconds)));
+    boolean isLasting = scenario.equals(LASTING);
+    if (isLasting) arguments.addAll(List.of("--waiting", String.valueOf(waiting)));
+    int code = new LoadGenerator(print, print).run(arguments, orders);
     if (code != LoadGenerator.OK)
       throw new IOException(
           "Expected all operations to end well, but:\n" + output.toString(StandardCharsets.UTF_8));
     double late = secondsUntilHistoryIsWritten();
-    var rate = RATE.matcher(Files.readString(figures));
+    var rate = (isLasting ? ORDERS : RATE).matcher(Files.readString(figures));
     if (!rate.find()) throw new IOException("Expected a rate in " + figures);
     return Double.parseDouble(rate.group(1)) * seconds / (seconds + late);
   }

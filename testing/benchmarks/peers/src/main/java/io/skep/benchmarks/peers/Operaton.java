@@ -1,5 +1,6 @@
 package io.skep.benchmarks.peers;
 
+import io.skep.load.LastingOrder;
 import java.util.List;
 import java.util.Map;
 import javax.sql.DataSource;
@@ -9,7 +10,8 @@ import org.operaton.bpm.engine.impl.cfg.StandaloneProcessEngineConfiguration;
 import org.operaton.bpm.engine.impl.persistence.StrongUuidGenerator;
 
 /// Operaton, which continues the Camunda 7 engine.
-final class Operaton implements Engine {
+final class Operaton implements Engine, OrderEngine {
+  private static final String ORDERS = "io/skep/benchmarks/peers/lasting.bpmn";
   private static final String WORKER = "peers";
   private static final long LOCK_MS = 300_000;
 
@@ -29,7 +31,12 @@ final class Operaton implements Engine {
     configuration.setJobExecutorActivate(false);
     configuration.setBeans(Map.of("load", load));
     engine = configuration.buildProcessEngine();
-    engine.getRepositoryService().createDeployment().addClasspathResource(MODEL).deploy();
+    engine
+        .getRepositoryService()
+        .createDeployment()
+        .addClasspathResource(MODEL)
+        .addClasspathResource(ORDERS)
+        .deploy();
   }
 
   @Override
@@ -46,6 +53,39 @@ final class Operaton implements Engine {
   @Override
   public void complete(String taskId) {
     engine.getExternalTaskService().complete(taskId, WORKER);
+  }
+
+  /// The JSON values are strings, which Operaton neither parses nor stores in a second table.
+  @Override
+  public void start(LastingOrder order) {
+    String id = Long.toString(order.id());
+    Map<String, Object> variables =
+        Map.of(
+            "orderId", id,
+            "team", order.team(),
+            "amount", order.amount(),
+            "customer", order.customer(),
+            "items", order.items());
+    engine.getRuntimeService().startProcessInstanceByKey(PROCESS, id, variables);
+  }
+
+  /// By the business key, which has an index. The values of variables have none.
+  @Override
+  public void correlate(String message, long order) {
+    engine.getRuntimeService().correlateMessage(message, Long.toString(order));
+  }
+
+  @Override
+  public List<Task> lockOrderTasks(int most) {
+    var tasks = engine.getExternalTaskService().fetchAndLock(most, WORKER);
+    return tasks.topic(PROCESS, LOCK_MS).variables("orderId", "customer").execute().stream()
+        .map(task -> new Task(task.getId(), Long.parseLong(task.getBusinessKey())))
+        .toList();
+  }
+
+  @Override
+  public void complete(String taskId, Map<String, Object> variables) {
+    engine.getExternalTaskService().complete(taskId, WORKER, variables);
   }
 
   @Override

@@ -19,7 +19,7 @@ final class Peers {
 
   private static final String HELP =
       """
-      Usage: testing/benchmarks/run peers [PEER ...] [SCENARIO ...] [--rounds N] [--seconds N] [--warm-up N]
+      Usage: testing/benchmarks/run peers [PEER ...] [SCENARIO ...] [--rounds N] [--seconds N] [--warm-up N] [--waiting N]
 
       Loads a broker and a peer in turns on this machine, with 64 operations in flight.
 
@@ -29,9 +29,11 @@ final class Peers {
                    empty: a gRPC server that does no work; not ten-tasks
                    all of them unless told
         SCENARIO   create, task, result, ten-tasks, as of bin/skep bench; all of them unless told
+                   lasting: only if named, and only with operaton; the rates are orders per second
         --rounds   How many turns each has (3)
         --seconds  How long a turn takes (4)
         --warm-up  How many seconds each is loaded before the first turn of a scenario (10)
+        --waiting  How many orders wait on each side in lasting (100000); they are created before the warm-up
 
       All keep their history, unless SKEP_BROKER_HISTORY_ENABLED=false switches it off for the broker,
       Operaton and Flowable.
@@ -49,6 +51,7 @@ final class Peers {
   private int rounds = 3;
   private int seconds = 4;
   private int warmUp = 10;
+  private int waiting = 100_000;
 
   private Peers() {}
 
@@ -75,15 +78,18 @@ final class Peers {
     for (int i = 0; i < arguments.length; i++) {
       String word = arguments[i];
       if (NAMES.contains(word)) peers.add(word);
-      else if (SCENARIOS.contains(word)) scenarios.add(word);
+      else if (SCENARIOS.contains(word) || word.equals(Side.LASTING)) scenarios.add(word);
       else if (word.equals("--rounds")) rounds = number(word, arguments, ++i);
       else if (word.equals("--seconds")) seconds = number(word, arguments, ++i);
       else if (word.equals("--warm-up")) warmUp = number(word, arguments, ++i);
+      else if (word.equals("--waiting")) waiting = number(word, arguments, ++i, 0, 10_000_000);
       else
         throw new IllegalArgumentException(
-            "Expected one of %s, %s, --rounds, --seconds and --warm-up, but got '%s'"
+            "Expected one of %s, %s, lasting, --rounds, --seconds, --warm-up and --waiting, but got '%s'"
                 .formatted(String.join(", ", NAMES), String.join(", ", SCENARIOS), word));
     }
+    if (Arrays.asList(arguments).contains("--waiting") && !scenarios.contains(Side.LASTING))
+      throw new IllegalArgumentException("Add the scenario lasting to use --waiting");
     if (peers.isEmpty()) peers.addAll(NAMES);
     if (scenarios.isEmpty()) scenarios.addAll(SCENARIOS);
     if (peers.stream().allMatch(peer -> scenariosOf(peer).isEmpty())) {
@@ -99,15 +105,22 @@ final class Peers {
   }
 
   private static boolean has(String peer, String scenario) {
+    if (scenario.equals(Side.LASTING)) return peer.equals("operaton");
     if (FROM_NPM.contains(peer)) return scenario.equals("task") || scenario.equals("ten-tasks");
     return !peer.equals("empty") || !scenario.equals("ten-tasks");
   }
 
   private static int number(String option, String[] arguments, int at) {
+    return number(option, arguments, at, 1, 99_999);
+  }
+
+  private static int number(String option, String[] arguments, int at, int least, int most) {
     String value = at < arguments.length ? arguments[at] : "nothing";
-    if (value.matches("[1-9][0-9]{0,4}")) return Integer.parseInt(value);
+    int number = value.matches("[0-9]{1,9}") ? Integer.parseInt(value) : -1;
+    if (number >= least && number <= most) return number;
     throw new IllegalArgumentException(
-        "Expected a whole number of 1 to 99999 after %s, but got %s".formatted(option, value));
+        "Expected a whole number of %d to %d after %s, but got %s"
+            .formatted(least, most, option, value));
   }
 
   private void run() throws IOException {
@@ -119,7 +132,7 @@ final class Peers {
         "%-10s %-9s %12s %12s   %s%n", "peer", "", "Skep /s", "peer /s", "times (least to most)");
     try {
       for (String peer : peers) {
-        try (Side skep = GatewaySide.skep(home, folder.resolve(peer + "-skep"), history);
+        try (GatewaySide skep = GatewaySide.skep(home, folder.resolve(peer + "-skep"), history);
             Side other = open(peer, folder)) {
           for (String scenario : scenariosOf(peer)) compare(peer, scenario, skep, other);
         }
@@ -138,15 +151,20 @@ final class Peers {
     };
   }
 
-  private void compare(String peer, String scenario, Side skep, Side other) throws IOException {
+  private void compare(String peer, String scenario, GatewaySide skep, Side other)
+      throws IOException {
+    if (scenario.equals(Side.LASTING)) {
+      ((EngineSide) other).fill(waiting);
+      skep.fill(waiting);
+    }
     skep.perSecond(scenario, warmUp);
-    other.perSecond(scenario, warmUp);
+    turnOf(other, skep, scenario, warmUp);
     double[] ours = new double[rounds];
     double[] theirs = new double[rounds];
     double[] times = new double[rounds];
     for (int i = 0; i < rounds; i++) {
       ours[i] = skep.perSecond(scenario, seconds);
-      theirs[i] = other.perSecond(scenario, seconds);
+      theirs[i] = turnOf(other, skep, scenario, seconds);
       times[i] = ours[i] / theirs[i];
     }
     double median = median(times);
@@ -160,6 +178,14 @@ final class Peers {
         median,
         times[0],
         times[rounds - 1]);
+  }
+
+  /// Waiting orders leave the broker with work that it does in the background.
+  private static double turnOf(Side peer, GatewaySide skep, String scenario, int seconds)
+      throws IOException {
+    return scenario.equals(Side.LASTING)
+        ? skep.pausedDuring(peer, scenario, seconds)
+        : peer.perSecond(scenario, seconds);
   }
 
   /// Sorts them.
