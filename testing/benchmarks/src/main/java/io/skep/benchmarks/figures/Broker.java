@@ -1,5 +1,6 @@
 package io.skep.benchmarks.figures;
 
+import io.skep.load.WaitingOrders;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.net.URI;
@@ -27,6 +28,9 @@ final class Broker implements AutoCloseable {
 
   /// Keeps all ports below the range that the kernel assigns to outgoing connections.
   private static int nextPortOffset = 450;
+
+  /// The orders that the scenario `lasting` has left on this broker, for its next run.
+  final WaitingOrders orders = new WaitingOrders(1);
 
   private final Plan plan;
   private final int portOffset = nextPortOffset++;
@@ -162,11 +166,36 @@ final class Broker implements AutoCloseable {
     return process().info().totalCpuDuration().orElseThrow().toMillis() / 1e3;
   }
 
+  /// The part of [#cpuSeconds] that the JVM's current compiler threads have used.
+  double compilerSeconds() throws IOException {
+    long nanos = 0;
+    try (var threads = Files.newDirectoryStream(Path.of("/proc/" + process().pid() + "/task"))) {
+      for (Path thread : threads) {
+        try {
+          if (Files.readString(thread.resolve("comm")).contains("Compiler"))
+            nanos += Long.parseLong(Files.readString(thread.resolve("schedstat")).split(" ", 2)[0]);
+        } catch (IOException _) {
+          // The thread has ended.
+        }
+      }
+    }
+    return nanos / 1e9;
+  }
+
   /// The bytes that the process has written to files and sockets.
   long writtenBytes() throws IOException {
+    return io("wchar");
+  }
+
+  /// The bytes that the process has caused to be written to disk, in whole pages.
+  long diskBytes() throws IOException {
+    return io("write_bytes");
+  }
+
+  private long io(String counter) throws IOException {
     return Long.parseLong(
         Files.readString(Path.of("/proc/" + process().pid() + "/io"))
-            .replaceAll("(?s).*wchar: (\\d+).*", "$1"));
+            .replaceAll("(?s).*\\b" + counter + ": (\\d+).*", "$1"));
   }
 
   /// The size of the segments that the history has written so far, divided by their process

@@ -25,6 +25,8 @@ final class Figures {
       case "idle" -> IdleFigures.measure(plan);
       case "broker" -> BrokerFigures.measure(plan);
       case "history" -> HistoryFigures.measure(plan);
+      case "lasting" ->
+          LastingFigures.measure(plan, number("ORDERS"), number("RATE"), number("SEARCHERS"));
       case "cluster" -> ClusterFigures.measure(plan);
       case "backup" -> BackupFigures.measure(plan);
       case "size" ->
@@ -32,7 +34,7 @@ final class Figures {
               plan, new Size(number("WAITING"), number("ENDED"), number("DEFINITIONS")));
       default ->
           throw new IllegalArgumentException(
-              "Expected idle, broker, history, cluster, backup or size, but got '%s'"
+              "Expected idle, broker, history, lasting, cluster, backup or size, but got '%s'"
                   .formatted(arguments[2]));
     }
   }

@@ -16,7 +16,8 @@ import java.util.regex.Pattern;
 ///
 /// @param operations how many ended during the run
 /// @param seconds the length of the run
-record Load(long operations, double seconds, double medianMs, double p99Ms) {
+/// @param json all its figures
+record Load(long operations, double seconds, double medianMs, double p99Ms, String json) {
   /// @param options of `skep bench`; there is no warm-up unless they ask for one
   /// @throws IOException if an operation failed
   static Load run(Plan plan, Broker broker, int seconds, String... options) throws IOException {
@@ -27,14 +28,15 @@ record Load(long operations, double seconds, double medianMs, double p99Ms) {
     if (!arguments.contains("--warm-up")) arguments.addAll(List.of("--warm-up", "0"));
     var output = new ByteArrayOutputStream();
     var print = new PrintStream(output, false, UTF_8);
-    if (new LoadGenerator(print, print).run(arguments) != LoadGenerator.OK)
+    if (new LoadGenerator(print, print).run(arguments, broker.orders) != LoadGenerator.OK)
       throw new IOException("Expected all operations to succeed, but:\n" + output.toString(UTF_8));
     String json = Files.readString(file);
     return new Load(
         (long) number(json, "ended"),
         number(json, "measuredSeconds"),
         number(json, "p50"),
-        number(json, "p99"));
+        number(json, "p99"),
+        json);
   }
 
   /// Returns the first number with this name in a JSON text; it may be quoted.
