@@ -2,7 +2,7 @@ package io.skep.adapter.bpmn;
 
 import io.skep.adapter.bpmn.decision.DecisionEffects;
 import io.skep.adapter.bpmn.decision.DmnFile;
-import io.skep.adapter.bpmn.description.DescriptionScan;
+import io.skep.adapter.bpmn.description.DescriptionCache;
 import io.skep.adapter.bpmn.description.ModelDrawing;
 import io.skep.adapter.bpmn.feel.Feel;
 import io.skep.adapter.bpmn.feel.RuleEffects;
@@ -106,12 +106,12 @@ final class ResourceReader implements ProcessReader {
 
   @Override
   public ModelDescription describe(byte[] file) {
-    return DescriptionScan.of(file);
+    return DescriptionCache.SHARED.of(file);
   }
 
   @Override
   public ModelDescription describe(String xml) {
-    return DescriptionScan.of(xml);
+    return DescriptionCache.SHARED.of(xml);
   }
 
   @Override

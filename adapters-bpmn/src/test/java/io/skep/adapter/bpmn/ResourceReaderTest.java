@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dagger.Component;
@@ -33,6 +34,14 @@ class ResourceReaderTest {
   }
 
   private final ProcessReader reader = DaggerResourceReaderTest_Languages.create().reader();
+
+  @Test
+  void shouldDescribeAFileOnceForAllReaders() {
+    ProcessReader other = DaggerResourceReaderTest_Languages.create().reader();
+
+    assertSame(reader.describe(MODEL), other.describe(MODEL.clone()));
+    assertSame(reader.describe(new String(MODEL, UTF_8)), other.describe(new String(MODEL, UTF_8)));
+  }
 
   @ParameterizedTest
   @ValueSource(strings = {"order.bpmn", "order.xml", "a/b.c.bpmn", "ORDER.BPMN", "Order.Xml"})

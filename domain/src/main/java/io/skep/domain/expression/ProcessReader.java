@@ -77,7 +77,8 @@ public interface ProcessReader {
   }
 
   /// Describes a BPMN file in one pass, at a fraction of the cost of [#read]. A syntax error is
-  /// reported in [ModelDescription#problem].
+  /// reported in [ModelDescription#problem]. The reader may keep the array, and return the same
+  /// description to other callers.
   ///
   /// @throws UnsupportedOperationException if this reader only supplies models to an engine
   default ModelDescription describe(byte[] file) {
