@@ -438,6 +438,9 @@ public enum Feature {
   /// read.
   PACKED_HISTORY(17),
 
+  /// Record files have blocks, which the exporters of earlier releases cannot read.
+  RECORD_BLOCKS(17),
+
   /// A forced recovery gives all partitions the controlled clock of partition 1.
   RECOVERED_CLOCK(17),
 

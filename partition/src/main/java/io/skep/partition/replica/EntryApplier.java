@@ -236,7 +236,8 @@ final class EntryApplier {
     if (recordSink.isOpen()) {
       // Copy the list, because the engine reuses it.
       List<Record> records = List.copyOf(outcome.records());
-      withheld.add(() -> recordSink.accept(partitionId, records));
+      int logicVersion = stamp.logicVersion();
+      withheld.add(() -> recordSink.accept(partitionId, logicVersion, records));
     }
     leader.recentAnswers.ran(command, stamp.firstRequest() + i, outcome);
     if (notes != null) notes.ran(turns.engine().state(), outcome.events());
