@@ -25,10 +25,12 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutionException;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeoutException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -55,8 +57,12 @@ final class PartitionIndex {
   /// How long a partition waits for a writer that makes no progress.
   private static final long PATIENCE_MS = 5_000;
 
+  /// How long a checkpoint waits for a writer that does not work, and for one step of one that
+  /// does.
   private static final long SECURE_MS = 30_000;
-  private static final Duration STOP = Duration.ofSeconds(10);
+
+  private static final long SECURE_BUSY_MS = 600_000;
+  private static final long STOP_MS = 10_000;
 
   private final int partitionId;
   private final Database database;
@@ -66,6 +72,9 @@ final class PartitionIndex {
   private final SearcherPool searchers;
   private final Consumer<Exception> failed;
   private final TurnQueue queue = new TurnQueue();
+
+  /// See [WriterWait#steps].
+  private final AtomicLong steps = new AtomicLong();
 
   private final List<Waiting> waiting = new ArrayList<>();
   private final List<PendingCopy> copies = new ArrayList<>();
@@ -205,8 +214,16 @@ final class PartitionIndex {
   /// the index fails and the partition continues.
   void awaitRoom() throws InterruptedException {
     if (hasFailed || !queue.isFull()) return;
-    var wait = new WriterWait(thread);
-    if (!queue.awaitRoom(PATIENCE_MS)) fail(wait.timedOut(PATIENCE_MS));
+    awaitWriter(queue::awaitRoom, PATIENCE_MS, PATIENCE_MS);
+  }
+
+  private void awaitWriter(WriterWait.Goal goal, long idleMs, long busyMs)
+      throws InterruptedException {
+    try {
+      WriterWait.of(thread, steps::get).await(goal, idleMs, busyMs);
+    } catch (IOException e) {
+      fail(e);
+    }
   }
 
   /// See [io.skep.port.out.history.HistoryFeed#copy].
@@ -330,25 +347,21 @@ final class PartitionIndex {
   /// See [io.skep.port.out.history.HistoryFeed#secure].
   boolean secure(long position) {
     CompletableFuture<Void> secured = when(position, true);
-    var wait = new WriterWait(thread);
+    var done = new CountDownLatch(1);
+    var _ = secured.whenComplete((_, _) -> done.countDown());
     try {
-      queue.awaitWriter(secured, SECURE_MS);
-      return true;
-    } catch (TimeoutException e) {
-      fail(wait.timedOut(SECURE_MS));
-    } catch (ExecutionException e) {
-      // The cause was reported when the index ended.
+      awaitWriter(ms -> done.await(ms, TimeUnit.MILLISECONDS), SECURE_MS, SECURE_BUSY_MS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    return false;
+    return secured.state() == Future.State.SUCCESS;
   }
 
   private void run() {
     try (Connection connection = database.openForWriting();
         var writer = new IndexWriter(partitionId, database, connection, settings, reader)) {
       writer.resume(resumedAfter);
-      writer.onStep(queue::stepped);
+      writer.onStep(steps::incrementAndGet);
       isSupplementLacking = writer.supplement().isLacking();
       synchronized (this) {
         isOpen = true;
@@ -531,9 +544,11 @@ final class PartitionIndex {
     }
     queue.hurry();
     Thread writer = thread;
-    var wait = new WriterWait(writer);
     try {
-      if (writer != null && !writer.join(STOP)) throw wait.timedOut(STOP.toMillis());
+      // Steps do not extend this wait, because closing has a time limit.
+      if (writer != null)
+        WriterWait.of(writer, () -> 0)
+            .await(ms -> writer.join(Duration.ofMillis(ms)), STOP_MS, STOP_MS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("the wait for its writer was interrupted");

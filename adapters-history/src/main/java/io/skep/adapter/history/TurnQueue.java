@@ -8,10 +8,6 @@ import io.skep.port.out.history.HistoryFeed.Backfill;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /// The bounded queue of turns from the partition to the history's writer thread. The writer is
@@ -37,9 +33,6 @@ final class TurnQueue {
   private long waitingBytes;
   private long takenBytes;
   private boolean isLastLarge;
-
-  /// Counts the writer's progress within large turns.
-  private long steps;
 
   private List<Turn> waiting = new ArrayList<>();
   private List<Turn> taken = new ArrayList<>();
@@ -104,44 +97,13 @@ final class TurnQueue {
     return waiting.size() >= MOST || waitingBytes >= (isLastLarge ? mostBytes : 2 * mostBytes);
   }
 
-  /// Records that the writer is making progress within a large turn, so its disk does not hang.
-  synchronized void stepped() {
-    steps++;
-  }
-
-  private synchronized long steps() {
-    return steps;
-  }
-
-  /// Waits for a future that the writer completes, as long as the writer makes progress.
-  ///
-  /// @throws TimeoutException if the writer has made no progress for `patienceMs` milliseconds
-  void awaitWriter(Future<?> done, long patienceMs)
-      throws InterruptedException, ExecutionException, TimeoutException {
-    while (true) {
-      long stepsBefore = steps();
-      try {
-        done.get(patienceMs, TimeUnit.MILLISECONDS);
-        return;
-      } catch (TimeoutException e) {
-        if (steps() == stepsBefore) throw e;
-      }
-    }
-  }
-
   /// Blocks while the queue is full, by count, size or age.
   ///
-  /// @param patienceMs the longest wait without progress of the writer
+  /// @param ms the longest wait
   /// @return whether there is room
-  synchronized boolean awaitRoom(long patienceMs) throws InterruptedException {
-    if (!isFull()) return true;
-    long stepsBefore = steps;
-    long endNanos = System.nanoTime() + patienceMs * 1_000_000;
+  synchronized boolean awaitRoom(long ms) throws InterruptedException {
+    long endNanos = System.nanoTime() + ms * 1_000_000;
     while (isFull()) {
-      if (steps != stepsBefore) {
-        stepsBefore = steps;
-        endNanos = System.nanoTime() + patienceMs * 1_000_000;
-      }
       long leftMs = (endNanos - System.nanoTime()) / 1_000_000;
       if (leftMs <= 0) return false;
       wait(leftMs);

@@ -2,7 +2,6 @@ package io.skep.adapter.history;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.adapter.history.TurnQueue.Turn;
@@ -14,9 +13,6 @@ import io.skep.domain.json.Json;
 import io.skep.domain.json.JsonObject;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -32,26 +28,6 @@ class TurnQueueTest {
     } catch (InterruptedException e) {
       throw new IllegalStateException(e);
     }
-  }
-
-  @Test
-  void shouldWaitForABusyWriterUntilItMakesNoMoreSteps() {
-    // given: each wait times out, and the writer makes a step during the first three
-    var waits = new AtomicInteger();
-    var written =
-        new CompletableFuture<Void>() {
-          @Override
-          public Void get(long timeout, TimeUnit unit) throws TimeoutException {
-            if (waits.incrementAndGet() <= 3) queue.stepped();
-            throw new TimeoutException();
-          }
-        };
-
-    // when
-    assertThrows(TimeoutException.class, () -> queue.awaitWriter(written, 30_000));
-
-    // then
-    assertEquals(4, waits.get());
   }
 
   @Test
