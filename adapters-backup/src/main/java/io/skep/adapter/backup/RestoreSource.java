@@ -19,6 +19,13 @@ import org.jspecify.annotations.Nullable;
 
 /// The backups as one restore reads them: without what the operator has chosen to leave out.
 public final class RestoreSource implements BackupSource {
+  private static final String WITHOUT_LIVE_FILE =
+      ". The partition's whole history is left out. It gets only the definitions and the current state of running instances again";
+
+  /// Only the live file says which of the two a file is.
+  private static final String WITHOUT_SEGMENT_OR_RUN =
+      ". The history in that file is left out. It had either the instances that ended in one period, or recent items. In the second case, the partition loses the past of all running instances, and can lose recently ended instances, messages, batch operations and audit log entries";
+
   private final StoredBackups backups;
   private final Set<String> skippedErasures;
   private final boolean skipsDamagedHistory;
@@ -44,7 +51,7 @@ public final class RestoreSource implements BackupSource {
     this.fetchesHistory = fetchesHistory;
   }
 
-  /// What is wrong with each file of the history that was left out so far.
+  /// For each file of the history that was left out so far, what is wrong with it and what is lost.
   public List<String> skippedSegments() {
     return List.copyOf(skippedSegments);
   }
@@ -167,11 +174,11 @@ public final class RestoreSource implements BackupSource {
       boolean hasLiveFile = true;
       for (StoredFile file : wanted())
         if (!StoredPartition.isHistorySegment(file.name()))
-          hasLiveFile &=
-              fetch(file, directory, ". The partition's history of ended instances is left out");
+          hasLiveFile &= fetch(file, directory, WITHOUT_LIVE_FILE);
       if (!hasLiveFile) return;
       for (StoredFile file : wanted())
-        if (StoredPartition.isHistorySegment(file.name())) fetch(file, directory, "");
+        if (StoredPartition.isHistorySegment(file.name()))
+          fetch(file, directory, WITHOUT_SEGMENT_OR_RUN);
     }
 
     private boolean fetch(StoredFile file, Path directory, String consequence) throws IOException {

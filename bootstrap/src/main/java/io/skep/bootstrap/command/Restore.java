@@ -196,8 +196,9 @@ final class Restore {
             "Warning: the shipped log of partition %d ends at %s. Unless the partition was idle, its later changes are missing."
                 .formatted(end.partitionId(), text(end.shippedUntilMs())));
     for (String warning : plan.warnings()) lines.add("Warning: %s.".formatted(warning));
-    for (String skipped : source.skippedSegments())
-      lines.add("Warning: %s. The history in that file is left out.".formatted(skipped));
+    for (String skipped : source.skippedSegments()) lines.add("Warning: %s.".formatted(skipped));
+    if (!source.skippedSegments().isEmpty())
+      lines.add("Running instances continue. GET /v2/history/status shows the history's gaps.");
     for (String problem : erasureProblems)
       lines.add("Warning: %s. That erasure is not applied again.".formatted(problem));
     return lines;
@@ -256,7 +257,7 @@ final class Restore {
       return "%s\nThe closest state that can be restored%s:\n  %s"
           .formatted(
               reason,
-              next.skipsDamagedHistory() ? ", without the ended instances in damaged files" : "",
+              next.skipsDamagedHistory() ? ", without the history in damaged files" : "",
               wording.apply(next));
     } catch (IOException _) {
       // The reason names what is wrong with the store or the request.

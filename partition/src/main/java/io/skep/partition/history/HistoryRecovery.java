@@ -347,12 +347,19 @@ final class HistoryRecovery {
 
   /// Accepts a gap, and rebuilds from the earliest available state, which keeps the gap smallest.
   private void giveUp() {
+    long earliest = earliestRebuild();
     if (hasLostSegments()) {
       become(RECOVERING, lack() + ", which no other replica can provide");
       steps.then(feed.abandonLostSegments(partitionId), _ -> inspect());
-    } else if (start != null && !backlog.isCut() && backlog.after() == start.position) {
+    } else if (feeder.position() < earliest) {
+      become(REBUILDING, "it waits for the log to reach position " + earliest);
+      steps.later(COMMIT_LOOK_MS, this::giveUp);
+    } else if (start != null
+        && start.position >= earliest
+        && !backlog.isCut()
+        && backlog.after() == start.position) {
       rebuild(start);
-    } else if (start == null && replay != null) {
+    } else if (start == null && replay != null && checkpoint >= earliest) {
       replay();
     } else {
       become(REBUILDING, lack());
@@ -360,6 +367,12 @@ final class HistoryRecovery {
       // The engine's lock is never taken with this one held.
       scheduler.schedule(0, () -> rebuild.accept(Start.now(turns)));
     }
+  }
+
+  /// The lowest position from which the store can be rebuilt. One that has lost only its running
+  /// items still has what ended up to the end of its gap, and earlier turns would add that again.
+  private long earliestRebuild() {
+    return stored.position() == 0 && !stored.gaps().isEmpty() ? stored.gaps().getLast().upTo() : 0;
   }
 
   private void rebuild(Start from) {

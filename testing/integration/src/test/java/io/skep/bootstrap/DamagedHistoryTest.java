@@ -13,17 +13,21 @@ import io.skep.adapter.config.BrokerConfig;
 import io.skep.adapter.config.Configuration;
 import io.skep.adapter.config.Inputs;
 import io.skep.adapter.config.Role;
+import io.skep.adapter.history.store.run.Run;
 import io.skep.adapter.raft.RestoredData;
 import io.skep.harness.ClusterSpec;
-import io.skep.harness.FileText;
 import io.skep.port.out.LogException;
 import io.skep.port.out.backup.RestorePoint;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -41,9 +45,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DamagedHistoryTest {
   private static final Set<String> RUNNING = Set.of("a", "b", "c");
 
+  /// It runs in the backup's snapshot, and ends in the log after it.
+  private static final String LATE = "late";
+
   @TempDir static Path original;
   private static long backupId;
-  private static final Set<String> orders = new TreeSet<>(RUNNING);
+
+  /// In the order of their ends.
+  private static final List<String> ended = new ArrayList<>();
 
   @TempDir Path directory;
   private Path store;
@@ -56,9 +65,12 @@ class DamagedHistoryTest {
       cluster.awaitRanges(1);
       cluster.deploy();
       RUNNING.forEach(cluster::order);
+      cluster.order(LATE);
       takeSnapshot(cluster);
+      cluster.pay(LATE);
+      ended.add(LATE);
       endOrders(cluster, original, 2);
-      awaitHistory(cluster, orders);
+      awaitHistory(cluster, ordersWithout(List.of()));
       backupId = cluster.backUp();
     }
   }
@@ -67,7 +79,9 @@ class DamagedHistoryTest {
   private static void takeSnapshot(BackedUpCluster cluster) {
     cluster.order("erased");
     cluster.pay("erased");
-    awaitHistory(cluster, Set.of("a", "b", "c", "erased"));
+    PATIENTLY.until(
+        "the order to end",
+        () -> cluster.orders().contains("erased") && cluster.running() == RUNNING.size() + 1);
     cluster.send("POST /v2/process-instances/erasure", "{'filter':{'state':'COMPLETED'}}");
     PATIENTLY.until(
         "the files to be replaced",
@@ -88,30 +102,58 @@ class DamagedHistoryTest {
 
   private static void endOrders(BackedUpCluster cluster, Path directory, int segments) {
     Path data = spec(directory).directoryOf(0).resolve("data");
+    var random = new Random(1);
     PATIENTLY.until(
         "the segments",
         () -> {
-          String order = "ended-" + System.nanoTime() + "x".repeat(150);
+          String order = new BigInteger(750, random).toString(Character.MAX_RADIX);
           cluster.order(order);
           cluster.pay(order);
-          orders.add(order);
+          ended.add(order);
           return segments(data).size() >= segments;
         });
   }
 
   private static List<Path> segments(Path parent) throws IOException {
+    return files(parent, false);
+  }
+
+  /// Segments and runs have the same directory, and names of the same form.
+  private static List<Path> files(Path parent, boolean areRuns) throws IOException {
     Path directory = parent.resolve("history/partition-1.segments");
     if (!Files.exists(directory)) return List.of();
     try (Stream<Path> files = Files.list(directory)) {
-      return files
-          .filter(file -> file.toString().matches(".*crc-\\w{8}"))
-          .sorted(Comparator.comparingLong(DamagedHistoryTest::positionOf))
-          .toList();
+      var found = new ArrayList<Path>();
+      for (Path file : files.filter(each -> each.toString().matches(".*crc-\\w{8}")).toList())
+        if (Run.isOne(file) == areRuns) found.add(file);
+      found.sort(Comparator.comparingLong(DamagedHistoryTest::positionOf));
+      return found;
+    } catch (NoSuchFileException _) {
+      // The broker has merged a run meanwhile.
+      return files(parent, areRuns);
     }
   }
 
   private static long positionOf(Path segment) {
     return Long.parseLong(segment.getFileName().toString().replaceFirst("-.*", ""));
+  }
+
+  /// Segments follow the order of ends, and their names have the number of instances.
+  private static List<String> ordersIn(Path segment) throws IOException {
+    int from = 0;
+    for (Path each : segments(segment.getParent().getParent().getParent())) {
+      int count = Integer.parseInt(each.getFileName().toString().split("[-.]", -1)[1]);
+      if (each.equals(segment)) return ended.subList(from, from + count);
+      from += count;
+    }
+    throw new AssertionError(segment + " is no segment");
+  }
+
+  private static Set<String> ordersWithout(List<String> lost) {
+    var orders = new TreeSet<>(RUNNING);
+    orders.addAll(ended);
+    lost.forEach(orders::remove);
+    return orders;
   }
 
   @BeforeEach
@@ -146,11 +188,9 @@ class DamagedHistoryTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 3})
   void shouldContinueWithoutADamagedSegment(int brokers) throws IOException {
-    // given: the oldest, because the live file may still have rows of the newest
+    // given
     Path segment = segments(store.resolve(backupId + "/partition-1")).getFirst();
-    String content = FileText.of(segment);
-    var kept = new TreeSet<>(orders);
-    assertTrue(kept.removeIf(order -> !RUNNING.contains(order) && content.contains(order)));
+    Set<String> kept = ordersWithout(ordersIn(segment));
     flip(segment);
     ClusterSpec spec = spec(directory).brokers(brokers);
     assertThrows(
@@ -169,6 +209,80 @@ class DamagedHistoryTest {
       assertEquals(kept, cluster.orders());
       assertWorksAndBacksUp(cluster);
     }
+  }
+
+  @Test
+  void shouldFindNoInstanceOfTheNewestSegmentIfItIsLeftOut() throws IOException {
+    // given
+    Path segment = segments(store.resolve(backupId + "/partition-1")).getLast();
+    Set<String> kept = ordersWithout(ordersIn(segment));
+    flip(segment);
+    ClusterSpec spec = spec(directory);
+
+    // when
+    restore(spec, 0, new RestoreSource(backups, Set.of(), true));
+
+    // then
+    try (var cluster = new BackedUpCluster(spec, store)) {
+      assertEquals(1, gaps(cluster).size());
+      assertEquals(kept, cluster.orders());
+      assertEachInstanceOnce(cluster, kept.size());
+      assertWorksAndBacksUp(cluster);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3})
+  void shouldFindEachInstanceOnceAndInItsStateIfARunIsLeftOut(int brokers) throws IOException {
+    // given
+    Path partition = store.resolve(backupId + "/partition-1");
+    flip(files(partition, true).getFirst());
+    var packed = new TreeSet<>(RUNNING);
+    for (Path segment : segments(partition)) packed.addAll(ordersIn(segment));
+    ClusterSpec spec = spec(directory).brokers(brokers);
+
+    // when
+    for (int id = 0; id < brokers; id++)
+      restore(spec, id, new RestoreSource(backups, Set.of(), true));
+
+    // then
+    try (var cluster = new BackedUpCluster(spec, store)) {
+      assertEquals(1, gaps(cluster).size());
+      Set<String> found = cluster.orders();
+      assertTrue(found.containsAll(packed), found::toString);
+      assertEachInstanceOnce(cluster, found.size());
+      assertWorksAndBacksUp(cluster);
+    }
+  }
+
+  @Test
+  void shouldSayWhatARestoreWithoutARunLoses() throws IOException {
+    // given
+    Path run = files(store.resolve(backupId + "/partition-1"), true).getFirst();
+    flip(run);
+
+    // when
+    String report =
+        BackedUpCluster.skep(
+                "restore",
+                store,
+                "--backup=" + backupId,
+                "--skip-damaged-history",
+                "--to=" + directory.resolve("data"))
+            .ok();
+
+    // then
+    assertTrue(report.contains(run.getFileName().toString()), report);
+    assertTrue(report.contains("the past of all running instances"), report);
+    assertTrue(report.contains("audit log entries"), report);
+  }
+
+  private static void assertEachInstanceOnce(BackedUpCluster cluster, int instances) {
+    JsonNode found = cluster.json("POST /v2/process-instances/search", "{'page':{'limit':10000}}");
+    List<String> keys = found.findValuesAsText("processInstanceKey");
+    assertEquals(instances, Set.copyOf(keys).size());
+    assertEquals(instances, keys.size(), keys::toString);
+    assertEquals(instances, found.at("/page/totalItems").asInt());
   }
 
   @Test
