@@ -2,6 +2,7 @@ package io.skep.adapter.history;
 
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
+import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -15,7 +16,9 @@ import java.util.stream.Stream;
 /// @param files how many partitions have a history there, 1 or more
 /// @param freeBytes the free space alone
 /// @param otherBytes the size of the other partitions' live files and segments
-record HistoryDisk(long availableBytes, int files, long freeBytes, long otherBytes) {
+/// @param totalBytes the size of the disk, including what other data takes
+record HistoryDisk(
+    long availableBytes, int files, long freeBytes, long otherBytes, long totalBytes) {
   /// See [HistoryDisk#measure].
   @FunctionalInterface
   interface Gauge {
@@ -24,7 +27,8 @@ record HistoryDisk(long availableBytes, int files, long freeBytes, long otherByt
 
   /// @param own the files of the calling partition
   static HistoryDisk measure(Path directory, List<Path> own) throws IOException {
-    long free = Files.getFileStore(directory).getUsableSpace();
+    FileStore store = Files.getFileStore(directory);
+    long free = store.getUsableSpace();
     long bytes = free;
     long others = 0;
     int files = 0;
@@ -44,7 +48,12 @@ record HistoryDisk(long availableBytes, int files, long freeBytes, long otherByt
       }
     }
     // Some network file systems report the largest number as their free space.
-    return new HistoryDisk(bytes < 0 ? Long.MAX_VALUE : bytes, Math.max(1, files), free, others);
+    return new HistoryDisk(
+        bytes < 0 ? Long.MAX_VALUE : bytes,
+        Math.max(1, files),
+        free,
+        others,
+        store.getTotalSpace());
   }
 
   /// Returns the size of a segment directory in bytes.

@@ -60,7 +60,7 @@ final class LocalRetention implements HistoryRetention, RetentionShortfalls {
   private static final int LEAST_AT_ONCE = 20;
 
   /// The zeros that overwrite deleted rows go through the write-ahead log, so all partitions
-  /// together delete at most the free space divided by this number at once.
+  /// together delete at most [SizeLimit#headroomOn] divided by this number at once.
   private static final int FREE_PER_DROPPED = 4;
 
   /// The next check follows immediately while a history exceeds its share by more than the share
@@ -87,6 +87,7 @@ final class LocalRetention implements HistoryRetention, RetentionShortfalls {
   private final LocalHistory history;
   private final HistoryDisk.Gauge gauge;
   private final EarlyRemovals early;
+  private final ReachedSizes reached = new ReachedSizes();
   private final Map<Integer, SizeExemptions> exemptions = new ConcurrentHashMap<>();
 
   /// Its threads end when they are idle.
@@ -338,6 +339,8 @@ final class LocalRetention implements HistoryRetention, RetentionShortfalls {
     InheritedHistory inherited = InheritedHistory.of(files);
     long share = size.shareOf(disk, inherited.bytes());
     long used = rows.usedBytes() - (size.isAboveReserve(disk) ? exempt : 0);
+    long reachedBytes = reached.check(partitionId, used, share, System.nanoTime());
+    share = Math.max(share, Math.min(reachedBytes, size.protectedOn(disk)));
     if (used <= share) return Overflow.NONE;
     boolean keepsInherited = size.isAboveReserve(disk) && inherited.remainsIn(rows, withRoots);
     if (keepsInherited) {
@@ -346,7 +349,8 @@ final class LocalRetention implements HistoryRetention, RetentionShortfalls {
     }
     long excess = used - share;
     if (excess <= 0) return Overflow.NONE;
-    long atOnce = Math.clamp(disk.freeBytes() / FREE_PER_DROPPED / disk.files(), 1, BYTES_AT_ONCE);
+    long headroom = size.headroomOn(disk, FileSpace.usedBytes(files.live()));
+    long atOnce = Math.clamp(headroom / FREE_PER_DROPPED / disk.files(), 1, BYTES_AT_ONCE);
     int most = Math.clamp(rows.instancesIn(atOnce), 1, limit);
     long surplus = rows.instancesIn(excess);
     String cause =

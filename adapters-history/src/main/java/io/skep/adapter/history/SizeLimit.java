@@ -34,6 +34,10 @@ public record SizeLimit(
   /// number.
   private static final int RESERVE_MARGIN = 20;
 
+  /// Other data cannot shrink the histories below the disk's size divided by this number, which is
+  /// half their share of an empty disk.
+  private static final int PROTECTED_SHARE = 8;
+
   /// A configured size in bytes.
   public static SizeLimit of(long maxBytes) {
     return new SizeLimit(maxBytes, 0, false, 0);
@@ -56,6 +60,23 @@ public record SizeLimit(
     long forAll = room / INHERITED_SHARE;
     long most = Math.max(forAll / disk.files(), forAll - disk.otherBytes());
     return Math.clamp(withGrowth(inheritedBytes), room / DISK_SHARE / disk.files(), most);
+  }
+
+  /// The size in bytes up to which other data on a disk takes nothing from a partition's history.
+  long protectedOn(HistoryDisk disk) {
+    return Math.max(0, disk.totalBytes() - reservedBytes) / PROTECTED_SHARE / disk.files();
+  }
+
+  /// The free bytes that a deletion may take for a moment without crossing the reserve, at which
+  /// the broker would reject commands again. Close to the reserve, it is the broker's margin.
+  ///
+  /// @param liveBytes the size of the live file, which is the most that a deletion overwrites
+  long headroomOn(HistoryDisk disk, long liveBytes) {
+    long headroom =
+        Math.max(Math.abs(disk.freeBytes() - reservedBytes), reservedBytes / RESERVE_MARGIN);
+    return liveBytes * disk.files() < headroom
+        ? disk.freeBytes()
+        : Math.min(disk.freeBytes(), headroom);
   }
 
   /// The bytes to which a history of an earlier release may grow.

@@ -110,10 +110,10 @@ class LargeInstancesTest {
     try (var fixture = start(SizeLimit.ofDisk(GB))) {
       pollLargeValues(fixture);
 
-      fixture.gauge = (_, _) -> new HistoryDisk(GB + 4 * LIMIT, 1, 2 * GB, 0);
+      fixture.gauge = (_, _) -> new HistoryDisk(GB + 4 * LIMIT, 1, 2 * GB, 0, 0);
       assertEquals(orders, keptOrders(fixture));
 
-      fixture.gauge = (_, _) -> new HistoryDisk(GB + 4 * LIMIT, 1, GB, 0);
+      fixture.gauge = (_, _) -> new HistoryDisk(GB + 4 * LIMIT, 1, GB, 0, 0);
       assertFalse(keptOrders(fixture).contains(orders.getFirst()));
     }
   }

@@ -92,7 +92,7 @@ class SizeLimitTest {
 
   /// Puts the history on a disk that has so many megabytes for it above the threshold.
   private static void leave(HistoryFixture fixture, long megabytes) {
-    fixture.gauge = (_, _) -> new HistoryDisk(GB + (megabytes << 20), 1, GB, 0);
+    fixture.gauge = (_, _) -> new HistoryDisk(GB + (megabytes << 20), 1, GB, 0, 0);
   }
 
   @Test
@@ -128,7 +128,7 @@ class SizeLimitTest {
   /// Like [#leave], on a disk that is above its reserve and has two other large histories.
   private static void share(HistoryFixture fixture, long megabytes) {
     long bytes = megabytes << 20;
-    fixture.gauge = (_, _) -> new HistoryDisk(GB + 3 * bytes, 3, 2 * GB, 2 * bytes);
+    fixture.gauge = (_, _) -> new HistoryDisk(GB + 3 * bytes, 3, 2 * GB, 2 * bytes, 0);
   }
 
   /// Restarts the history with the rows of `progress` that an earlier release leaves.
@@ -165,7 +165,7 @@ class SizeLimitTest {
       assertEquals(keys, kept(fixture));
 
       // when the broker would not accept commands again, then half of the space is freed
-      fixture.gauge = (_, _) -> new HistoryDisk(GB + (8 << 20), 1, GB + GB / 21, 0);
+      fixture.gauge = (_, _) -> new HistoryDisk(GB + (8 << 20), 1, GB + GB / 21, 0, 0);
       int kept = kept(fixture).size();
       assertTrue(kept > 3 && kept < 10, kept + " instances");
     }
@@ -364,18 +364,18 @@ class SizeLimitTest {
     HistoryDisk disk = HistoryDisk.measure(directory, List.of(directory.resolve("partition-1.db")));
     assertEquals(2, disk.files());
     assertEquals("partition-2.db".length(), disk.otherBytes());
-    assertEquals(5 * GB, limit.bytesOn(new HistoryDisk(42 * GB, 2, 0, 0)));
-    assertEquals(10 * GB, limit.bytesOn(new HistoryDisk(1_000 * GB, 2, 0, 0)));
-    assertEquals(0, limit.bytesOn(new HistoryDisk(GB, 2, 0, 0)));
+    assertEquals(5 * GB, limit.bytesOn(new HistoryDisk(42 * GB, 2, 0, 0, 0)));
+    assertEquals(10 * GB, limit.bytesOn(new HistoryDisk(1_000 * GB, 2, 0, 0, 0)));
+    assertEquals(0, limit.bytesOn(new HistoryDisk(GB, 2, 0, 0, 0)));
   }
 
   @Test
   void shouldLetAnInheritedHistoryUseWhatOtherPartitionsLeaveOfHalfTheDisk() {
     SizeLimit limit = SizeLimit.ofDisk(2 * GB);
 
-    assertEquals(11 * GB, limit.shareOf(new HistoryDisk(42 * GB, 2, 0, GB), 10 * GB));
-    assertEquals(19 * GB, limit.shareOf(new HistoryDisk(42 * GB, 2, 0, GB), 30 * GB));
-    assertEquals(10 * GB, limit.shareOf(new HistoryDisk(42 * GB, 2, 0, 15 * GB), 20 * GB));
+    assertEquals(11 * GB, limit.shareOf(new HistoryDisk(42 * GB, 2, 0, GB, 0), 10 * GB));
+    assertEquals(19 * GB, limit.shareOf(new HistoryDisk(42 * GB, 2, 0, GB, 0), 30 * GB));
+    assertEquals(10 * GB, limit.shareOf(new HistoryDisk(42 * GB, 2, 0, 15 * GB, 0), 20 * GB));
   }
 
   @Test
