@@ -200,8 +200,9 @@ final class HistoryRecovery {
     return !stored.lostSegments().isEmpty();
   }
 
+  /// An empty store is complete up to the base, but one that has lost its running items is not.
   private long storedPosition() {
-    return Math.max(base, stored.position());
+    return earliestRebuild() > base ? 0 : Math.max(base, stored.position());
   }
 
   /// The lowest position that a store must have for this replica to complete it without help.

@@ -31,6 +31,7 @@ import io.skep.partition.replica.BrokerWorld;
 import io.skep.partition.replica.PartitionEnvironment;
 import io.skep.partition.replica.SimulatedPartition;
 import io.skep.partition.state.EngineTurns;
+import io.skep.partition.state.PartitionOrigin;
 import io.skep.port.in.TransferLimit;
 import io.skep.port.out.CheckpointStore.Image;
 import io.skep.port.out.MemoryHistory;
@@ -317,6 +318,48 @@ class ReplicaHistoryTest {
     copy(last);
     assertEquals(READY, alone.history.state());
     assertEquals(List.of(), feed.gaps);
+  }
+
+  @Test
+  void shouldNotRepeatTurnsAfterABaseInAStoreThatHasLostItsRunningItems() {
+    // given: a partition that was added again, and has no checkpoint yet
+    var origin = new PartitionOrigin(1, 1, 100, 0, null);
+    PartitionEnvironment environment = world.environment(0);
+    var turns =
+        new EngineTurns(
+            origin,
+            environment.settings(),
+            environment.reader(),
+            environment.clock(),
+            environment.metrics(),
+            environment.records(),
+            environment.heap());
+    var history =
+        new ReplicaHistory(
+            origin,
+            environment.settings().nodeId(),
+            environment.clock(),
+            environment.scheduler(),
+            environment.membership(),
+            environment.brokers(),
+            environment.feed(),
+            environment.log(),
+            turns,
+            environment.heap().maxBytes(),
+            () -> {},
+            null);
+    turns.engine().process(new CancelProcessInstance(1), Engine.LOGIC_VERSION, 1, 0, 0);
+    long applied = turns.engine().position();
+    feed.gaps.add(new HistoryGap(0, applied, 0, 1));
+
+    // when
+    history.accept(new HistoryBacklog.Turn(applied, 1, 1, EVENTS, List.of(), 10));
+    world.time.pass(60_000);
+
+    // then
+    assertEquals(READY, history.state());
+    assertEquals(List.of(), feed.written);
+    assertEquals(applied, feed.position);
   }
 
   /// A partition of one replica applies entries before they are on its disk.
