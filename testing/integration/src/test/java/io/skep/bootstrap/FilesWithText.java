@@ -37,7 +37,8 @@ final class FilesWithText {
   private static String kindOf(Path file) {
     String name = file.getFileName().toString();
     if (file.getParent().endsWith("document-copies")) return "document";
-    if (file.getParent().endsWith("history")) return "history";
+    if (file.getParent().endsWith("history") || file.getParent().getParent().endsWith("history"))
+      return "history";
     if (name.startsWith("log_")) return "log";
     if (name.startsWith("state.")) return "state";
     return name.endsWith(".records") ? "records" : name;
