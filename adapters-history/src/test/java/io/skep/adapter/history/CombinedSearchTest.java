@@ -109,6 +109,9 @@ class CombinedSearchTest {
               : "coalesce(processInstanceKey, 0)";
       execute("UPDATE %s SET processInstanceKey = 1 + %s".formatted(Table.of(entity), key));
     }
+    execute(
+        "UPDATE incident SET processInstanceKey = e.processInstanceKey FROM element_instance e"
+            + " WHERE e.id = incident.elementInstanceKey");
   }
 
   private void moveSome() throws SQLException {

@@ -14,7 +14,6 @@ import io.skep.adapter.history.search.Searcher;
 import io.skep.adapter.history.store.Database;
 import io.skep.adapter.history.store.rows.EarlierRelease;
 import io.skep.adapter.history.store.segment.SegmentFiles;
-import io.skep.adapter.history.store.segment.SegmentLoss;
 import io.skep.domain.engine.EngineFixture;
 import io.skep.domain.engine.ModelBuilder;
 import io.skep.domain.engine.admin.envelope.AttributedCommand;
@@ -113,21 +112,18 @@ class MovedInstancesTest {
     assertTrue(state.call(), what);
   }
 
-  /// How many instances that have ended are in the runs or rows that a replica has written.
-  private long inFiles(String folder) throws Exception {
-    var database = new Database(directory.resolve(folder).resolve("partition-1.db"));
-    try {
-      return SegmentedFixture.read(
-          database,
-          files ->
-              new OpenSearch(files.live(), files.open())
-                  .count(Entity.PROCESS_INSTANCE, ProcessInstanceFields.END_DATE.exists(true)));
-    } catch (SegmentLoss _) {
-      // A merge has replaced a file.
-      return inFiles(folder);
-    } finally {
-      database.segments().reset();
-    }
+  private long inFiles() throws Exception {
+    return inFiles(fixture.history());
+  }
+
+  /// How many instances that have ended are in a replica's runs or rows. Its own database is read,
+  /// because the newest runs are only in memory.
+  private static long inFiles(LocalHistory replica) throws Exception {
+    return SegmentedFixture.read(
+        replica.database(PARTITION),
+        files ->
+            new OpenSearch(files.live(), files.open())
+                .count(Entity.PROCESS_INSTANCE, ProcessInstanceFields.END_DATE.exists(true)));
   }
 
   private void inFile(String sql) throws SQLException {
@@ -146,7 +142,7 @@ class MovedInstancesTest {
     // After a restart the files have to hear of a turn first.
     engine.cancel(4711);
     fixture.expire();
-    assertEquals(0, inFiles("history"));
+    assertEquals(0, inFiles());
     assertEquals(count, moved());
   }
 
@@ -180,7 +176,7 @@ class MovedInstancesTest {
     // given
     for (int i = 0; i < 3; i++) complete("{\"a\":1}");
     List<Map<String, Object>> variables = fixture.all(Entity.VARIABLE);
-    closeSegment("history");
+    closeSegment();
 
     // when they have arrived, and are still in the segment
     fixture.dueAt(engine.nowMs());
@@ -209,7 +205,7 @@ class MovedInstancesTest {
     engine.deploy(ModelBuilder.process("order").start("start").task("pay").end("end"));
     engine.pass(Duration.ofMinutes(1));
     assertEquals(key, complete("{}"));
-    closeSegment("second");
+    closeSegment();
 
     // when
     fixture.restart(settings("second", 1_000));
@@ -225,7 +221,7 @@ class MovedInstancesTest {
     // given
     fixture.restart(settings("history", 2));
     for (int i = 0; i < 3; i++) complete("{}");
-    closeSegment("history");
+    closeSegment();
     fixture.expire();
     complete("{}");
     Search all = SegmentedFixture.all(Entity.PROCESS_INSTANCE);
@@ -243,8 +239,9 @@ class MovedInstancesTest {
           };
 
       // when
+      PostgresHistory archive = fixture.history().postgres();
       Hits found =
-          fixture.history().postgres().beside(PARTITION, files, all.entity(), true, overtaken);
+          files.atOnce(() -> archive.beside(PARTITION, files, all.entity(), true, overtaken));
 
       // then
       assertEquals(2, moved());
@@ -252,10 +249,10 @@ class MovedInstancesTest {
     }
   }
 
-  private void closeSegment(String folder) {
+  private void closeSegment() {
     engine.process(new HistoryCommand.CloseHistorySegment(engine.nowMs()));
     fixture.all(Entity.PROCESS_INSTANCE);
-    Await.within(Duration.ofMinutes(2)).until("the segment", () -> inFiles(folder) == 0);
+    Await.within(Duration.ofMinutes(2)).until("the segment", () -> inFiles() == 0);
   }
 
   @Test
@@ -391,7 +388,7 @@ class MovedInstancesTest {
                 .anyMatch(problem -> !problem.isEmpty()));
 
     // then
-    assertEquals(1, inFiles("history"));
+    assertEquals(1, inFiles());
     assertTrue(fixture.history().all().getFirst().waitingMs() >= 0);
     assertEquals(1, fixture.search(Search.one(Entity.PROCESS_INSTANCE, waiting)).total());
     var isRunning =
@@ -408,7 +405,7 @@ class MovedInstancesTest {
     server.away(false);
 
     // then
-    await("all moved", () -> inFiles("history") == 0);
+    await("all moved", () -> inFiles() == 0);
     await("no problem", () -> fixture.history().all().getFirst().equals(new MoveReport(1, 0, "")));
     assertEquals(2, moved());
     await(
@@ -429,7 +426,7 @@ class MovedInstancesTest {
     for (int i = 0; i < 3; i++) complete("{\"n\":1}");
     fixture.all(Entity.PROCESS_DEFINITION);
     fixture.restart();
-    assertEquals(3, inFiles("history"));
+    assertEquals(3, inFiles());
 
     // when
     server.away(false);
@@ -494,7 +491,7 @@ class MovedInstancesTest {
     await(
         "moved by both",
         () -> {
-          return inFiles("other") == 0;
+          return inFiles(other) == 0;
         });
 
     // then
@@ -531,7 +528,7 @@ class MovedInstancesTest {
     // then
     var all = new Search(Entity.PROCESS_INSTANCE, Condition.ALWAYS, List.of(), Page.first(9), true);
     assertEquals(1, other.search(PARTITION, position, all).toCompletableFuture().join().total());
-    assertEquals(1, inFiles("other"));
+    assertEquals(1, inFiles(other));
     other.stop();
   }
 
@@ -571,7 +568,7 @@ class MovedInstancesTest {
     // when the writer opens the file
     fixture.restart();
     engine.create("order");
-    await("all removed", () -> inFiles("history") == 0);
+    await("all removed", () -> inFiles() == 0);
 
     // then
     assertEquals(1, moved());
@@ -587,7 +584,7 @@ class MovedInstancesTest {
     fixture.handOver(100_000, _ -> fail("there is no batch operation"));
 
     // then
-    assertEquals(0, inFiles("history"));
+    assertEquals(0, inFiles());
     assertEquals(1, server.number("SELECT count(*) FROM variable WHERE onPartition = 0"));
     assertEquals(1, fixture.search(Search.one(Entity.PROCESS_INSTANCE, key)).total());
   }
@@ -621,7 +618,7 @@ class MovedInstancesTest {
 
     // then
     assertEquals(1, fixture.all(Entity.PROCESS_INSTANCE).size());
-    await("moved", () -> inFiles("history") == 0);
+    await("moved", () -> inFiles() == 0);
     await("purged", () -> moved() == 1);
     assertEquals(next, server.number("SELECT processInstanceKey FROM process_instance"));
   }
