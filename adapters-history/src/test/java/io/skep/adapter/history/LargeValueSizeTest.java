@@ -285,6 +285,41 @@ class LargeValueSizeTest {
     }
   }
 
+  @Test
+  void shouldReadMatchingFormerValuesOnceAndNotThoseOfAnExcludedInstance() throws Exception {
+    // given
+    deploy(ModelBuilder.process("loop").start("start").exclusive("again").task("work").to("again"));
+    process(EngineFixture.createCommand("loop", "{\"log\":0}"));
+    var log = new StringBuilder("[\"ada@example.com\"");
+    long wholeBytes = 0;
+    for (int i = 0; i < 300; i++) {
+      log.append(',').append(item(i));
+      complete(JsonObject.of(List.of("log"), List.of((log + "]").getBytes(UTF_8))));
+      wholeBytes += log.length();
+    }
+    Condition others =
+        Condition.all(
+            VariableValueFields.PROCESS_INSTANCE_KEY.compare(Operator.NOT_IN, instanceKey()),
+            VariableValueFields.VALUE.compare(Operator.LIKE, "*ada@*"));
+
+    try (Connection connection = database.openForReading()) {
+      var searcher = new Searcher(connection, database);
+      formerValues(searcher, "*nobody*");
+
+      // when, as an erasure does before and after its first match
+      long before = THREADS.getCurrentThreadAllocatedBytes();
+      assertEquals(299, formerValues(searcher, "*ada@*"));
+      long between = THREADS.getCurrentThreadAllocatedBytes();
+      var rest = new Search(Entity.VARIABLE_VALUE, others, List.of(), Page.first(1), true);
+      assertEquals(0, searcher.search(rest).total());
+      long after = THREADS.getCurrentThreadAllocatedBytes();
+
+      // then
+      assertTrue(between - before < 4 * wholeBytes, between - before + " for " + wholeBytes);
+      assertTrue(after - between < wholeBytes / 10, after - between + " for " + wholeBytes);
+    }
+  }
+
   private static long formerValues(Searcher searcher, String... patterns) throws Exception {
     List<Condition> any =
         Stream.of(patterns)

@@ -23,32 +23,43 @@ public final class Wildcards {
   /// The same, but returns `false` soon after `givesUp` returns `true`.
   public static boolean matches(String pattern, String text, BooleanSupplier givesUp) {
     int[] p = pattern.codePoints().toArray();
-    int[] t = text.codePoints().toArray();
     int at = 0;
     int in = 0;
     // Where to backtrack to if the last `*` has to match more characters.
     int afterRun = -1;
     int runEnd = 0;
-    for (int step = 1; in < t.length; step++) {
+    for (int step = 1; in < text.length(); step++) {
       if ((step & STEPS) == 0 && givesUp.getAsBoolean()) return false;
       if (at < p.length && p[at] == '*') {
         afterRun = ++at;
+        if (at == p.length) return true;
         runEnd = in;
         continue;
       }
       boolean isEscape = at + 1 < p.length && p[at] == '\\';
       int own = isEscape ? at + 1 : at;
-      if (own < p.length && (p[own] == t[in] || (!isEscape && p[own] == '?'))) {
+      int found = text.codePointAt(in);
+      if (own < p.length && (p[own] == found || (!isEscape && p[own] == '?'))) {
         at = own + 1;
-        in++;
+        in += Character.charCount(found);
       } else if (afterRun >= 0) {
         at = afterRun;
-        in = ++runEnd;
+        runEnd = nextStart(p[at], text, runEnd + Character.charCount(text.codePointAt(runEnd)));
+        in = runEnd;
       } else {
         return false;
       }
     }
     while (at < p.length && p[at] == '*') at++;
     return at == p.length;
+  }
+
+  /// The first index from which a pattern that starts with this character may fit, or the length.
+  private static int nextStart(int first, String text, int from) {
+    // The search would also find half of a surrogate pair.
+    if (first == '?' || first == '\\' || Character.getType(first) == Character.SURROGATE)
+      return from;
+    int index = text.indexOf(first, from);
+    return index < 0 ? text.length() : index;
   }
 }

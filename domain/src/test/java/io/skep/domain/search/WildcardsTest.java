@@ -1,6 +1,8 @@
 package io.skep.domain.search;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.Seeds;
 import java.util.SplittableRandom;
@@ -27,10 +29,28 @@ class WildcardsTest {
     "'', '', true",
     "'', a, false",
     "?, 😀, true",
+    "*😀?, a😀😀, true",
+    "*\\?b, a?a?b, true",
     "Order, order, false"
   })
   void shouldMatchTheWholeText(String pattern, String text, boolean isMatch) {
     assertEquals(isMatch, Wildcards.matches(pattern, text));
+  }
+
+  @Test
+  void shouldNotMatchHalfOfASurrogatePair() {
+    assertFalse(Wildcards.matches("*\uDE00", "a😀"));
+    assertTrue(Wildcards.matches("*\uDE00", "a😀\uDE00"));
+  }
+
+  @Test
+  void shouldTakeNoStepsForTheTextAroundALiteral() {
+    // given a matcher that gives up at its first check, after 65,536 steps
+    String around = "x".repeat(200_000);
+
+    // then
+    assertTrue(Wildcards.matches("*ada@*", around + "ada@" + around, () -> true));
+    assertFalse(Wildcards.matches("*xy*", around + "y", () -> true));
   }
 
   @Test
