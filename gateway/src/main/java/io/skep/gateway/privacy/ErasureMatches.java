@@ -5,7 +5,6 @@ import static io.skep.domain.view.ProcessInstanceFields.PROCESS_DEFINITION_ID;
 import static io.skep.domain.view.ProcessInstanceFields.PROCESS_INSTANCE_KEY;
 import static io.skep.gateway.privacy.Blocking.await;
 import static java.util.Objects.requireNonNull;
-import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.skep.domain.access.Grants;
 import io.skep.domain.engine.admin.erasure.ErasureRecord;
@@ -25,7 +24,6 @@ import io.skep.port.in.TenantScope;
 import io.skep.port.in.query.Preview;
 import io.skep.port.in.query.Preview.Match;
 import io.skep.port.in.query.Queries;
-import io.skep.port.in.query.Scan;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -104,19 +102,18 @@ final class ErasureMatches {
         search ->
             queries.search(
                 among, search.with(Condition.all(listed, unexplained(subject, explained, values))));
-    await(
-        new Scan(pages, entity, listed, true)
-            .forEachPage(
-                hits -> {
-                  for (Hit hit : hits)
-                    explained.forEach(
-                        (field, keys) -> {
-                          if (explain(entity, field, hit, values)
-                              && keys.size() < MAX_LISTED_REASONS)
-                            keys.add((Long) requireNonNull(hit.value(subject)));
-                        });
-                  return completedFuture(null);
-                }));
+    MatchScan.run(
+        pages,
+        entity,
+        listed,
+        hits -> {
+          for (Hit hit : hits)
+            explained.forEach(
+                (field, keys) -> {
+                  if (explain(entity, field, hit, values) && keys.size() < MAX_LISTED_REASONS)
+                    keys.add((Long) requireNonNull(hit.value(subject)));
+                });
+        });
   }
 
   private static Condition unexplained(

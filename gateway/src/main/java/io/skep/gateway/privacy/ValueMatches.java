@@ -3,7 +3,6 @@ package io.skep.gateway.privacy;
 import static io.skep.gateway.privacy.Blocking.await;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
-import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.skep.domain.access.Grants;
 import io.skep.domain.access.Permit;
@@ -72,16 +71,16 @@ final class ValueMatches {
     if (fields.isEmpty()) return;
     Condition containing = ValueFields.containing(fields, values);
     TenantScope among = ValueFields.scopeFor(entity, scope);
-    await(
-        new Scan(search -> queries.search(among, unmatched(search)), entity, containing, true)
-            .forEachPage(
-                hits -> {
-                  for (Hit hit : hits)
-                    if (ValueFields.match(fields, hit, values) == Match.WORD) add(entity, hit);
-                  for (Set<?> each : List.of(instanceKeys, evaluationKeys, messages))
-                    InstanceSelection.checkCount(each.size());
-                  return completedFuture(null);
-                }));
+    MatchScan.run(
+        search -> queries.search(among, unmatched(search)),
+        entity,
+        containing,
+        hits -> {
+          for (Hit hit : hits)
+            if (ValueFields.match(fields, hit, values) == Match.WORD) add(entity, hit);
+          for (Set<?> each : List.of(instanceKeys, evaluationKeys, messages))
+            InstanceSelection.checkCount(each.size());
+        });
   }
 
   /// One match selects an instance, so later pages skip its other items.

@@ -35,15 +35,17 @@ class FirstMatchTest {
 
   private final MemoryHistory history = new MemoryHistory();
   private int readFormerValues;
+  private int pageItems = 1;
 
-  /// Ends each page after one item, as large values do.
-  private final class OneByOne implements Queries {
+  /// Ends each page after [#pageItems], as large values do.
+  private final class CutPages implements Queries {
     @Override
     public CompletionStage<Hits> search(TenantScope scope, Search search) {
       Hits all = history.search(1, 0, search, Cancellation.NEVER).toCompletableFuture().join();
       if (all.hits().isEmpty()) return completedFuture(all);
-      if (search.entity() == Entity.VARIABLE_VALUE) readFormerValues++;
-      return completedFuture(new Hits(all.hits().subList(0, 1), all.total(), false, true));
+      List<Hit> page = all.hits().subList(0, Math.min(pageItems, all.hits().size()));
+      if (search.entity() == Entity.VARIABLE_VALUE) readFormerValues += page.size();
+      return completedFuture(new Hits(page, all.total(), false, true));
     }
 
     @Override
@@ -87,17 +89,35 @@ class FirstMatchTest {
           Map.of("variableKey", key, "processInstanceKey", instance, "value", value));
   }
 
-  @Test
-  void shouldSelectAnInstanceByItsFirstMatch() {
-    // given
+  private ValueMatches select() {
     var fixture = new CommandGatewayFixture();
     var membership = FakeMembership.withLeaders(1, 1);
     var nothing = new ValuesFound(new StateSearch.Page(List.of(), null), 0, 0);
     fixture.brokers.onSend = () -> fixture.brokers.last().answer(nothing);
     var state = new StateReads(fixture.gateway(membership), membership);
+    return ValueMatches.find(new CutPages(), state, TenantScope.OFF, ADA);
+  }
+
+  @Test
+  void shouldNotFillAPageWithTheLargeValuesOfOneInstance() {
+    // given that a page could take all values of an instance
+    pageItems = 1_000;
+    String large = "\"ada@example.com " + "x".repeat(100_000) + "\"";
+    for (long key = 3; key <= 5; key++) variable(key, key, "log", 100, large);
 
     // when
-    ValueMatches matches = ValueMatches.find(new OneByOne(), state, TenantScope.OFF, ADA);
+    ValueMatches matches = select();
+
+    // then
+    assertEquals(Set.of(3L, 4L, 5L, 10L, 20L), matches.instanceKeys);
+    // The small values of the last instance fit on one page.
+    assertEquals(8 + 4 + 4 + 4 + 102, readFormerValues);
+  }
+
+  @Test
+  void shouldSelectAnInstanceByItsFirstMatch() {
+    // when
+    ValueMatches matches = select();
 
     // then
     assertEquals(Set.of(10L, 20L), matches.instanceKeys);
@@ -112,7 +132,7 @@ class FirstMatchTest {
 
     // when
     List<Preview.Match> matches =
-        new ErasureMatches(new OneByOne(), TenantScope.OFF, selected)
+        new ErasureMatches(new CutPages(), TenantScope.OFF, selected)
             .byValues(ADA, List.of(Entity.values()));
 
     // then
