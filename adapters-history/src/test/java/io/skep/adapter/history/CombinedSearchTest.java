@@ -12,6 +12,7 @@ import io.skep.adapter.history.store.Database;
 import io.skep.adapter.history.store.Schema;
 import io.skep.adapter.history.store.Table;
 import io.skep.domain.Seeds;
+import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.admin.history.Expiry;
 import io.skep.domain.engine.admin.history.HistoryEvent.HistoryExpired;
 import io.skep.domain.search.Search;
@@ -163,7 +164,7 @@ class CombinedSearchTest {
   private void expire(Expiry.Cut instances, Expiry.Cut decisions, Expiry.Cut audit) {
     var expiry =
         new Expiry(instances, decisions, Expiry.Cut.NONE, true, 0, List.of(), List.of(audit));
-    postgres.follow(1, List.of(new HistoryExpired(-1, expiry)));
+    postgres.follow(1, Engine.LOGIC_VERSION, List.of(new HistoryExpired(-1, expiry)));
   }
 
   private void check(SearchModel model, Entity entity) throws SQLException {

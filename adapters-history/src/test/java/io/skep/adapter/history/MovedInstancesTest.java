@@ -596,7 +596,7 @@ class MovedInstancesTest {
     awaitMoved(1);
 
     // when
-    server.execute("DROP TABLE variable");
+    server.execute("DROP TABLE skep_variable CASCADE");
     complete("{\"n\":1}");
 
     // then

@@ -131,6 +131,7 @@ class ErasurePropertyTest {
     return places;
   }
 
+  /// The tables that contain a text. Those behind a view count under the name of the view.
   private static Set<String> tablesWith(String text) throws SQLException {
     var found = new TreeSet<String>();
     try (Connection connection = DriverManager.getConnection(BrokerWithCallers.POSTGRES);
@@ -144,7 +145,9 @@ class ErasurePropertyTest {
       }
       for (String table : tables) {
         try (ResultSet rows = statement.executeQuery("SELECT t::text FROM " + table + " t")) {
-          while (rows.next()) if (rows.getString(1).contains(text)) found.add(table);
+          while (rows.next())
+            if (rows.getString(1).contains(text))
+              found.add(table.replaceAll("^skep_|_shared$", ""));
         }
       }
     }

@@ -1,6 +1,5 @@
 package io.skep.adapter.history.postgres;
 
-import io.skep.adapter.history.postgres.PostgresConnections.Change;
 import io.skep.adapter.history.postgres.PostgresDeletions.Progress;
 import io.skep.adapter.history.sql.Sql;
 import io.skep.adapter.history.sql.Statements;
@@ -8,6 +7,7 @@ import io.skep.adapter.history.store.ArchiveBatch;
 import io.skep.adapter.history.store.Removal;
 import io.skep.port.in.query.HistoryMoves.MoveReport;
 import io.skep.port.out.TrustedClock;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -45,6 +45,12 @@ final class ArchiveWriter {
   /// Reads the files, `null` until the upkeep has begun.
   private volatile @Nullable LocalRows files;
 
+  /// Work that holds the partition's lock.
+  @FunctionalInterface
+  private interface Change {
+    void make(Connection connection, TableNames tables) throws SQLException;
+  }
+
   /// @param keepFor see [PostgresSettings]
   ArchiveWriter(
       int partitionId,
@@ -69,21 +75,19 @@ final class ArchiveWriter {
   CompletableFuture<Void> move(ArchiveBatch leaving, List<Removal> removals, LocalRows local) {
     return change(
         TIMEOUT_MS,
-        connection -> {
+        (connection, tables) -> {
           PostgresWriter.TimeCheck times = partitions.begin(connection, leaving);
           // Delete first: archived rows may have ended just after a purge, with the same time.
-          new PostgresDeletions(connection, connections.tables(), partitionId)
-              .delete(removals, clock.nowMs());
-          new PostgresWriter(connection, connections.tables(), partitionId, local, times)
-              .add(leaving);
+          new PostgresDeletions(connection, tables, partitionId).delete(removals, clock.nowMs());
+          new PostgresWriter(connection, tables, partitionId, local, times).add(leaving);
         });
   }
 
   CompletableFuture<Void> handOver() {
     return change(
         PostgresConnections.LONG_MS,
-        connection -> {
-          for (String table : connections.tables().all()) {
+        (connection, tables) -> {
+          for (String table : tables.all()) {
             Sql sql = new Sql().add("UPDATE " + table + " SET onPartition = ");
             sql.add(PostgresTable.HANDED_OVER).add(" WHERE onPartition = ").add(partitionId);
             Statements.update(connection, sql);
@@ -104,13 +108,11 @@ final class ArchiveWriter {
       return;
     }
     try {
+      partitions.shareValues();
       try {
         connections.change(
             timeoutMs,
-            connection -> {
-              PostgresConnections.lock(connection, partitionId);
-              change.make(connection);
-            });
+            connection -> change.make(connection, connections.lockTables(connection, partitionId)));
       } catch (TablePartitions.MissingRange missing) {
         partitions.add(missing.timeMs());
         schedule(0, () -> attempt(timeoutMs, change, done));
@@ -133,13 +135,12 @@ final class ArchiveWriter {
     if (isFirst) schedule(0, () -> keepUp(primaryKeys));
   }
 
-  @SuppressWarnings("NullAway") // The result is not used.
   private void keepUp(PrimaryKeys primaryKeys) {
     if (isOver()) return;
     long againMs = UPKEEP_MS;
     try {
       // Connects, checks the database and prepares the tables.
-      connections.write(TIMEOUT_MS, _ -> null);
+      connections.write(TIMEOUT_MS, connections::currentTables);
       againMs = addKeys(primaryKeys);
       long settledMs = clock.settledMs();
       if (keepFor != null && settledMs == 0) againMs = Math.min(againMs, UNSETTLED_MS);
@@ -172,8 +173,8 @@ final class ArchiveWriter {
           connections.write(
               TIMEOUT_MS,
               connection -> {
-                PostgresConnections.lock(connection, partitionId);
-                return new PostgresDeletions(connection, connections.tables(), partitionId)
+                TableNames tables = connections.lockTables(connection, partitionId);
+                return new PostgresDeletions(connection, tables, partitionId)
                     .removeOld(endMs, from, REMOVED_AT_ONCE, files);
               });
     }

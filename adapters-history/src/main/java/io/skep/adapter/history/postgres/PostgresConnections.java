@@ -143,6 +143,20 @@ final class PostgresConnections implements AutoCloseable {
     return requireNonNull(tables);
   }
 
+  /// Takes a [#lock], and returns the names of the tables, which another broker may have changed.
+  TableNames lockTables(Connection connection, int partitionId) throws SQLException {
+    lock(connection, partitionId);
+    return currentTables(connection);
+  }
+
+  /// Reads the names of the tables again. Until then, searches use the views with the former names.
+  TableNames currentTables(Connection connection) throws SQLException {
+    TableNames known = tables();
+    TableNames current = known.current(connection);
+    if (!current.equals(known)) tables = current;
+    return current;
+  }
+
   /// Reads in a transaction, all of whose statements see the same state.
   <T> T read(Cancellation cancellation, Work<T> work) throws SQLException {
     return use(READING, cancellation, work);

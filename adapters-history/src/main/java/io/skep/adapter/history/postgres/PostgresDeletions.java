@@ -35,6 +35,7 @@ record PostgresDeletions(Connection connection, TableNames tables, int partition
     for (long endMs : Removal.of(Kind.ENDED_BY, removals)) {
       tombstones.addPurge(endMs);
       for (Entity entity : PostgresTable.ENTITIES) removeEnded(entity, "instanceEnd <= ", endMs);
+      releaseAll("instanceEnd <= ", endMs);
     }
     Long[] instances = Removal.of(Kind.PROCESS_INSTANCE, removals);
     tombstones.add(Kind.PROCESS_INSTANCE, Entity.PROCESS_INSTANCE, instances, nowMs);
@@ -59,6 +60,20 @@ record PostgresDeletions(Connection connection, TableNames tables, int partition
     if (times.isEmpty()) return;
     for (Entity entity : PostgresTable.OF_INSTANCES)
       remove(entity, times.getFirst() + " AND " + PostgresTable.INSTANCE, keys);
+    releaseAll(PostgresTable.INSTANCE + " = ANY", keys.toArray(Long[]::new));
+  }
+
+  private void releaseAll(String among, Object parameter) throws SQLException {
+    for (boolean isMore = true; isMore; ) isMore = release(among, parameter);
+  }
+
+  /// Runs [SharedValues#release] for each table with shared values.
+  private boolean release(String among, Object parameter) throws SQLException {
+    boolean isMore = false;
+    for (Entity entity : SharedValues.ENTITIES)
+      if (tables.isShared(entity))
+        isMore |= new SharedValues(connection, tables.of(entity)).release(among, parameter);
+    return isMore;
   }
 
   /// Deletes the rows with the given keys.
@@ -96,6 +111,8 @@ record PostgresDeletions(Connection connection, TableNames tables, int partition
             .map(Old::key)
             .toList());
     if (old.size() == limit) return new Progress(old.getLast().endMs, old.getLast().key);
+    // A dropped range leaves its shared values behind.
+    if (release("instanceEnd < ", endMs)) return from;
     removeEnded(Entity.DECISION_INSTANCE, "processInstanceKey IS NULL AND instanceEnd < ", endMs);
     removeEnded(Entity.AUDIT_LOG, "instanceEnd < ", endMs);
     new Tombstones(connection, partitionId).removeBefore(endMs);

@@ -55,6 +55,8 @@ final class PostgresDialect implements Dialect {
     // The column is empty in rows that earlier versions have written.
     if (field.equals(ProcessInstanceFields.DURATION))
       return "(%1$s.endDate - %1$s.startDate)".formatted(row);
+    if (tables.isShared(entity) && field.name().equals(SharedValues.VALUE))
+      return SharedValues.whole(tables.of(entity), row);
     return row + "." + field.name();
   }
 
@@ -174,12 +176,15 @@ final class PostgresDialect implements Dialect {
           compare.values().stream()
               .map(text -> start(TextForm.write((String) text)))
               .toArray(String[]::new);
-      sql.add(PostgresTable.start(value)).add(" = ANY(").bind(starts).add(") AND ");
+      // The row itself has the prefix of a shared value.
+      String column = row + "." + compare.field().name();
+      sql.add(PostgresTable.start(column)).add(" = ANY(").bind(starts).add(") AND ");
     }
     plain.run();
   }
 
-  private static String start(String text) {
+  /// The indexed prefix of a text.
+  static String start(String text) {
     int chars = Math.min(PostgresTable.INDEXED_CHARS, text.codePointCount(0, text.length()));
     return text.substring(0, text.offsetByCodePoints(0, chars));
   }

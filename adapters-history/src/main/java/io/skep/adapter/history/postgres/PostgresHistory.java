@@ -7,6 +7,7 @@ import io.skep.adapter.history.sql.ResultReader;
 import io.skep.adapter.history.store.ArchiveBatch;
 import io.skep.adapter.history.store.Removal;
 import io.skep.domain.engine.Event;
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.admin.history.HistoryEvent.HistoryExpired;
 import io.skep.domain.search.ArchiveShare;
 import io.skep.domain.search.Hits;
@@ -106,7 +107,10 @@ public final class PostgresHistory implements AutoCloseable {
   }
 
   /// Tracks the expiries in a turn's events. Call it before the events are written to the files.
-  public void follow(int partitionId, List<Event> events) {
+  ///
+  /// @param logicVersion of the turn, which all brokers support
+  public void follow(int partitionId, int logicVersion, List<Event> events) {
+    if (Feature.HISTORY_RUNS.isIn(logicVersion)) partitions.allowSharing();
     for (Event event : events)
       if (event instanceof HistoryExpired expired) overlap(partitionId).leave(expired.expiry());
   }

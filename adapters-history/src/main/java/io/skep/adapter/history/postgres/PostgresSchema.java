@@ -72,7 +72,12 @@ final class PostgresSchema {
             "Creating the table {} in PostgreSQL, because the schema has other objects named after {}",
             table,
             PostgresTable.usualName(entity));
-      prepareIndexes(connection, table, PostgresTable.indexes(entity, table));
+      // The indexes of a table with shared values keep their names.
+      String known = tables.isShared(entity) ? PostgresTable.usualName(entity) : table;
+      prepareIndexes(connection, table, PostgresTable.indexes(entity, known));
+      if (tables.isShared(entity)
+          && names(connection, COLUMNS, known).size() < PostgresTable.columns(entity).size())
+        new SharingConversion(connection, entity).createView(table);
     }
     prepareTable(connection, Tombstones.TABLE, Tombstones.columns(), Tombstones.PRIMARY_KEY, null);
     return tables;

@@ -8,6 +8,8 @@ import io.skep.adapter.history.store.ArchiveBatch;
 import io.skep.domain.view.AuditLogFields;
 import io.skep.domain.view.DecisionInstanceFields;
 import io.skep.domain.view.Entity;
+import io.skep.domain.view.VariableFields;
+import io.skep.domain.view.VariableValueFields;
 import io.skep.domain.view.field.Field;
 import io.skep.domain.view.field.Hit;
 import io.skep.domain.view.field.TypedField;
@@ -168,25 +170,50 @@ record PostgresWriter(
     private final Entity entity;
     private final CopyText text = new CopyText();
     private final Set<String> columns;
+    private final @Nullable SharedValues shared;
     private @Nullable CopyIn copy;
 
     Rows(Entity entity) {
       this.entity = entity;
       this.columns = PostgresTable.columns(entity).keySet();
+      shared = tables.isShared(entity) ? new SharedValues(connection, tables.of(entity)) : null;
     }
 
     void add(Hit hit, long endMs) throws SQLException {
       text.add(hit.id()).add(endMs).add(partitionId);
       String id = PostgresTable.id(entity);
-      for (Field field : entity.fields()) if (!field.name().equals(id)) text.add(hit.value(field));
+      String hash = null;
+      for (Field field : entity.fields()) {
+        Object value = hit.value(field);
+        if (shared != null
+            && field.name().equals(SharedValues.VALUE)
+            && value instanceof String large
+            && large.length() >= SharedValues.LEAST_CHARS) {
+          hash = share(shared, hit, large, endMs);
+          value = PostgresDialect.start(large);
+        }
+        if (!field.name().equals(id)) text.add(value);
+      }
+      if (shared != null) text.add(hash);
       text.endRow();
-      if (text.length() > BUFFER_CHARS) send();
+      if (shared != null && shared.isFull()) flush();
+      else if (text.length() > BUFFER_CHARS) send();
+    }
+
+    private String share(SharedValues values, Hit hit, String value, long endMs) {
+      long key = (Long) requireNonNull(hit.value(requireNonNull(entity.processInstanceField())));
+      Long root =
+          entity == Entity.VARIABLE
+              ? VariableFields.ROOT_PROCESS_INSTANCE_KEY.of(hit)
+              : VariableValueFields.ROOT_PROCESS_INSTANCE_KEY.of(hit);
+      return values.add(value, root == null || root <= 0 ? key : root, key, endMs);
     }
 
     private void send() throws SQLException {
       if (copy == null) {
         var names = new StringJoiner(", ");
         columns.forEach(names::add);
+        if (shared != null) names.add(SharedValues.COLUMN);
         copy =
             connection
                 .unwrap(PGConnection.class)
@@ -200,8 +227,16 @@ record PostgresWriter(
     /// Ends the statement even if reading has failed, in which case the transaction is rolled back.
     @Override
     public void close() throws SQLException {
+      flush();
+    }
+
+    /// No other statement can run during a `COPY`.
+    private void flush() throws SQLException {
       if (text.length() > 0) send();
-      if (copy != null) copy.endCopy();
+      CopyIn running = copy;
+      copy = null;
+      if (running != null) running.endCopy();
+      if (shared != null) shared.flush();
     }
   }
 }

@@ -68,8 +68,8 @@ record TableChanges(Connection connection) {
     copyRights(table, name);
   }
 
-  /// Copies the owner, grants and comment of a table to a new table. Additional grants from default
-  /// privileges are revoked.
+  /// Copies the owner, grants and comment of a table to a new table or view. Additional grants from
+  /// default privileges are revoked.
   void copyRights(String from, String to) throws SQLException {
     String query =
         """
@@ -82,7 +82,8 @@ record TableChanges(Connection connection) {
           || coalesce(nullif(grantee, 0)::regrole::text, 'PUBLIC')
           || CASE WHEN is_grantable THEN ' WITH GRANT OPTION' ELSE '' END, 3
         FROM a, aclexplode(a.relacl) WHERE grantee <> a.relowner
-      UNION SELECT 'COMMENT ON TABLE %2$s IS ' || quote_nullable(obj_description(a.oid, 'pg_class')), 4 FROM a
+      UNION SELECT 'COMMENT ON ' || CASE b.relkind WHEN 'v' THEN 'VIEW' ELSE 'TABLE' END || ' %2$s IS '
+          || quote_nullable(obj_description(a.oid, 'pg_class')), 4 FROM a, b
       ORDER BY 2
       """
             .formatted(from, to);

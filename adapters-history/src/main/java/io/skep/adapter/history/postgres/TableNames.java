@@ -14,14 +14,14 @@ import java.util.Map;
 
 /// The names of the archive's tables in one schema. A table that was added after release 0.4 gets a
 /// prefix if the schema has a user's object with its name, so that no upgrade stops archiving.
-/// PostgreSQL's catalog is the only record of that choice.
+/// PostgreSQL's catalog is the only record of that choice. [SharingConversion] also adds a prefix.
 record TableNames(Map<Entity, String> byEntity) {
-  /// The tables up to this entity always have their [PostgresTable#usualName].
+  /// The tables up to this entity are created with their [PostgresTable#usualName].
   private static final Entity LAST_OF_RELEASE_0_4 = Entity.AUDIT_LOG;
 
   /// Follows a table's name in its own name and in those of its indexes and partitions.
   private static final String ENDINGS =
-      "(_by_.+|_other|_new_key|_(before_)?[0-9]{4}(_[0-9]{2}){3}.*)?$";
+      "(_by_.+|_other|_new_key|_shared.*|_(before_)?[0-9]{4}(_[0-9]{2}){3}.*)?$";
 
   /// Finds Skep's table, whatever the user's privileges are. A user's copy of a table may have any
   /// prefix, but lacks the index of that name.
@@ -46,8 +46,24 @@ record TableNames(Map<Entity, String> byEntity) {
     return new TableNames(names);
   }
 
+  /// These names, with the tables that have been converted for [SharedValues] since they were read.
+  TableNames current(Connection connection) throws SQLException {
+    var names = new EnumMap<>(byEntity);
+    for (Entity entity : SharedValues.ENTITIES)
+      if (!isShared(entity)) names.put(entity, nameOf(connection, entity));
+    return new TableNames(names);
+  }
+
+  /// Whether an entity's table has [SharedValues].
+  boolean isShared(Entity entity) {
+    return SharedValues.ENTITIES.contains(entity)
+        && !of(entity).equals(PostgresTable.usualName(entity));
+  }
+
   private static String nameOf(Connection connection, Entity entity) throws SQLException {
     String usual = PostgresTable.usualName(entity);
+    if (SharedValues.ENTITIES.contains(entity))
+      return new SharingConversion(connection, entity).table();
     if (entity.compareTo(LAST_OF_RELEASE_0_4) <= 0) return usual;
     var own = new ArrayList<String>();
     String query = ownTableQuery(usual, PostgresTable.id(entity));

@@ -4,12 +4,15 @@ import static io.skep.adapter.history.postgres.PartitionCatalog.INSTANCES;
 
 import io.skep.adapter.history.sql.Statements;
 import io.skep.adapter.history.store.ArchiveBatch;
+import io.skep.domain.view.Entity;
 import io.skep.port.out.Clock;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -44,6 +47,11 @@ final class TablePartitions {
   private final UpkeepStep preparing = new UpkeepStep("prepare the next table partitions");
   private final UpkeepStep dropping = new UpkeepStep("drop expired table partitions");
 
+  private final Map<Entity, UpkeepStep> sharing = new EnumMap<>(Entity.class);
+
+  /// Whether all brokers can use [SharedValues].
+  private volatile boolean mayShare;
+
   /// Ranges that this broker could not add. Their rows go to the default partitions.
   private final Set<TimeRange> refused = ConcurrentHashMap.newKeySet();
 
@@ -74,6 +82,31 @@ final class TablePartitions {
     this.clock = clock;
     periodMs = TimeRange.periodMs(settings.keepFor());
     conversion = new TableConversion(connections, settings, clock);
+    for (Entity entity : SharedValues.ENTITIES)
+      sharing.put(
+          entity,
+          new UpkeepStep(
+              "store the large values of %s once".formatted(PostgresTable.usualName(entity))));
+  }
+
+  /// Lets [#shareValues] convert the tables.
+  void allowSharing() {
+    mayShare = true;
+  }
+
+  /// Converts the tables for [SharedValues], if that is allowed and due. A failure is only logged,
+  /// because moves also work with the tables as they are.
+  void shareValues() {
+    if (!mayShare || !settings.isPartitioned()) return;
+    sharing.forEach(
+        (entity, step) ->
+            step.offer(
+                () ->
+                    connections.change(
+                        PostgresConnections.SHORT_MS,
+                        connection ->
+                            new SharingConversion(connection, entity)
+                                .run(connections.lockTables(connection, 0)))));
   }
 
   /// Begins a move, and keeps the ranges of its instances from being dropped until it ends.
@@ -151,7 +184,8 @@ final class TablePartitions {
     for (String table : tables) changes.addPartition(table, range);
   }
 
-  private static SQLException refusal(String reason) {
+  /// A lasting failure, see [TableChanges#isPassing].
+  static SQLException refusal(String reason) {
     return new SQLException(reason, "55000");
   }
 

@@ -5,6 +5,7 @@ import io.skep.adapter.history.store.ArchiveBatch;
 import io.skep.adapter.history.store.Database;
 import io.skep.adapter.history.store.Removal;
 import io.skep.adapter.history.store.rows.EarlierRelease;
+import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.admin.history.Expiry;
 import io.skep.domain.engine.admin.history.HistoryEvent.HistoryExpired;
 import io.skep.domain.search.Hits;
@@ -32,6 +33,8 @@ import java.util.stream.Collectors;
 /// A test fixture of a broker's archive in PostgreSQL, with local files whose rows the test writes
 /// itself.
 final class Archive implements AutoCloseable {
+  private static final int LOGIC_OF_0_5 = 17;
+
   final PostgresHistory postgres;
   private final Database database;
   private final Connection files;
@@ -69,6 +72,11 @@ final class Archive implements AutoCloseable {
     }
   }
 
+  /// Reports a turn by which all brokers run this release.
+  void finishUpgrade() {
+    postgres.follow(1, Engine.LOGIC_VERSION, List.of());
+  }
+
   void open() {
     postgres.open(1, this::read);
   }
@@ -88,7 +96,7 @@ final class Archive implements AutoCloseable {
     long key = instance.key();
     var cut = new Expiry.Cut(instance.endMs(), List.of(key));
     var expiry = new Expiry(cut, Expiry.Cut.NONE, Expiry.Cut.NONE, true, 0, List.of());
-    postgres.follow(partitionId, List.of(new HistoryExpired(-1, expiry)));
+    postgres.follow(partitionId, LOGIC_OF_0_5, List.of(new HistoryExpired(-1, expiry)));
     execute("DELETE FROM process_instance WHERE id = " + key);
     execute("DELETE FROM variable WHERE processInstanceKey = " + key);
   }
