@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.util.List;
 import java.util.OptionalDouble;
 
-/// The throughput of one broker with and without the history, with an exporter, and in earlier
-/// releases. Segments are closed and instances expire meanwhile. Each broker is paused between its
+/// The throughput of one broker with and without the history, with an exporter, and in the last
+/// release. Segments are closed and instances expire meanwhile. Each broker is paused between its
 /// own rounds, so that it alone pays for that work.
 final class HistoryFigures {
   private static final String NO_HISTORY = "skep.broker.history.enabled=false";
@@ -27,26 +27,26 @@ final class HistoryFigures {
         var plain = new Broker(plan, NO_HISTORY);
         var exporting =
             new Broker(plan, NO_HISTORY, EXPORTER + "className=AcknowledgingExporter", jar);
-        var release4 = new Broker(plan.ofRelease("e1646a236"), KEEP + 50_000);
-        var release3 = new Broker(plan.ofRelease("a6eccbe9"), KEEP + 50_000)) {
-      for (Broker broker : List.of(current, plain, exporting, release4, release3)) {
+        var former = new Broker(plan.ofRelease("eaff9ec83"), KEEP + 50_000, SEGMENTS + "1MB")) {
+      for (Broker broker : List.of(current, plain, exporting, former)) {
         broker.start();
         broker.pause();
       }
       var orders = realistic(plan, current);
       var ordersWithout = realistic(plan, plain).withoutHistory();
-      var formerOrders = realistic(plan, release4);
+      var formerOrders = realistic(plan, former);
       var task = new Variant(plan, current);
       var taskWithout = new Variant(plan, plain).withoutHistory();
-      var formerTask = new Variant(plan, release3);
+      var formerTask = new Variant(plan, former);
       var exporter = new Variant(plan, exporting).withoutHistory();
       var ten = new Variant(plan, current, "--scenario", "ten-tasks");
       var tenWithout = new Variant(plan, plain, "--scenario", "ten-tasks").withoutHistory();
-      for (Variant each : List.of(formerTask, exporter, formerOrders, ordersWithout, orders))
+      for (Variant each : List.of(exporter, formerOrders, ordersWithout, orders))
         each.run(plan.warmUp());
       // So far the history has only orders.
       OptionalDouble keptBytes = current.segmentBytesPerInstance();
-      for (Variant each : List.of(taskWithout, task)) each.run(Math.ceilDiv(plan.warmUp(), 2));
+      for (Variant each : List.of(formerTask, taskWithout, task))
+        each.run(Math.ceilDiv(plan.warmUp(), 2));
       for (Variant each : List.of(tenWithout, ten, ordersWithout, orders)) each.run(plan.seconds());
       Variant.alternate(
           plan,
@@ -69,9 +69,9 @@ final class HistoryFigures {
           "Ratio",
           "KB more written");
       row("`realistic`", "history", orders, "no history", ordersWithout);
-      row("`realistic`", "history", orders, "release 0.4", formerOrders);
+      row("`realistic`", "history", orders, "release 0.5", formerOrders);
       row("`task`", "history", task, "no history", taskWithout);
-      row("`task`", "history", task, "release 0.3", formerTask);
+      row("`task`", "history", task, "release 0.5", formerTask);
       row("`task`", "an exporter that only acknowledges", exporter, "none", taskWithout);
       row("`ten-tasks`", "history", ten, "no history", tenWithout);
       kept(keptBytes);
