@@ -26,6 +26,9 @@ final class Broker implements AutoCloseable {
   private static final Pattern SEGMENT_WRITTEN =
       Pattern.compile("Wrote the segment .*: (\\d+) instances, (\\d+) bytes");
 
+  private static final Pattern BACKUP_OF_FIRST_PARTITION =
+      Pattern.compile("(?m)^1 +COMPLETED +[0-9,]+ +([0-9,]+)");
+
   /// Keeps all ports below the range that the kernel assigns to outgoing connections.
   private static int nextPortOffset = 450;
 
@@ -53,6 +56,13 @@ final class Broker implements AutoCloseable {
   Broker with(String... settings) {
     for (String setting : settings) arguments.add("--" + setting);
     return this;
+  }
+
+  /// @param store the name of a directory in the plan's work directory
+  Broker withBackups(String store) {
+    return with(
+        "zeebe.broker.data.backup.store=FILESYSTEM",
+        "zeebe.broker.data.backup.filesystem.basePath=" + plan.work().resolve(store));
   }
 
   /// The address of a port, given by its default number.
@@ -160,6 +170,14 @@ final class Broker implements AutoCloseable {
     }
     if (cli.waitFor() == 0) return output;
     throw new IOException("Expected %s to succeed, but it printed: %s".formatted(words, output));
+  }
+
+  /// Takes a backup, and returns the bytes that the store did not have yet for partition 1.
+  long backUp(int id) throws IOException, InterruptedException {
+    String output = cli("backup", String.valueOf(id));
+    var partition = BACKUP_OF_FIRST_PARTITION.matcher(output);
+    if (!partition.find()) throw new IOException("Expected a completed backup, but got " + output);
+    return Long.parseLong(partition.group(1).replace(",", ""));
   }
 
   double cpuSeconds() {

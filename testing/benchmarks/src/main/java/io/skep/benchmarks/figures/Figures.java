@@ -27,6 +27,7 @@ final class Figures {
       case "history" -> HistoryFigures.measure(plan);
       case "lasting" ->
           LastingFigures.measure(plan, number("ORDERS"), number("RATE"), number("SEARCHERS"));
+      case "growth" -> LastingFigures.measureGrowth(plan, number("ORDERS"));
       case "cluster" -> ClusterFigures.measure(plan);
       case "backup" -> BackupFigures.measure(plan);
       case "size" ->
@@ -34,7 +35,7 @@ final class Figures {
               plan, new Size(number("WAITING"), number("ENDED"), number("DEFINITIONS")));
       default ->
           throw new IllegalArgumentException(
-              "Expected idle, broker, history, lasting, cluster, backup or size, but got '%s'"
+              "Expected idle, broker, history, lasting, growth, cluster, backup or size, but got '%s'"
                   .formatted(arguments[2]));
     }
   }

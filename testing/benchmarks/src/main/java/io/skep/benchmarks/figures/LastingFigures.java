@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// What an order of the scenario `lasting` costs while many others wait, compared with a broker on
 /// which each order continues at once. Each broker is paused between its own rounds, so that it
@@ -50,12 +51,8 @@ final class LastingFigures {
   /// @param rate the orders per second of the rounds with a fixed rate
   static void measure(Plan plan, int waiting, int rate, int searchers)
       throws IOException, InterruptedException {
-    try (var empty = new Broker(plan);
-        var filled = new Broker(plan)) {
-      for (Broker broker : List.of(empty, filled)) {
-        broker.start();
-        broker.pause();
-      }
+    try (var empty = paused(new Broker(plan));
+        var filled = paused(new Broker(plan))) {
       // The filling comes first, and is no part of the warm-up.
       new LastingFigures(plan, filled, waiting, 0, searchers).round(plan.warmUp());
       new LastingFigures(plan, empty, 0, 0, searchers).round(plan.warmUp());
@@ -66,16 +63,43 @@ final class LastingFigures {
               new LastingFigures(plan, filled, waiting, 0, searchers));
       var paced =
           List.of(
-              new LastingFigures(plan, empty, 0, rate, 0),
-              new LastingFigures(plan, filled, waiting, rate, 0),
-              new LastingFigures(plan, filled, waiting, rate, searchers));
+              new LastingFigures(plan, filled, waiting, rate, searchers),
+              new LastingFigures(plan, filled, waiting, 5 * rate, searchers));
       alternate(plan, saturated);
       // Otherwise the first rounds at the fixed rate would pay for what the saturated ones left.
-      new LastingFigures(plan, empty, 0, rate, 0).round(plan.seconds());
       new LastingFigures(plan, filled, waiting, rate, 0).round(plan.seconds());
       alternate(plan, paced);
       print(saturated, paced);
     }
+  }
+
+  /// Compares a broker with one on which ten times as many orders wait, and backs that one up
+  /// before and after a hundredth of its orders have taken a step.
+  static void measureGrowth(Plan plan, int waiting) throws IOException, InterruptedException {
+    try (var few = paused(new Broker(plan));
+        var many = paused(new Broker(plan).withBackups("backups"))) {
+      new LastingFigures(plan, few, waiting, 0, 0).round(plan.warmUp());
+      new LastingFigures(plan, many, 10 * waiting, 0, 0).round(plan.seconds());
+      var loads =
+          List.of(
+              new LastingFigures(plan, few, waiting, 0, 0),
+              new LastingFigures(plan, many, 10 * waiting, 0, 0));
+      alternate(plan, loads);
+      print(loads, List.of());
+      Table.header("Backup of " + 10 * waiting + " waiting orders", "New data (MB)");
+      int rate = Math.ceilDiv(waiting / 10, LastingStep.PER_ORDER * plan.seconds());
+      for (int id = 1; id <= 3; id++) {
+        if (id > 1) new LastingFigures(plan, many, 10 * waiting, rate, 0).round(plan.seconds());
+        many.resume();
+        Table.row(id, Samples.rounded(many.backUp(id) / 1e6));
+      }
+    }
+  }
+
+  private static Broker paused(Broker broker) throws IOException, InterruptedException {
+    broker.start();
+    broker.pause();
+    return broker;
   }
 
   private static void alternate(Plan plan, List<LastingFigures> loads)
@@ -111,7 +135,7 @@ final class LastingFigures {
     Table.header(
         "Load",
         "Orders per second",
-        "Ratio to 0 waiting",
+        "Ratio to the first row",
         "CPU ms per order",
         "KB to disk per order",
         "Step p50 ms",
@@ -119,8 +143,9 @@ final class LastingFigures {
     for (var load : saturated)
       load.row(load.perSecond.relativeTo(saturated.getFirst().perSecond).toString());
     for (var load : paced) load.row("");
+    if (paced.isEmpty()) return;
     Table.header("Load", "Search", "p50 ms", "p99 ms");
-    for (var load : List.of(saturated.getLast(), paced.getLast()))
+    for (var load : Stream.concat(saturated.stream(), paced.stream()).toList())
       load.searches.forEach(
           (search, it) -> Table.row(load.name, search, it.medianMs(), it.p99Ms()));
   }

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 
 /// How the times of a start, searches, backups and a new follower grow with the data. They are
 /// measured on one partition: empty, at a tenth of a size, and at that size.
@@ -15,8 +14,6 @@ final class SizeFigures {
   private static final String CLUSTER = "zeebe.broker.cluster.";
   private static final String INSTANCES = "/v2/process-instances/search";
   private static final String KEEP_ALL = "skep.broker.history.keepSize=1000GB";
-  private static final Pattern FIRST_PARTITION =
-      Pattern.compile("(?m)^1 +COMPLETED +[0-9,]+ +([0-9,]+)");
 
   private final Plan plan;
   private final Broker broker;
@@ -32,12 +29,7 @@ final class SizeFigures {
   }
 
   static void measure(Plan plan, Size size) throws IOException, InterruptedException {
-    try (var broker =
-        new Broker(
-            plan,
-            KEEP_ALL,
-            "zeebe.broker.data.backup.store=FILESYSTEM",
-            "zeebe.broker.data.backup.filesystem.basePath=" + plan.work().resolve("backups"))) {
+    try (var broker = new Broker(plan, KEEP_ALL).withBackups("backups")) {
       broker.start();
       var figures = new SizeFigures(plan, broker);
       try {
@@ -109,12 +101,9 @@ final class SizeFigures {
   }
 
   private void backup(String which) throws IOException, InterruptedException {
-    var output = new StringBuilder();
-    String id = String.valueOf(++backupId);
-    add("The " + which + " backup (s)", seconds(() -> output.append(broker.cli("backup", id))));
-    var partition = FIRST_PARTITION.matcher(output);
-    if (!partition.find()) throw new IOException("Expected a completed backup, but got " + output);
-    long bytes = Long.parseLong(partition.group(1).replace(",", ""));
+    long begin = System.nanoTime();
+    long bytes = broker.backUp(++backupId);
+    add("The " + which + " backup (s)", (System.nanoTime() - begin) / 1e9);
     add("New data in the " + which + " backup (MB)", bytes / 1e6);
   }
 
