@@ -161,8 +161,11 @@ final class Conversion {
     isLogged = isConverting;
     if (isConverting)
       log.accept(
-          "Started converting the history of an earlier release in '%s', and in %d segments with %d instances"
-              .formatted(database, left.size(), left.stream().mapToLong(Segment::visible).sum()));
+          "Started converting the history of an earlier release in '%s'".formatted(database)
+              + (left.isEmpty()
+                  ? ""
+                  : ", and in %d segments with %d instances"
+                      .formatted(left.size(), left.stream().mapToLong(Segment::visible).sum())));
     else log.accept("Finished converting the history in '%s'".formatted(database));
   }
 

@@ -44,7 +44,7 @@ final class Report {
             : "");
     if (options.scenario() == Scenario.LASTING) {
       print(
-          "%,d waiting orders, %d searchers; an operation is one of the %d steps of an order%n",
+          "waiting orders: %,d; searchers: %d; an operation is one of the %d steps of an order%n",
           options.waiting(), options.searchers(), LastingStep.PER_ORDER);
     }
   }
@@ -118,9 +118,9 @@ final class Report {
         latency.max());
     for (Result.Searches each : result.searches()) {
       print(
-          "Latency of the %,d searches for %s (ms): p50 %.2f, p99 %.2f, max %.2f%n",
-          each.count(),
+          "Latency of searches for %s (ms, %,d measured): p50 %.2f, p99 %.2f, max %.2f%n",
           each.search().text(),
+          each.count(),
           each.latency().p50(),
           each.latency().p99(),
           each.latency().max());
