@@ -205,9 +205,16 @@ final class Broker implements AutoCloseable {
     return io("wchar");
   }
 
-  /// The bytes that the process has caused to be written to disk, in whole pages.
+  /// The bytes that all processes have written to the device with the data directory. Without such
+  /// a device, as in some containers, this is the process's own `write_bytes`. That can be far too
+  /// high, because it counts a whole large folio of the page cache for each small synced write.
   long diskBytes() throws IOException {
-    return io("write_bytes");
+    long device = (long) Files.getAttribute(plan.work(), "unix:dev");
+    long major = (device >> 8) & 0xfff;
+    long minor = (device & 0xff) | ((device >> 12) & 0xfff00);
+    Path counters = Path.of("/sys/dev/block/%d:%d/stat".formatted(major, minor));
+    if (!Files.exists(counters)) return io("write_bytes");
+    return 512 * Long.parseLong(Files.readString(counters).strip().split(" +", -1)[6]);
   }
 
   private long io(String counter) throws IOException {

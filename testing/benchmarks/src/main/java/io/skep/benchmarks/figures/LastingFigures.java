@@ -116,8 +116,8 @@ final class LastingFigures {
     double orders = (double) load.operations() / LastingStep.PER_ORDER;
     perSecond.add(orders / (load.seconds() + broker.awaitHistory()));
     cpuMs.add((cpuSeconds() - cpuBefore) * 1e3 / orders);
-    diskKb.add((broker.diskBytes() - diskBefore) / 1e3 / orders);
     broker.pause();
+    diskKb.add((broker.diskBytes() - diskBefore) / 1e3 / orders);
     steps.add(load.medianMs(), load.p99Ms());
     for (var line = SEARCH.matcher(load.json()); line.find(); ) {
       searches
