@@ -35,14 +35,13 @@ import io.skep.domain.view.value.ProcessInstanceState;
 import io.skep.domain.view.value.UserTaskState;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.UnaryOperator;
 
 /// The definitions of all fields that are more than a column, see [ItemField].
 final class ItemFields {
   private static final Field ROOT = ProcessInstanceFields.ROOT_PROCESS_INSTANCE_KEY;
 
-  static final Map<Field, ItemField> ALL = new ItemFields().all;
+  static final IdentityHashMap<Field, ItemField> ALL = new ItemFields().all;
 
   private final IdentityHashMap<Field, ItemField> all = new IdentityHashMap<>();
 

@@ -124,7 +124,7 @@ public record RandomFiles(RandomSearch draw) {
     switch (entity) {
       case ELEMENT_INSTANCE, JOB -> row.set(row.table().instanceColumn(), id % OWNERS);
       case INCIDENT -> {
-        long key = 1 + draw.random().nextInt(ITEMS);
+        long key = 1L + draw.random().nextInt(ITEMS);
         if (key % OWNERS == 0) key--;
         row.set(IncidentFields.JOB_KEY, key)
             .set(IncidentFields.ELEMENT_INSTANCE_KEY, key)
