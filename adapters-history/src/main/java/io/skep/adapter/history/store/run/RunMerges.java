@@ -33,11 +33,13 @@ public final class RunMerges implements AutoCloseable {
 
   /// @param copies the inputs as they were when the merge started
   /// @param staleMarks the sum of [OpenRun#staleMarks] then
-
+  /// @param hold keeps the inputs readable until the result is taken. An input whose last row dies
+  ///   meanwhile leaves the store, and its file would be deleted
   private record Merge(
       List<OpenRun> inputs,
       List<OpenRun> copies,
       int staleMarks,
+      SegmentFiles.Hold hold,
       SegmentTask<RunMerge.Written> task) {}
 
   public RunMerges(RunStore store, SegmentFiles files) {
@@ -62,7 +64,12 @@ public final class RunMerges implements AutoCloseable {
   ///
   /// @throws SegmentLoss if a file is missing or damaged
   public void takeResult() throws SQLException {
-    if (merge != null && merge.task.result().isDone()) finish(merge);
+    Merge done = merge;
+    if (done == null || !done.task.result().isDone()) return;
+    merge = null;
+    try (var _ = done.hold) {
+      finish(done);
+    }
   }
 
   /// Starts the next merge, if one is due and none is running.
@@ -80,6 +87,7 @@ public final class RunMerges implements AutoCloseable {
             inputs,
             work.inputs(),
             staleMarks(inputs),
+            files.hold(),
             SegmentTask.start(files, isWanted -> work.toFile(files, number, isWanted)));
     merge.task.whenDone(onEnd);
   }
@@ -104,7 +112,6 @@ public final class RunMerges implements AutoCloseable {
   }
 
   private void finish(Merge done) throws SQLException {
-    merge = null;
     if (done.task.result().state() == Future.State.FAILED) {
       failed(done.task.result().exceptionNow());
       return;
@@ -154,6 +161,7 @@ public final class RunMerges implements AutoCloseable {
     if (merge == null) return;
     Future<RunMerge.Written> result = merge.task.result();
     merge.task.cancel();
+    merge.hold.close();
     merge = null;
     try {
       if (result.state() == Future.State.SUCCESS) Files.deleteIfExists(result.resultNow().path());

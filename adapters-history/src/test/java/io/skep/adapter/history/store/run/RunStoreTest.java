@@ -14,6 +14,7 @@ import io.skep.adapter.history.search.Searcher;
 import io.skep.adapter.history.sql.Statements;
 import io.skep.adapter.history.store.Batch;
 import io.skep.adapter.history.store.Database;
+import io.skep.adapter.history.store.FileSpace;
 import io.skep.adapter.history.store.Item;
 import io.skep.adapter.history.store.OpenItems;
 import io.skep.adapter.history.store.Removal;
@@ -22,22 +23,27 @@ import io.skep.adapter.history.store.Table;
 import io.skep.adapter.history.store.pack.Group;
 import io.skep.adapter.history.store.segment.SegmentFiles;
 import io.skep.adapter.history.store.segment.SegmentLoss;
+import io.skep.adapter.history.store.segment.SegmentWriter;
 import io.skep.domain.Seeds;
 import io.skep.domain.search.Search;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.VariableFields;
 import io.skep.domain.view.field.Condition;
+import io.skep.harness.Await;
 import io.skep.harness.FileText;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -177,6 +183,41 @@ class RunStoreTest {
       String text = FileText.of(files.path(files.names().getFirst()));
       assertTrue(text.contains("value-16-"));
       assertFalse(text.contains("value-15-"));
+    }
+  }
+
+  @Test
+  void shouldTakeAMergeWhoseInputWasDroppedAfterItsEnd() throws Exception {
+    var database = new Database(directory.resolve("1.db"));
+    try (var store = new StoreFixture(database.file())) {
+      for (int key = 1; key <= 6; key++) addVariables(store, key, key + 1);
+    }
+    SegmentFiles files = database.segments();
+    try (Connection connection = database.openForWriting();
+        var cleaner = new SegmentWriter(database, connection, new FileSpace(connection))) {
+      var store = new RunStore(connection, files, () -> {});
+      var merges = new RunMerges(store, files);
+
+      // given a merge that has ended, and an input that has then lost its last item
+      var ended = new CountDownLatch(1);
+      merges.start(false, ended::countDown);
+      assertTrue(ended.await(1, TimeUnit.MINUTES));
+      store.remove(store.items().find(Entity.VARIABLE, 3));
+      Statements.inTransaction(connection, store::save);
+      cleaner.step(true);
+
+      // when
+      merges.takeResult();
+      Statements.inTransaction(connection, store::save);
+      cleaner.filesChanged();
+      Await.within(Duration.ofMinutes(1)).every(1).until("the deletion", () -> !cleaner.step(true));
+
+      // then
+      assertNull(store.items().find(Entity.VARIABLE, 3));
+      assertEquals(5, store.all().getFirst().liveRows());
+      assertEquals(1, files.names().size());
+    } finally {
+      files.reset();
     }
   }
 
