@@ -10,6 +10,7 @@ import io.skep.domain.engine.process.decision.DecisionEvent.DecisionEvaluated;
 import io.skep.domain.engine.process.deployment.DeploymentEvent.ProcessDeployed;
 import io.skep.domain.engine.process.deployment.DeploymentEvent.VersionDeployed;
 import io.skep.domain.engine.process.deployment.Resource;
+import io.skep.domain.engine.process.element.ElementEvent.LifeEvent;
 import io.skep.domain.engine.process.element.adhoc.AdHocCommand.Activity;
 import io.skep.domain.engine.process.job.JobResult;
 import io.skep.domain.engine.process.variable.VariableEvent.Assignment;
@@ -136,18 +137,23 @@ public final class Footprint {
 
   /// Estimates the heap that a turn's events retain while they are queued.
   public static long ofEvents(List<Event> events) {
-    long bytes = (long) EVENT_BYTES * events.size() + ofDeployed(events);
+    long bytes = (long) EVENT_BYTES * events.size();
+    var files = new DeployedFiles();
     JsonObject last = null;
     JsonObject lastLarge = JsonObject.empty();
     for (int i = 0; i < events.size(); i++) {
-      JsonObject document = documentOf(events.get(i));
+      Event event = events.get(i);
+      // These are most events, and carry only numbers and references to the model.
+      if (event instanceof LifeEvent) continue;
+      JsonObject document = documentOf(event);
+      if (document == null) files.add(event);
       if (document == null || isSame(document, last)) continue;
       // The instances that one activity calls share their large values.
       bytes += document.textLength() - document.bytesSharedWith(lastLarge);
       if (document.textLength() >= ORDINARY_BYTES) lastLarge = document;
       last = document;
     }
-    return bytes;
+    return bytes + files.bytes;
   }
 
   /// Estimates the payloads that a turn's causes retain while they are queued. Events refer only to

@@ -6,6 +6,7 @@ import io.skep.domain.engine.admin.history.Expiry;
 import io.skep.domain.engine.process.deployment.rollout.Rollouts;
 import io.skep.domain.view.Entity;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -52,9 +53,17 @@ public final class Batch {
 
   /// The changed rows of one table, in arrival order.
   public static final class Part {
+    private static final int RECENT = 512;
+
     final Table table;
-    final Long2ObjectHashMap<Row> byId = new Long2ObjectHashMap<>();
+    private final Long2ObjectHashMap<Row> byId = new Long2ObjectHashMap<>();
     public final List<Row> rows = new ArrayList<>();
+
+    /// Some rows of [#byId], by the low bits of their IDs. Most lookups are for a new or a recent
+    /// ID, and would otherwise miss the processor's cache.
+    private final @Nullable Row[] recent = new Row[RECENT];
+
+    private long highestId = Long.MIN_VALUE;
 
     Part(Table table) {
       this.table = table;
@@ -64,7 +73,22 @@ public final class Batch {
       var row = new Row(table, id, isNew);
       byId.put(id, row);
       rows.add(row);
+      recent[(int) id & (RECENT - 1)] = row;
+      highestId = Math.max(highestId, id);
       return row;
+    }
+
+    @Nullable Row get(long id) {
+      if (id > highestId) return null;
+      Row row = recent[(int) id & (RECENT - 1)];
+      return row != null && row.id() == id ? row : byId.get(id);
+    }
+
+    void clear() {
+      if (rows.isEmpty()) return;
+      rows.clear();
+      byId.clear();
+      Arrays.fill(recent, null);
     }
   }
 
@@ -98,7 +122,7 @@ public final class Batch {
 
   /// The item if it has changed in this batch, else `null`.
   public @Nullable Row get(Entity entity, long id) {
-    return part(entity).byId.get(id);
+    return part(entity).get(id);
   }
 
   /// Counts a text that a row is about to get, and that is not the value of a variable's row.
@@ -236,10 +260,8 @@ public final class Batch {
   /// Discards the rows of one table after they are written.
   public void clear(Entity entity) {
     Part part = part(entity);
-    if (part.rows.isEmpty()) return;
     size -= part.rows.size();
-    part.rows.clear();
-    part.byId.clear();
+    part.clear();
   }
 
   /// Takes rows out of the batch, so that they are not written.
@@ -249,6 +271,7 @@ public final class Batch {
       int before = part.rows.size();
       if (!part.rows.removeIf(Row::isDiscarded)) continue;
       size -= before - part.rows.size();
+      Arrays.fill(part.recent, null);
       // Removing an entry from this map costs more than adding one.
       if (part.rows.size() < before / 2) {
         part.byId.clear();
@@ -293,10 +316,6 @@ public final class Batch {
     isPurged = false;
     isPurgeUnwritten = false;
     removals.clear();
-    for (Part part : parts.values()) {
-      if (part.rows.isEmpty()) continue;
-      part.rows.clear();
-      part.byId.clear();
-    }
+    parts.values().forEach(Part::clear);
   }
 }
