@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.skep.adapter.history.TurnQueue.Turn;
 import io.skep.adapter.history.sql.Statements;
 import io.skep.adapter.history.store.Database;
+import io.skep.adapter.history.store.Progress;
 import io.skep.adapter.history.store.rows.EarlierRelease;
 import io.skep.adapter.history.store.segment.Segment;
 import io.skep.domain.engine.admin.history.Expiry;
@@ -23,6 +24,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -34,7 +36,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.sqlite.SQLiteCommitListener;
 import org.sqlite.SQLiteConnection;
 
-/// The rows of an earlier release become blocks and runs, wherever its broker is killed.
+/// The rows of an earlier release become blocks and runs, wherever its broker is killed or loses
+/// its power.
 @Timeout(300)
 @Tag("slow")
 class SegmentConversionTest {
@@ -98,7 +101,7 @@ class SegmentConversionTest {
   }
 
   @Test
-  void shouldLoseAndDoubleNothingAfterACrashAtEachStep() throws Exception {
+  void shouldLoseAndDoubleNothingAfterACrashOrAPowerCutAtEachStep() throws Exception {
     // given a log that deletes from a segment, and then upgrades
     long deleted = writeFilesOfEarlierRelease().get(1);
     var stages = new ArrayList<>(List.of(fixture.log.size()));
@@ -112,11 +115,14 @@ class SegmentConversionTest {
 
     // when
     convert(stages);
+    List<Path> powerCuts = powerCuts();
     Path halfWritten = images.getFirst().resolve(SEGMENTS).resolve("1.unfinished");
     Files.writeString(halfWritten, "deleted");
 
     // then
     assertTrue(images.size() >= 22, images::toString);
+    assertTrue(powerCuts.size() >= 10, powerCuts::toString);
+    images.addAll(powerCuts);
     for (Path image : images) {
       LocalHistory restarted = open(image);
       try {
@@ -234,18 +240,44 @@ class SegmentConversionTest {
     }
   }
 
+  /// The worst that a power cut leaves of each image: the live file has lost all transactions since
+  /// its last sync, while the other files have been created and deleted.
+  private List<Path> powerCuts() throws Exception {
+    var cuts = new ArrayList<Path>();
+    var firstBySyncs = new HashMap<Long, Path>();
+    for (Path image : images) {
+      Path synced = firstBySyncs.putIfAbsent(syncsOf(image), image);
+      if (synced != null) cuts.add(copy(synced, image, "cut-" + cuts.size()));
+    }
+    return cuts;
+  }
+
+  /// Reads a copy, because opening a live file changes it.
+  private long syncsOf(Path image) throws Exception {
+    Path copy = copy(image, image, "read-" + image.getFileName());
+    try (Connection file = new Database(copy.resolve("partition-1.db")).openForInspecting()) {
+      return Progress.SYNCS.read(file);
+    }
+  }
+
   private void takeImage() {
     Path from = directory.resolve("killed");
-    Path image = directory.resolve("image-" + images.size());
     try {
-      Files.createDirectories(image.resolve(SEGMENTS));
-      for (String name : List.of("partition-1.db", "partition-1.db-wal"))
-        Files.copy(from.resolve(name), image.resolve(name));
-      if (killed.segments().exist()) copyAll(from.resolve(SEGMENTS), image.resolve(SEGMENTS));
-      images.add(image);
+      images.add(copy(from, from, "image-" + images.size()));
     } catch (IOException e) {
       throw new IllegalStateException(e);
     }
+  }
+
+  /// Creates a directory with the live file of one directory, and the segments and runs of another.
+  private Path copy(Path withLiveFile, Path withSegments, String name) throws IOException {
+    Path image = directory.resolve(name);
+    Files.createDirectories(image.resolve(SEGMENTS));
+    for (String file : List.of("partition-1.db", "partition-1.db-wal"))
+      Files.copy(withLiveFile.resolve(file), image.resolve(file));
+    if (Files.exists(withSegments.resolve(SEGMENTS)))
+      copyAll(withSegments.resolve(SEGMENTS), image.resolve(SEGMENTS));
+    return image;
   }
 
   private static void copyAll(Path from, Path to) throws IOException {
