@@ -6099,6 +6099,7 @@ components:
         startDate: {type: string, format: date-time}
         instances: {type: integer, format: int64, description: 'How many instances have started in the version, up to a stop by the guard. Beyond 128 on a partition, the count can be 2 % behind.'}
         withIncidents: {type: integer, format: int64, description: 'How many of them have had an incident, also in a called instance, resolved or not.'}
+        changedDates: {type: array, items: {type: string, format: date-time}, description: 'When the share or the condition has changed, oldest first; the last 50. Absent if they have not changed.'}
         guardStop: {oneOf: [{$ref: '#/components/schemas/RolloutGuardStop'}, {type: 'null'}]}
     RolloutGuard:
       type: object

@@ -556,6 +556,10 @@ public enum Feature {
 
   /// A copy or a backup of the history keeps its runs, instead of having their items as rows.
   HISTORY_RUNS(18),
+
+  /// A deployment is staged, rolled out, promoted and rolled back as a whole, a root instance
+  /// chooses once, and a plain deployment does not overrule such a release.
+  RELEASES(18),
   ;
 
   /// What decides whether a feature applies.

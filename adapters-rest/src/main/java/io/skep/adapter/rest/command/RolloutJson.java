@@ -13,6 +13,7 @@ import io.skep.domain.engine.process.deployment.rollout.RolloutGuard;
 import io.skep.http.JsonWriter;
 import io.skep.http.Response;
 import java.math.BigDecimal;
+import java.time.Instant;
 import java.util.List;
 
 /// Reads the commands of rollouts from JSON, and writes their status.
@@ -141,6 +142,10 @@ final class RolloutJson {
     out.time("startDate", rollout.startedAtMs())
         .number("instances", status.figures().instances())
         .number("withIncidents", status.figures().withIncidents());
+    if (!rollout.changedAtMs().isEmpty())
+      out.texts(
+          "changedDates",
+          rollout.changedAtMs().stream().map(ms -> Instant.ofEpochMilli(ms).toString()).toList());
     Rollout.GuardStop stop = rollout.stop();
     if (stop == null || guard == null) return out.nothing("guardStop");
     String message =

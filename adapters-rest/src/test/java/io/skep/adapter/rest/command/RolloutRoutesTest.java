@@ -40,7 +40,19 @@ class RolloutRoutesTest {
           "order",
           new ListedVersion(1, 11, "", 10),
           List.of(new ReleaseStatus.Withheld(new ListedVersion(2, 13, "next", 12), true)),
-          new Rollout(14, 2, 13, 11, 10_000, "=vip", new RolloutGuard(250, 20), 1_000, 0, null)
+          new Rollout(
+                  14,
+                  2,
+                  13,
+                  11,
+                  10_000,
+                  "=vip",
+                  new RolloutGuard(250, 20),
+                  1_000,
+                  0,
+                  null,
+                  0,
+                  List.of())
               .stopped(new Rollout.GuardStop(2_000, FIGURES)),
           FIGURES,
           List.of());

@@ -7,7 +7,6 @@ import io.skep.domain.engine.admin.audit.AuditEvent;
 import io.skep.domain.engine.kernel.audit.Act;
 import io.skep.domain.engine.kernel.audit.Subject;
 import io.skep.domain.engine.kernel.audit.Verb;
-import io.skep.domain.engine.process.audit.Context;
 import io.skep.domain.engine.process.deployment.rollout.ProcessRelease;
 import io.skep.domain.engine.process.deployment.rollout.Rollout;
 import io.skep.domain.engine.process.deployment.rollout.RolloutCommand.ReportRolloutFigures;
@@ -40,9 +39,8 @@ final class GuardChecks {
     if (process == null || rollout == null || guard == null) return;
     RolloutFigures figures = RolloutCounts.of(turn.state()).total(rolloutId);
     if (!guard.isExceededBy(figures)) return;
-    Rollout stopped = rollout.stopped(new Rollout.GuardStop(turn.machineMs(), figures));
-    ProcessRelease changed = process.with(stopped).marking(rollout.version(), true);
-    RolloutChanges.publish(RolloutChanges.with(changed, turn), turn);
+    var owner =
+        RolloutChanges.stop(rollout, new Rollout.GuardStop(turn.machineMs(), figures), turn);
     // Also for the rollout of an application, whose own deployments are not recorded by default.
     if (rollout.audited() == 0) return;
     Act act =
@@ -54,7 +52,6 @@ final class GuardChecks {
                         figures.instances(),
                         rollout.version(),
                         Rollout.percent(guard.maxShare())));
-    var owner = new Context.OfSetting(process.tenantId(), process.bpmnProcessId());
     turn.append(new AuditEvent(new Attempt(GUARD, act, null, 1), owner, 0, null));
   }
 

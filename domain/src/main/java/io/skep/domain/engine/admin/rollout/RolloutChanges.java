@@ -1,14 +1,17 @@
 package io.skep.domain.engine.admin.rollout;
 
 import io.skep.domain.engine.Answer;
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.admin.setting.ClusterSettings;
+import io.skep.domain.engine.process.audit.Context;
 import io.skep.domain.engine.process.deployment.ProcessDefinition;
 import io.skep.domain.engine.process.deployment.ProcessTable;
 import io.skep.domain.engine.process.deployment.Withholding;
 import io.skep.domain.engine.process.deployment.rollout.ProcessRelease;
+import io.skep.domain.engine.process.deployment.rollout.Release;
 import io.skep.domain.engine.process.deployment.rollout.ReleaseChoices;
 import io.skep.domain.engine.process.deployment.rollout.ReleaseChoices.Terms;
 import io.skep.domain.engine.process.deployment.rollout.Rollout;
@@ -21,6 +24,8 @@ import io.skep.domain.engine.process.deployment.rollout.RolloutCommand.RollOutVe
 import io.skep.domain.engine.process.deployment.rollout.RolloutGuard;
 import io.skep.domain.engine.process.deployment.rollout.Rollouts;
 import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Decides the commands that roll out, promote and roll back a version, on partition 1.
@@ -49,12 +54,28 @@ public final class RolloutChanges {
     ClusterSettings.publish(Rollouts.SETTING, value, turn);
   }
 
-  /// The setting with a process's entry replaced.
-  static Rollouts with(ProcessRelease changed, Turn turn) {
-    Rollouts before = Rollouts.of(turn.state());
-    var processes = new ArrayList<>(before.processes());
-    processes.add(changed);
-    return new Rollouts(processes, before.deployments());
+  /// Rolls back a running rollout for its guard, together with the others of its release.
+  ///
+  /// @return the tenant and the process ID for an audit entry; for the rollout of a release itself,
+  ///   the deployment key instead of an ID
+  static Context.OfSetting stop(Rollout rollout, Rollout.GuardStop why, Turn turn) {
+    Rollouts next = Rollouts.of(turn.state());
+    Context.OfSetting owner = null;
+    Release release = next.release(rollout.deploymentKey());
+    if (release != null && release.rollout() != null) {
+      next = next.with(release.with(true, release.rollout().stopped(why)));
+      owner = new Context.OfSetting(release.tenantId(), String.valueOf(release.deploymentKey()));
+    }
+    for (ProcessRelease process : next.processes()) {
+      Rollout own = process.running();
+      if (own == null) continue;
+      if (own.id() == rollout.id())
+        owner = new Context.OfSetting(process.tenantId(), process.bpmnProcessId());
+      else if (release == null || own.deploymentKey() != release.deploymentKey()) continue;
+      next = next.with(process.with(own.stopped(why)).marking(own.version(), true));
+    }
+    publish(next, turn);
+    return Objects.requireNonNull(owner);
   }
 
   private static @Nullable Rejection decide(ChangeRelease command, Turn turn) {
@@ -149,12 +170,24 @@ public final class RolloutChanges {
             terms.guard(),
             before == null ? turn.machineMs() : before.startedAtMs(),
             turn.sender().audited(),
-            null);
+            null,
+            0,
+            changesOf(before, terms, turn));
     ProcessRelease changed = process.with(rollout).marking(candidate.version(), false);
-    Rejection rejection = change(with(changed, turn), true, turn);
+    Rejection rejection = change(Rollouts.of(turn.state()).with(changed), true, turn);
     // A new or stricter guard applies to the instances so far.
     if (rejection == null) GuardChecks.check(rollout.id(), turn);
     return rejection;
+  }
+
+  private static List<Long> changesOf(@Nullable Rollout before, Terms terms, Turn turn) {
+    if (before == null || !turn.has(Feature.RELEASES)) return List.of();
+    if (before.share() == terms.share() && before.condition().equals(terms.condition()))
+      return before.changedAtMs();
+    var times = new ArrayList<>(before.changedAtMs());
+    times.add(turn.machineMs());
+    if (times.size() > Rollout.MAX_CHANGES) times.removeFirst();
+    return List.copyOf(times);
   }
 
   private static long runningCount(Turn turn) {

@@ -44,7 +44,7 @@ public final class Withholding {
     }
     var deployments = new ArrayList<>(before.deployments());
     deployments.add(new WithheldDeployment(deploymentKey, false));
-    return new Rollouts(processes, deployments);
+    return before.with(processes, deployments);
   }
 
   /// The value with which a version is the default, and its process has no rollout.
@@ -69,10 +69,10 @@ public final class Withholding {
     var deployments = new ArrayList<>(before.deployments());
     deployments.removeIf(each -> each.key() == target.deploymentKey());
     if (!rolledBack.isEmpty()) {
-      rolledBack.removeAll(releasedDeployments(new Rollouts(processes, deployments), state));
+      rolledBack.removeAll(releasedDeployments(before.with(processes, deployments), state));
       for (long key : rolledBack) deployments.add(new WithheldDeployment(key, true));
     }
-    return new Rollouts(processes, deployments);
+    return before.with(processes, deployments);
   }
 
   /// A value with the entries of another one that belong to deployments after a key.
@@ -90,7 +90,7 @@ public final class Withholding {
     var deployments = new ArrayList<>(own.deployments());
     for (WithheldDeployment each : other.deployments())
       if (each.key() > afterKey) deployments.add(each);
-    return new Rollouts(processes, deployments);
+    return own.with(processes, deployments);
   }
 
   /// The keys of the deployments that have a process version which is not withheld.
@@ -110,7 +110,7 @@ public final class Withholding {
   /// The value after a deployment: a rollout ends if its process has another default version.
   static Rollouts afterDeployment(State state) {
     Rollouts before = Rollouts.of(state);
-    return new Rollouts(
+    return before.with(
         before.processes().stream().map(each -> withValidRollout(each, state)).toList(),
         before.deployments());
   }
@@ -129,7 +129,7 @@ public final class Withholding {
       for (WithheldVersion each : left) inUse.add(each.deploymentKey());
       processes.add(withValidRollout(process, state).withholding(left));
     }
-    return new Rollouts(
+    return before.with(
         processes,
         before.deployments().stream().filter(each -> inUse.contains(each.key())).toList());
   }

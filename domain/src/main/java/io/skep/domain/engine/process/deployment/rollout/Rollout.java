@@ -1,13 +1,15 @@
 package io.skep.domain.engine.process.deployment.rollout;
 
 import java.math.BigDecimal;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Gives a part of the new instances of a process to a withheld version, the candidate.
 ///
 /// @param id a key of partition 1; it stays the same when the share, condition or guard changes
-/// @param version of the candidate
-/// @param candidateKey its process definition key
+/// @param version of the candidate; 0 for the rollout of a [Release] itself
+/// @param candidateKey its process definition key. For a release, the number that is hashed with
+///   the business IDs
 /// @param defaultKey of the version that gets the other instances
 /// @param share of the instances that meet the condition, in hundredths of a percent, from 0 to
 ///   [#ALL]
@@ -16,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 /// @param startedAtMs epoch milliseconds, by the leader's clock
 /// @param audited the subjects that the audit log recorded at the last change; 0 if it was off
 /// @param stop `null` unless the guard has rolled the candidate back
+/// @param deploymentKey of the [Release] that it belongs to; 0 if it is about one process alone
+/// @param changedAtMs when the share or the condition has changed since the start, in epoch
+///   milliseconds, oldest first; the last [#MAX_CHANGES]
 public record Rollout(
     long id,
     int version,
@@ -26,7 +31,13 @@ public record Rollout(
     @Nullable RolloutGuard guard,
     long startedAtMs,
     int audited,
-    @Nullable GuardStop stop) {
+    @Nullable GuardStop stop,
+    long deploymentKey,
+    List<Long> changedAtMs) {
+
+  /// How many changes of the share or the condition are remembered.
+  public static final int MAX_CHANGES = 50;
+
   /// The share that means all instances.
   public static final int ALL = 10_000;
 
@@ -44,7 +55,18 @@ public record Rollout(
   /// A copy that the guard has stopped.
   public Rollout stopped(GuardStop why) {
     return new Rollout(
-        id, version, candidateKey, defaultKey, share, condition, guard, startedAtMs, audited, why);
+        id,
+        version,
+        candidateKey,
+        defaultKey,
+        share,
+        condition,
+        guard,
+        startedAtMs,
+        audited,
+        why,
+        deploymentKey,
+        changedAtMs);
   }
 
   /// A share as text, such as `2.5 %`.

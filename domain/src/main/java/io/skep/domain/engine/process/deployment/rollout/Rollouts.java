@@ -11,7 +11,9 @@ import io.skep.domain.engine.process.deployment.DefaultVersions;
 import io.skep.domain.engine.process.deployment.ProcessDefinition;
 import io.skep.domain.expression.Expression;
 import io.skep.domain.expression.ProcessReader;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -23,14 +25,15 @@ import org.jspecify.annotations.Nullable;
 /// The cluster setting with all withheld versions and rollouts. Immutable.
 public final class Rollouts {
   private static final RecordForm<Stored> FORM = RecordForm.of(Stored.class);
-  public static final Rollouts NONE = new Rollouts(List.of(), List.of());
+  public static final Rollouts NONE =
+      new Rollouts(new Stored(List.of(), List.of(), List.of(), List.of()));
 
   public static final ClusterSetting<Rollouts> SETTING =
       ClusterSetting.<Rollouts>of(
               "rollouts",
               NONE,
               (value, out) -> FORM.write(value.stored, out),
-              in -> FORM.read(in).indexed())
+              in -> new Rollouts(FORM.read(in)))
           .since(Feature.ROLLOUTS)
           .followedBy(DefaultVersions::follow)
           .recoveredBy(
@@ -43,7 +46,10 @@ public final class Rollouts {
   private final Stored stored;
   private final Map<String, ProcessRelease> byName = new HashMap<>();
   private final Map<Long, WithheldDeployment> deployments = new HashMap<>();
+  private final Map<Long, Release> releases = new HashMap<>();
+  private final Map<String, StagingPolicy> policies = new HashMap<>();
   private final Map<Long, ProcessRelease> runningByDefinition = new HashMap<>();
+  private final Map<Long, Rollout> runningById = new TreeMap<>();
 
   /// The qualified IDs of the withheld processes, by deployment key.
   private final Map<Long, Set<String>> withheldProcesses = new HashMap<>();
@@ -51,23 +57,60 @@ public final class Rollouts {
   /// A cache that only the engine's thread uses.
   private final Map<String, Expression> conditions = new HashMap<>();
 
-  private record Stored(List<ProcessRelease> processes, List<WithheldDeployment> deployments) {
-    Rollouts indexed() {
-      return new Rollouts(processes, deployments);
-    }
-  }
+  private record Stored(
+      List<ProcessRelease> processes,
+      List<WithheldDeployment> deployments,
+      List<Release> releases,
+      List<StagingPolicy> policies) {}
 
-  /// Leaves out the processes that have neither a withheld version nor a rollout. Of two entries
-  /// for one process or deployment, the later one counts.
-  public Rollouts(Collection<ProcessRelease> processes, Collection<WithheldDeployment> withheld) {
-    for (ProcessRelease each : processes) byName.put(each.name(), each);
+  private Rollouts(Stored given) {
+    for (ProcessRelease each : given.processes) byName.put(each.name(), each);
     byName.values().removeIf(each -> each.withheld().isEmpty() && each.rollout() == null);
-    for (WithheldDeployment each : withheld) deployments.put(each.key(), each);
+    for (WithheldDeployment each : given.deployments) deployments.put(each.key(), each);
+    for (Release each : given.releases) releases.put(each.deploymentKey(), each);
+    for (StagingPolicy each : given.policies) policies.put(each.name(), each);
     stored =
         new Stored(
             List.copyOf(new TreeMap<>(byName).values()),
-            List.copyOf(new TreeMap<>(deployments).values()));
-    byName.values().forEach(this::index);
+            List.copyOf(new TreeMap<>(deployments).values()),
+            List.copyOf(new TreeMap<>(releases).values()),
+            List.copyOf(new TreeMap<>(policies).values()));
+    stored.processes.forEach(this::index);
+    for (Release each : stored.releases) {
+      Rollout rollout = each.running();
+      if (rollout != null) runningById.put(rollout.id(), rollout);
+    }
+  }
+
+  /// A copy with other withheld versions and deployments. Leaves out the processes that have
+  /// neither a withheld version nor a rollout. Of two entries for one process or deployment, the
+  /// later one counts.
+  public Rollouts with(List<ProcessRelease> processes, List<WithheldDeployment> withheld) {
+    return new Rollouts(new Stored(processes, withheld, stored.releases, stored.policies));
+  }
+
+  /// A copy with the entry of a process added or replaced.
+  public Rollouts with(ProcessRelease changed) {
+    var all = new ArrayList<>(stored.processes);
+    all.add(changed);
+    return with(all, stored.deployments);
+  }
+
+  /// A copy with the entry of a release added or replaced.
+  public Rollouts with(Release changed) {
+    var all = new ArrayList<>(stored.releases);
+    all.add(changed);
+    return withReleases(all);
+  }
+
+  /// A copy with other releases. Of two entries for one deployment, the later one counts.
+  public Rollouts withReleases(List<Release> all) {
+    return new Rollouts(new Stored(stored.processes, stored.deployments, all, stored.policies));
+  }
+
+  /// A copy with other staging policies.
+  public Rollouts withPolicies(List<StagingPolicy> all) {
+    return new Rollouts(new Stored(stored.processes, stored.deployments, stored.releases, all));
   }
 
   private void index(ProcessRelease process) {
@@ -79,6 +122,7 @@ public final class Rollouts {
     }
     Rollout rollout = process.running();
     if (rollout == null) return;
+    runningById.put(rollout.id(), rollout);
     runningByDefinition.put(rollout.defaultKey(), process);
     runningByDefinition.put(rollout.candidateKey(), process);
   }
@@ -98,6 +142,26 @@ public final class Rollouts {
     return stored.deployments;
   }
 
+  /// By ascending deployment key.
+  public List<Release> releases() {
+    return stored.releases;
+  }
+
+  /// The entry of a deployment; `null` if it is not handled as a release.
+  public @Nullable Release release(long deploymentKey) {
+    return releases.get(deploymentKey);
+  }
+
+  /// Sorted by the qualified IDs of their processes.
+  public List<StagingPolicy> policies() {
+    return stored.policies;
+  }
+
+  /// Whether a process has a staging policy.
+  public boolean hasPolicy(String bpmnProcessId, String tenantId) {
+    return policies.containsKey(Tenants.qualify(bpmnProcessId, tenantId));
+  }
+
   /// The entry of a process, which is empty if nothing of it is withheld.
   public ProcessRelease process(String bpmnProcessId, String tenantId) {
     ProcessRelease found = byName.get(Tenants.qualify(bpmnProcessId, tenantId));
@@ -111,7 +175,17 @@ public final class Rollouts {
 
   /// Whether any candidate gets instances.
   public boolean hasRunning() {
-    return !runningByDefinition.isEmpty();
+    return !runningById.isEmpty();
+  }
+
+  /// The running rollouts of processes and releases, by ascending ID.
+  public Collection<Rollout> running() {
+    return Collections.unmodifiableCollection(runningById.values());
+  }
+
+  /// The running rollout with an ID; `null` if there is none.
+  public @Nullable Rollout running(long id) {
+    return runningById.get(id);
   }
 
   /// The running rollout that has a version as its default or its candidate; `null` if none has.
