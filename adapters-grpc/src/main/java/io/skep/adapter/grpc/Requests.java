@@ -70,7 +70,8 @@ final class Requests {
             .map(file -> resource(file.getName(), file.getContent()))
             .toList();
     DeploymentLimits.check(resources, Runtime.getRuntime().maxMemory());
-    return new DeployResources(resources, Tenants.of("DeployResource", request.getTenantId()));
+    return new DeployResources(
+        resources, Tenants.of("DeployResource", request.getTenantId()), VersionOptions.isStaged());
   }
 
   @SuppressWarnings("deprecation")
@@ -80,7 +81,8 @@ final class Requests {
             .map(file -> resource(file.getName(), file.getDefinition()))
             .toList();
     DeploymentLimits.check(resources, Runtime.getRuntime().maxMemory());
-    return new DeployResources(resources, Tenants.of("DeployProcess", Tenants.DEFAULT));
+    return new DeployResources(
+        resources, Tenants.of("DeployProcess", Tenants.DEFAULT), VersionOptions.isStaged());
   }
 
   /// Clients of 8.6 to 8.9 know that a text file is refused, and in these words.
@@ -130,7 +132,8 @@ final class Requests {
             variables(request.getVariablesBytes()),
             result,
             tenantId);
-    return create.with(elementIds(request), isDetailed(request) ? details(request) : null);
+    return VersionOptions.tagged(create)
+        .with(elementIds(request), isDetailed(request) ? details(request) : null);
   }
 
   private static List<String> elementIds(CreateProcessInstanceRequest request) {
