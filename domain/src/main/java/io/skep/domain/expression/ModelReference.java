@@ -18,7 +18,9 @@ public sealed interface ModelReference {
   }
 
   /// A constant ID of a process, decision or form that must be deployed.
-  record ToDeployed(String bpmnProcessId, String elementId, Kind kind, String id)
+  ///
+  /// @param isLatest whether it needs the default version, instead of binding by deployment or tag
+  record ToDeployed(String bpmnProcessId, String elementId, Kind kind, String id, boolean isLatest)
       implements ModelReference {}
 
   /// An event that throws an error or an escalation, for a handler to catch.

@@ -125,9 +125,9 @@ public final class ReferenceScan extends DefaultHandler {
       case "taskDefinition" -> {
         if (owners.getLast().tag.matches("task|manualTask")) addTrap(Trap.TASK_DEFINITION);
       }
-      case "calledElement" -> addId(Kind.PROCESS, attributes.getValue("", "processId"));
-      case "calledDecision" -> addId(Kind.DECISION, attributes.getValue("", "decisionId"));
-      case "formDefinition" -> addId(Kind.FORM, attributes.getValue("", "formId"));
+      case "calledElement" -> addId(Kind.PROCESS, attributes, "processId");
+      case "calledDecision" -> addId(Kind.DECISION, attributes, "decisionId");
+      case "formDefinition" -> addId(Kind.FORM, attributes, "formId");
       // Connectors store their response under this name.
       case "header" -> {
         String key = attributes.getValue("", "key");
@@ -168,9 +168,14 @@ public final class ReferenceScan extends DefaultHandler {
     found.add(new ModelReference.ToVariable(owners.getFirst().id, owners.getLast().id, name, true));
   }
 
-  private void addId(Kind kind, @Nullable String id) {
+  private void addId(Kind kind, Attributes attributes, String name) {
+    String id = attributes.getValue("", name);
+    String binding = attributes.getValue("", "bindingType");
+    boolean isLatest = !"deployment".equals(binding) && !"versionTag".equals(binding);
     if (id == null || id.isBlank() || id.startsWith("=")) return;
-    found.add(new ModelReference.ToDeployed(owners.getFirst().id, owners.getLast().id, kind, id));
+    found.add(
+        new ModelReference.ToDeployed(
+            owners.getFirst().id, owners.getLast().id, kind, id, isLatest));
   }
 
   private void addExpression(String value, boolean isInput) {

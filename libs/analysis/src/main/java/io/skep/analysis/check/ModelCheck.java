@@ -181,6 +181,14 @@ public final class ModelCheck {
     }
 
     @Override
+    public boolean lacksDefault(Kind kind, String id) {
+      return !of(kind).contains(id)
+          && !inRejectedFiles.contains(id)
+          && deployed != null
+          && deployed.lacksDefault(kind, id);
+    }
+
+    @Override
     public Collection<String> suggestions(Kind kind) {
       if (deployed == null) return of(kind);
       return Stream.concat(of(kind).stream(), deployed.suggestions(kind).stream()).toList();

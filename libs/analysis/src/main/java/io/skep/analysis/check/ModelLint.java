@@ -29,6 +29,9 @@ public final class ModelLint {
     /// Whether it is certain that there is no such ID.
     boolean lacks(Kind kind, String id);
 
+    /// Whether it is certain that an ID has no default version. Asked only for IDs that exist.
+    boolean lacksDefault(Kind kind, String id);
+
     /// The IDs that a warning may suggest.
     Collection<String> suggestions(Kind kind);
 
@@ -110,10 +113,15 @@ public final class ModelLint {
   }
 
   private static @Nullable String missing(ToDeployed target, Catalog catalog) {
-    if (!catalog.lacks(target.kind(), target.id())) return null;
+    String kind = target.kind().name().toLowerCase(Locale.ROOT);
+    if (!catalog.lacks(target.kind(), target.id()))
+      return target.isLatest() && catalog.lacksDefault(target.kind(), target.id())
+          ? "The %s '%s' has only staged or rolled-back versions, which this element does not use. Promote it first, or deploy both together."
+              .formatted(kind, target.id())
+          : null;
     return "The %s '%s' %s.%s"
         .formatted(
-            target.kind().name().toLowerCase(Locale.ROOT),
+            kind,
             target.id(),
             catalog.absence(),
             hint(Likeness.nearest(target.id(), catalog.suggestions(target.kind()))));

@@ -109,6 +109,7 @@ final class DraftChecksUseCase implements DraftChecks {
     private final HistoryReader history;
     private final String tenantId;
     private final Map<Kind, Set<String>> ids = new EnumMap<>(Kind.class);
+    private final Map<Kind, Set<String>> released = new EnumMap<>(Kind.class);
     private boolean hasFailed;
 
     Deployed(HistoryReader history, String tenantId) {
@@ -122,8 +123,15 @@ final class DraftChecksUseCase implements DraftChecks {
     }
 
     @Override
+    public boolean lacksDefault(Kind kind, String id) {
+      Set<String> defaults =
+          released.computeIfAbsent(kind, _ -> read(ModelWarningsUseCase.defaults(kind, tenantId)));
+      return !hasFailed && !defaults.contains(id);
+    }
+
+    @Override
     public Set<String> suggestions(Kind kind) {
-      return ids.computeIfAbsent(kind, this::read);
+      return ids.computeIfAbsent(kind, _ -> read(tally(kind)));
     }
 
     @Override
@@ -135,10 +143,10 @@ final class DraftChecksUseCase implements DraftChecks {
           : "is not deployed, or you may not read it";
     }
 
-    private Set<String> read(Kind kind) {
+    private Set<String> read(Tally tally) {
       try {
         if (hasFailed) return Set.of();
-        return history.count(tally(kind)).stream()
+        return history.count(tally).stream()
             .map(group -> String.valueOf(group.values().getFirst()))
             .collect(toSet());
       } catch (ReadingException _) {

@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.toSet;
 import io.skep.analysis.check.ModelLint;
 import io.skep.domain.engine.Answer.ResourcesDeployed;
 import io.skep.domain.engine.process.deployment.Resource;
+import io.skep.domain.engine.process.deployment.ResourceKind;
 import io.skep.domain.engine.process.deployment.ResourceNames;
 import io.skep.domain.engine.process.element.model.ProcessModel;
 import io.skep.domain.expression.ModelReference.Kind;
@@ -14,6 +15,8 @@ import io.skep.domain.search.Tally;
 import io.skep.domain.view.DecisionDefinitionFields;
 import io.skep.domain.view.DeployedFileFields;
 import io.skep.domain.view.Entity;
+import io.skep.domain.view.FormFields;
+import io.skep.domain.view.ProcessDefinitionFields;
 import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.value.DeployedFileKind;
 import io.skep.domain.view.value.ProcessDefinitionState;
@@ -69,6 +72,7 @@ final class ModelWarningsUseCase implements ModelWarnings {
     private final ResourcesDeployed deployed;
     private final Map<Kind, Optional<Set<String>>> existing = new EnumMap<>(Kind.class);
     private final Map<Kind, Optional<Set<String>>> readable = new EnumMap<>(Kind.class);
+    private final Map<Kind, Optional<Set<String>>> released = new EnumMap<>(Kind.class);
 
     Check(TenantScope scope, ResourcesDeployed deployed) {
       this.scope = scope;
@@ -97,11 +101,36 @@ final class ModelWarningsUseCase implements ModelWarnings {
     }
 
     @Override
+    public boolean lacksDefault(Kind kind, String id) {
+      if (isInDeployment(kind, id)) return false;
+      Tally tally = defaults(kind, deployed.tenantId());
+      return released
+          .computeIfAbsent(kind, _ -> ids(tally, PermissionBypass.toFindTarget(scope)))
+          .filter(ids -> !ids.contains(id))
+          .isPresent();
+    }
+
+    /// A process uses the staged versions of its own deployment.
+    private boolean isInDeployment(Kind kind, String id) {
+      return switch (kind) {
+        case PROCESS ->
+            deployed.processes().stream().anyMatch(each -> each.bpmnProcessId().equals(id));
+        case DECISION ->
+            deployed.resources().stream()
+                .flatMap(each -> each.decisions().stream())
+                .anyMatch(each -> each.id().equals(id));
+        case FORM ->
+            deployed.resources().stream()
+                .anyMatch(each -> each.kind() == ResourceKind.FORM && each.id().equals(id));
+      };
+    }
+
+    @Override
     public Collection<String> suggestions(Kind kind) {
       var visible =
           scope.grants().isAll()
               ? existing(kind)
-              : readable.computeIfAbsent(kind, _ -> ids(kind, scope));
+              : readable.computeIfAbsent(kind, _ -> ids(tally(kind, deployed.tenantId()), scope));
       return visible.orElse(Set.of());
     }
 
@@ -111,16 +140,18 @@ final class ModelWarningsUseCase implements ModelWarnings {
     }
 
     private Optional<Set<String>> existing(Kind kind) {
-      return existing.computeIfAbsent(kind, _ -> ids(kind, PermissionBypass.toFindTarget(scope)));
+      return existing.computeIfAbsent(
+          kind, _ -> ids(tally(kind, deployed.tenantId()), PermissionBypass.toFindTarget(scope)));
     }
 
     /// Empty if the history is disabled or does not answer.
-    private Optional<Set<String>> ids(Kind kind, TenantScope searcher) {
+    private Optional<Set<String>> ids(Tally tally, TenantScope searcher) {
       // After one failure, further searches would only delay the response.
-      if (existing.containsValue(Optional.empty())) return Optional.empty();
+      if (existing.containsValue(Optional.empty()) || released.containsValue(Optional.empty()))
+        return Optional.empty();
       return queries
           .get()
-          .count(searcher, tally(kind, deployed.tenantId()))
+          .count(searcher, tally)
           .thenApply(
               groups ->
                   Optional.of(
@@ -149,5 +180,35 @@ final class ModelWarningsUseCase implements ModelWarnings {
             DeployedFileFields.KIND.equalTo(
                 kind == Kind.FORM ? DeployedFileKind.FORM : DeployedFileKind.PROCESS));
     return new Tally(Entity.DEPLOYED_FILE, files, List.of(DeployedFileFields.RESOURCE_ID), null);
+  }
+
+  /// The IDs of a tenant that have a default version.
+  static Tally defaults(Kind kind, String tenantId) {
+    return switch (kind) {
+      case PROCESS ->
+          new Tally(
+              Entity.PROCESS_DEFINITION,
+              Condition.all(
+                  ProcessDefinitionFields.TENANT_ID.equalTo(tenantId),
+                  ProcessDefinitionFields.IS_LATEST_VERSION.equalTo(true)),
+              List.of(ProcessDefinitionFields.PROCESS_DEFINITION_ID),
+              null);
+      case DECISION ->
+          new Tally(
+              Entity.DECISION_DEFINITION,
+              Condition.all(
+                  DecisionDefinitionFields.TENANT_ID.equalTo(tenantId),
+                  DecisionDefinitionFields.IS_LATEST_VERSION.equalTo(true)),
+              List.of(DecisionDefinitionFields.DECISION_DEFINITION_ID),
+              null);
+      case FORM ->
+          new Tally(
+              Entity.FORM,
+              Condition.all(
+                  FormFields.TENANT_ID.equalTo(tenantId),
+                  FormFields.IS_LATEST_VERSION.equalTo(true)),
+              List.of(FormFields.FORM_ID),
+              null);
+    };
   }
 }

@@ -140,6 +140,47 @@ class DraftCheckTest {
     assertEquals(ALL_MISSING, rules(skep.post("/v2/drafts/check", inOtherTenant)));
   }
 
+  private String file(String name, String content) throws IOException {
+    return " '" + Files.writeString(folder.resolve(name), content) + "'";
+  }
+
+  @Test
+  void shouldNotCountAStagedVersionAsDeployed() throws IOException {
+    String targets =
+        file("order.bpmn", Models.ORDER) + file("rate.dmn", Models.RATE) + file("r.form", FORM);
+    String caller = file("caller.bpmn", CALLER);
+    String tagged = CALLER.replace("='order'", "='order' bindingType='versionTag' versionTag='a'");
+    skep.ok("deploy --staged" + targets);
+
+    assertEquals(ALL_MISSING, rules(check("", "caller.bpmn", CALLER)));
+    assertEquals(List.of("missing-decision", "missing-form"), rules(check("", "c.bpmn", tagged)));
+    assertEquals(
+        List.of("missing-decision", "missing-form"),
+        rules(check("", "caller.bpmn", CALLER, "order.bpmn", Models.ORDER)));
+    CliFixture.eventually(
+        () -> {
+          String warnings = skep.run("deploy" + caller).err();
+          for (String each : List.of("process 'order'", "decision 'rate'", "form 'review'"))
+            CliFixture.assertContains(each + " has only staged or rolled-back versions", warnings);
+        });
+
+    skep.ok("process promote order");
+
+    assertEquals(List.of(), rules(check("", "caller.bpmn", CALLER)));
+    assertEquals("", skep.run("deploy" + caller).err());
+  }
+
+  @Test
+  void shouldNotWarnOfWhatIsStagedTogetherWithItsCaller() throws IOException {
+    String all =
+        file("order.bpmn", Models.ORDER)
+            + file("rate.dmn", Models.RATE)
+            + file("r.form", FORM)
+            + file("caller.bpmn", CALLER);
+
+    assertEquals("", skep.run("deploy --staged" + all).err());
+  }
+
   @Test
   void shouldSearchOnlyTheNamedFileAndWhatItCalls() {
     String sketch = Models.ORDER.replace("isExecutable='true'", "");
