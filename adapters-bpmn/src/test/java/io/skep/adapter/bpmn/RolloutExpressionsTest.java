@@ -10,11 +10,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.Outcome;
+import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.admin.clustervariable.ClusterVariableCommand.CreateClusterVariable;
 import io.skep.domain.engine.process.condition.ConditionCommand.EvaluateConditional;
@@ -29,6 +31,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Real FEEL and DMN where there is no instance yet: in the condition of a rollout, in start events
 /// and in the decisions that clients evaluate.
@@ -107,6 +110,59 @@ class RolloutExpressionsTest {
 
     // then
     assertEquals(version, assertInstanceOf(Answer.InstanceCreated.class, answer).version());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '~',
+      textBlock =
+          """
+          false                                    | a constant that is false
+          1 > 2                                    | a constant that is false
+          null                                     | a constant that is null
+          "country = CH"                           | a constant that is "country = CH"
+          vip and 1 = 2                            | a constant that is false
+          amount + 1                               | not a boolean
+          [vip]                                    | not a boolean
+          count(items) or upper case(name)         | not a boolean
+          if vip then "yes" else amount * 2        | a constant that is "yes"
+          camunda.processInstance.businessId       | not a boolean
+          start with(name, "A")                    | similar one is 'starts with'
+          vip or starts with(name)                 | Use starts with(string, match)
+          c.land = "CH" and vip and "DE" = c.land  | c.land cannot have two values
+          """)
+  void shouldRejectAConditionThatCanNeverHold(String condition, String reason) {
+    Answer answer = rollOutIf(condition);
+
+    assertRejected(Reason.INVALID_ARGUMENT, answer);
+    assertTrue(((Rejection) answer).message().contains(reason), answer::toString);
+    assertFalse(Rollouts.of(engine.state()).hasRunning());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "true",
+        "vip or false",
+        "not(vip and false)",
+        "a = 1 and a = 1.0 and b = 2",
+        "if vip then true else 0",
+        "random number() < 0.5",
+        "today() > date(\"2100-01-01\")",
+        "flags[1]",
+        "{f: function(x) x > 1, r: f(amount)}.r",
+        "get or else(vip, false)"
+      })
+  void shouldAcceptAConditionThatCanHold(String condition) {
+    assertInstanceOf(Answer.Done.class, rollOutIf(condition));
+  }
+
+  @Test
+  void shouldReplayAFalseConditionThatAnEarlierReleaseAccepted() {
+    logicVersion = 17;
+
+    assertInstanceOf(Answer.Done.class, rollOutIf("false"));
   }
 
   @Test

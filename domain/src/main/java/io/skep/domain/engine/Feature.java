@@ -560,6 +560,9 @@ public enum Feature {
   /// A deployment is staged, rolled out, promoted and rolled back as a whole, a root instance
   /// chooses once, and a plain deployment does not overrule such a release.
   RELEASES(18),
+
+  /// A rollout is rejected if its condition can never be `true`.
+  CHECKED_ROLLOUT_CONDITIONS(18),
   ;
 
   /// What decides whether a feature applies.

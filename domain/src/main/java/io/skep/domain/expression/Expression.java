@@ -1,6 +1,7 @@
 package io.skep.domain.expression;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// A compiled expression or a static text of a deployed model. Stateless and safe to share between
 /// partitions.
@@ -22,6 +23,14 @@ public interface Expression {
   /// text. Names that it defines itself, as in a `for`, are among them. Computed at each call.
   default List<List<String>> paths() {
     return List.of();
+  }
+
+  /// Explains why the expression is of no use as a condition: it calls a function that does not
+  /// exist, or is not `true` for any variables. Deterministic, and computed at each call.
+  ///
+  /// @return a lowercase clause without a final period; `null` if the expression may be `true`
+  default @Nullable String whyNeverTrue() {
+    return null;
   }
 
   /// The input or output mappings that it combines, in their order; empty for other expressions.

@@ -53,6 +53,18 @@ final class ConstantComparison {
     return new Results(excerpt(earlier, from, SHOWN_CHARS), excerpt(later, from, SHOWN_CHARS));
   }
 
+  /// The value of a constant, shortened for a message. `null` if it is `true` under either rules,
+  /// or exceeds a limit.
+  @Nullable String valueUnlessTrue(Exp constant) {
+    if (isExhausted()) return null;
+    var expression = new ParsedExpression(constant, "");
+    String earlier = evaluate(expression, false, true);
+    String later = evaluate(expression, true, true);
+    if (earlier == null || later == null || earlier.equals("true") || later.equals("true"))
+      return null;
+    return excerpt(later, 0, SHOWN_CHARS);
+  }
+
   private @Nullable String evaluate(
       ParsedExpression expression, boolean isStandard, boolean isWrittenAsStandard) {
     stepsLeft -= STEPS_TO_START;

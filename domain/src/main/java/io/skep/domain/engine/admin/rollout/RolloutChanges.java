@@ -209,12 +209,7 @@ public final class RolloutChanges {
     if (terms.condition().length() > MAX_CONDITION)
       return "The condition is longer than %d characters. Keep long lists in a cluster variable."
           .formatted(MAX_CONDITION);
-    try {
-      if (!terms.condition().isEmpty()) turn.reader().readExpression(terms.condition());
-      return null;
-    } catch (IllegalArgumentException e) {
-      return "The condition is not a valid FEEL expression: " + e.getMessage();
-    }
+    return RolloutConditions.problemOf(terms.condition(), turn);
   }
 
   /// @param mayGrow whether the size limit applies. It never prevents the end of a rollout
