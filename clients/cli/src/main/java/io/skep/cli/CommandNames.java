@@ -178,6 +178,11 @@ public final class CommandNames {
               "note list", "note.ListNotes", "Lists the notes of an instance, incident or task"),
           command("note add", "note.AddNote", "Adds a note to an instance, incident or task"),
           command("note delete", "note.DeleteNote", "Deletes a note"),
+          command("view list", "view.ListViews", "Lists saved views and dashboards"),
+          command("view show", "view.ShowView", "Shows a saved view with its address"),
+          command("view create", "view.CreateView", "Saves a page of the console as a view"),
+          command("view set", "view.SetView", "Renames, shares or changes a saved view"),
+          command("view delete", "view.DeleteView", "Deletes a saved view"),
           command("operation list", "batch.Operations", "Lists batch operations, newest first")
               .taking("[--limit]")
               .formerly("operations"),

@@ -32,6 +32,7 @@ final class Grammar {
           "instance",
           "incident",
           "note",
+          "view",
           "operation",
           "job",
           "worker",
