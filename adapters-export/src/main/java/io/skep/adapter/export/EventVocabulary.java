@@ -27,6 +27,7 @@ import io.skep.domain.engine.process.condition.ConditionEvent;
 import io.skep.domain.engine.process.decision.DecisionEvent;
 import io.skep.domain.engine.process.deployment.DeploymentEvent;
 import io.skep.domain.engine.process.deployment.ProcessDefinition;
+import io.skep.domain.engine.process.deployment.rollout.GuardEvent;
 import io.skep.domain.engine.process.element.ElementEvent;
 import io.skep.domain.engine.process.element.Place;
 import io.skep.domain.engine.process.element.model.Element;
@@ -83,7 +84,7 @@ final class EventVocabulary {
       case DecisionEvent e -> DecisionRecordMapper.of(e, context);
       case DirectoryEvent e -> DirectoryRecordMapper.of(e);
       case JobTypeEvent e -> JobTypeRecordMapper.of(e);
-      case QuotaEvent _ -> null;
+      case QuotaEvent _, GuardEvent _ -> null;
       case DueEvent _,
           OutboxEvent _,
           UserTaskWaiting _,

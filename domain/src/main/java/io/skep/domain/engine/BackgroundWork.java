@@ -20,6 +20,7 @@ import io.skep.domain.engine.operation.batch.RunningBatch;
 import io.skep.domain.engine.operation.batch.VariableUpdates;
 import io.skep.domain.engine.operation.transfer.ImportCommand.ReviewReceipt;
 import io.skep.domain.engine.process.deployment.DeploymentCommand.EndDistribution;
+import io.skep.domain.engine.process.deployment.rollout.GuardCommand.ReviewGuard;
 import io.skep.domain.engine.process.job.JobCommand.ReleaseJob;
 import io.skep.domain.engine.process.job.quota.QuotaCommand;
 import io.skep.domain.engine.process.message.MessageCommand.ExpireMessage;
@@ -81,6 +82,13 @@ final class BackgroundWork {
     for (String queue : state.quotas().dueAt(runner.nowMs(), MAX_DUE))
       if (!runner.run(new QuotaCommand.ReviewQuota(queue), seed, -1, -1))
         runner.run(new QuotaCommand.PostponeReview(queue), seed, -1, -1);
+  }
+
+  /// Reviews the counts of rollouts that are due.
+  void reviewGuards(long seed) {
+    for (long rolloutId : state.guards().dueAt(runner.nowMs()))
+      if (!runner.run(new ReviewGuard(rolloutId, false), seed, -1, -1))
+        runner.run(new ReviewGuard(rolloutId, true), seed, -1, -1);
   }
 
   /// The command that handles a due item.

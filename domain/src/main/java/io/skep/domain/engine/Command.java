@@ -32,6 +32,7 @@ import io.skep.domain.engine.process.businessid.BusinessIdCommand;
 import io.skep.domain.engine.process.condition.ConditionCommand;
 import io.skep.domain.engine.process.decision.DecisionCommand;
 import io.skep.domain.engine.process.deployment.DeploymentCommand;
+import io.skep.domain.engine.process.deployment.rollout.GuardCommand;
 import io.skep.domain.engine.process.deployment.rollout.RolloutCommand;
 import io.skep.domain.engine.process.element.ElementCommand;
 import io.skep.domain.engine.process.element.adhoc.AdHocCommand;
@@ -80,6 +81,7 @@ public sealed interface Command extends PartitionRequest
         JobDecisionCommand,
         JobTypeCommand,
         QuotaCommand,
+        GuardCommand,
         TaskListenerCommand,
         UserTaskCommand,
         VariableCommand,

@@ -120,7 +120,8 @@ public final class Engine {
         Restraints.exist(state)
             ? state.due().nextAtMs((key, adds) -> Restraints.allowsTimer(key, adds, state))
             : state.due().nextAtMs();
-    return Math.min(state.clock().machineMsAt(dueAtMs), state.quotas().nextDueAtMs());
+    long reviewAtMs = Math.min(state.quotas().nextDueAtMs(), state.guards().nextDueAtMs());
+    return Math.min(state.clock().machineMsAt(dueAtMs), reviewAtMs);
   }
 
   /// Whether [ContinueFollowUps] should be proposed.
@@ -238,6 +239,7 @@ public final class Engine {
     if (turn.has(Feature.PROCESS_QUEUES)) processes.triggerDue(busy, seed);
     else background.triggerDue(seed);
     background.reviewQuotas(seed);
+    background.reviewGuards(seed);
     outcome.answer = new Answer.Done(-1);
   }
 

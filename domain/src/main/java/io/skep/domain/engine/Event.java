@@ -23,6 +23,7 @@ import io.skep.domain.engine.process.compensation.CompensationEvent;
 import io.skep.domain.engine.process.condition.ConditionEvent;
 import io.skep.domain.engine.process.decision.DecisionEvent;
 import io.skep.domain.engine.process.deployment.DeploymentEvent;
+import io.skep.domain.engine.process.deployment.rollout.GuardEvent;
 import io.skep.domain.engine.process.element.ElementEvent;
 import io.skep.domain.engine.process.incident.IncidentEvent;
 import io.skep.domain.engine.process.instance.InstanceEvent;
@@ -52,6 +53,7 @@ public sealed interface Event
         JobEvent,
         JobTypeEvent,
         QuotaEvent,
+        GuardEvent,
         VariableEvent,
         IncidentEvent,
         NoteEvent,

@@ -557,6 +557,10 @@ public enum Feature {
   /// A copy or a backup of the history keeps its runs, instead of having their items as rows.
   HISTORY_RUNS(18),
 
+  /// The guard of a rollout compares the candidate with the default version at each element, counts
+  /// stalled instances, acts without partition 1, and always writes an audit entry.
+  COMPARING_GUARD(18),
+
   /// A deployment is staged, rolled out, promoted and rolled back as a whole, a root instance
   /// chooses once, and a plain deployment does not overrule such a release.
   RELEASES(18),

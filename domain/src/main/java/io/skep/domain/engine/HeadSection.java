@@ -11,6 +11,7 @@ import io.skep.domain.engine.kernel.outbox.MailboxTable;
 import io.skep.domain.engine.kernel.outbox.PartialMessages;
 import io.skep.domain.engine.kernel.setting.ClusterSetting;
 import io.skep.domain.engine.operation.batch.BatchTable;
+import io.skep.domain.engine.process.deployment.rollout.GuardTable;
 import io.skep.domain.engine.process.deployment.rollout.RolloutCounts;
 import io.skep.domain.engine.process.queue.Holds;
 import io.skep.domain.engine.process.variable.SignalDigests;
@@ -142,6 +143,12 @@ record HeadSection(
             .onlyIf(s -> s.savedViews().count() > 0),
         ofSetting(RecoveryMark.SETTING),
         ofSetting(RolloutCounts.SETTING),
+        immutable(
+                "rollout-guards",
+                s -> s.guards().stored(),
+                GuardTable::write,
+                (s, in) -> s.guards().read(in))
+            .onlyIf(s -> !s.guards().isEmpty()),
         ofSetting(Holds.SETTING),
         ofSetting(PartialMessages.SETTING));
   }

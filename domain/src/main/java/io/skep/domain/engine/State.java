@@ -54,6 +54,8 @@ import io.skep.domain.engine.process.deployment.DistributionTable;
 import io.skep.domain.engine.process.deployment.ProcessTable;
 import io.skep.domain.engine.process.deployment.ResourceTable;
 import io.skep.domain.engine.process.deployment.StartSubscriptionTable;
+import io.skep.domain.engine.process.deployment.rollout.GuardEvent;
+import io.skep.domain.engine.process.deployment.rollout.GuardTable;
 import io.skep.domain.engine.process.deployment.rollout.RolloutCounts;
 import io.skep.domain.engine.process.element.ElementEvent;
 import io.skep.domain.engine.process.element.ElementInstanceTable;
@@ -122,6 +124,7 @@ public final class State {
   private VariableTable variables;
   private JobTypeTable jobTypes;
   private QuotaTable quotas;
+  private GuardTable guards;
   private JobTable jobs;
   private TimerTable timers;
   private IncidentTable incidents;
@@ -185,6 +188,7 @@ public final class State {
     variables = new VariableTable(journal, aggregates, elements, values, storesValuesOnce);
     jobTypes = new JobTypeTable(settings);
     quotas = new QuotaTable(journal, jobTypes);
+    guards = new GuardTable(journal);
     jobs = new JobTable(journal, elements, due, quotas);
     timers = new TimerTable(elements, due);
     incidents = new IncidentTable(elements);
@@ -313,6 +317,7 @@ public final class State {
       }
       case QuotaEvent.JobTagged e -> jobs.apply(e);
       case QuotaEvent e -> quotas.apply(e);
+      case GuardEvent e -> guards.apply(e);
       case VariableEvent e -> variables.apply(e);
       case UserTaskEvent e -> userTasks.apply(e);
       case UserTaskWaiting e -> userTasks.apply(e);
@@ -503,6 +508,11 @@ public final class State {
   /// This partition's shares of the limits of job types.
   public QuotaTable quotas() {
     return quotas;
+  }
+
+  /// The counts for the guards of running rollouts.
+  public GuardTable guards() {
+    return guards;
   }
 
   public TimerTable timers() {

@@ -15,6 +15,7 @@ import io.skep.domain.engine.kernel.trace.TraceContext;
 import io.skep.domain.engine.process.businessid.UniqueId;
 import io.skep.domain.engine.process.condition.ConditionEvent.ConditionCreated;
 import io.skep.domain.engine.process.condition.ConditionWatch;
+import io.skep.domain.engine.process.deployment.rollout.InstanceSteps;
 import io.skep.domain.engine.process.element.ElementEvent;
 import io.skep.domain.engine.process.element.Place;
 import io.skep.domain.engine.process.incident.IncidentEvent;
@@ -441,6 +442,7 @@ public final class Turn {
   /// States a fact, and applies it.
   public void append(Event event) {
     if (has(Feature.STORABLE_VALUES)) Storable.check(event);
+    if (!state.guards().isEmpty()) InstanceSteps.before(event, this);
     RecordContext context = recording ? contexts.of(event) : null;
     EndedSpan ended = tracing ? Spans.endedBy(event, this) : null;
     state.apply(event);

@@ -24,6 +24,7 @@ import io.skep.domain.engine.process.compensation.CompensationEvent;
 import io.skep.domain.engine.process.condition.ConditionEvent;
 import io.skep.domain.engine.process.decision.DecisionEvent.DecisionEvaluated;
 import io.skep.domain.engine.process.deployment.DeploymentEvent;
+import io.skep.domain.engine.process.deployment.rollout.GuardEvent;
 import io.skep.domain.engine.process.deployment.rollout.Rollouts;
 import io.skep.domain.engine.process.element.ElementEvent;
 import io.skep.domain.engine.process.element.Place;
@@ -135,6 +136,7 @@ public record Changed(Entity entity, long processInstanceKey, @Nullable String t
           SettingChanged<?> _,
           JobTypeEvent _,
           QuotaEvent _,
+          GuardEvent _,
           BusinessIdEvent _,
           BackupEvent _,
           ScrubChanged _,

@@ -25,6 +25,7 @@ import io.skep.domain.engine.process.compensation.CompensationEvent;
 import io.skep.domain.engine.process.condition.ConditionEvent;
 import io.skep.domain.engine.process.decision.DecisionEvent;
 import io.skep.domain.engine.process.deployment.DeploymentEvent;
+import io.skep.domain.engine.process.deployment.rollout.GuardEvent;
 import io.skep.domain.engine.process.element.ElementEvent;
 import io.skep.domain.engine.process.element.Place;
 import io.skep.domain.engine.process.incident.IncidentEvent;
@@ -118,6 +119,7 @@ final class Trace {
           SettingChanged<?> _,
           JobTypeEvent _,
           QuotaEvent _,
+          GuardEvent _,
           StartPauseChanged _,
           BusinessIdEvent _,
           PurgeEvent _ ->

@@ -163,7 +163,8 @@ final class History {
         correlated(correlated.messageKey(), correlated.place().definition().bpmnProcessId());
       }
       case TimerEvent.TimerTriggered _ -> tally.count(What.TIMERS_FIRED);
-      case ElementEvent.RolloutMarked marked when marked.rolloutId() != 0 ->
+      case ElementEvent.RolloutMarksChanged(_, var marks)
+          when marks.stream().anyMatch(mark -> mark.isCandidate() && mark.reached().isEmpty()) ->
           tally.count(What.INSTANCES_OF_CANDIDATES);
       default -> {}
     }

@@ -33,6 +33,7 @@ import io.skep.domain.engine.process.compensation.CompensationEvent;
 import io.skep.domain.engine.process.condition.ConditionEvent;
 import io.skep.domain.engine.process.decision.DecisionEvent;
 import io.skep.domain.engine.process.deployment.DeploymentEvent;
+import io.skep.domain.engine.process.deployment.rollout.GuardEvent;
 import io.skep.domain.engine.process.deployment.rollout.Rollouts;
 import io.skep.domain.engine.process.element.ElementEvent;
 import io.skep.domain.engine.process.incident.IncidentEvent;
@@ -283,6 +284,7 @@ public final class Indexer {
           ClockEvent _,
           JobTypeEvent _,
           QuotaEvent _,
+          GuardEvent _,
           BusinessIdEvent _,
           BackupEvent _,
           ReceiptChanged _,

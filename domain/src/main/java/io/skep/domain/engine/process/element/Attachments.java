@@ -5,6 +5,7 @@ import io.skep.domain.encoding.Numbered;
 import io.skep.domain.encoding.RecordForm;
 import io.skep.domain.encoding.StateReader;
 import io.skep.domain.engine.kernel.trace.OpenSpan;
+import io.skep.domain.engine.process.deployment.rollout.RolloutMark;
 import io.skep.domain.engine.process.element.limits.ElementAllowance;
 import io.skep.domain.engine.process.element.limits.StepUsage;
 import io.skep.domain.engine.process.element.model.Flow;
@@ -121,7 +122,11 @@ final class Attachments implements Cloneable {
   /// The summary of a user task, as stored; `null` if it has none.
   byte[] taskSummary;
 
-  /// The rollout for which the next incident of a process instance counts; 0 if there is none.
+  /// What the guards of rollouts have counted of a process instance, as an immutable list.
+  List<RolloutMark> rolloutMarks = List.of();
+
+  /// The rollout for which the next incident of a process instance counts, if it started before
+  /// [io.skep.domain.engine.Feature#COMPARING_GUARD]; 0 if there is none.
   long rolloutId;
 
   /// Its parts but for the first, in the order in which they came.

@@ -4,6 +4,7 @@ import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Event;
 import io.skep.domain.engine.kernel.trace.InstanceTrace;
 import io.skep.domain.engine.kernel.trace.SpanNote;
+import io.skep.domain.engine.process.deployment.rollout.RolloutMark;
 import io.skep.domain.engine.process.element.limits.ElementAllowance;
 import io.skep.domain.engine.process.element.limits.StepUsage;
 import io.skep.domain.engine.process.element.model.Flow;
@@ -155,6 +156,9 @@ public sealed interface ElementEvent extends Event {
 
   /// The home of its business id counts a process instance from now on.
   record BusinessIdCounted(long key) implements Internal {}
+
+  /// The guards of rollouts have counted a step of a process instance.
+  record RolloutMarksChanged(long key, List<RolloutMark> marks) implements Internal {}
 
   /// The next incident of a process instance counts for a rollout.
   ///

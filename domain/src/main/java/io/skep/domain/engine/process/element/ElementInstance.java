@@ -10,6 +10,7 @@ import io.skep.domain.engine.kernel.store.Row;
 import io.skep.domain.engine.kernel.trace.InstanceTrace;
 import io.skep.domain.engine.kernel.trace.OpenSpan;
 import io.skep.domain.engine.process.deployment.ProcessDefinition;
+import io.skep.domain.engine.process.deployment.rollout.RolloutMark;
 import io.skep.domain.engine.process.element.adhoc.AdHocActivation;
 import io.skep.domain.engine.process.element.limits.ElementAllowance;
 import io.skep.domain.engine.process.element.limits.StepUsage;
@@ -98,6 +99,9 @@ public final class ElementInstance extends Row implements Stored {
       attach().allowance = ElementAllowance.of(allowed);
     if (fields.laterInteger(135, isQueueRestrained() ? 1 : 0) == 1 && !isQueueRestrained())
       attach().isQueueRestrained = true;
+    byte[] marks = fields.bytes(140, RolloutMark.toBytes(attachments.rolloutMarks));
+    if (marks != null && rolloutMarks().isEmpty())
+      attach().rolloutMarks = RolloutMark.listOf(marks);
   }
 
   /// What else it has, for reading.
@@ -345,7 +349,13 @@ public final class ElementInstance extends Row implements Stored {
     return attachments.sourceId == null ? "" : attachments.sourceId;
   }
 
-  /// The rollout for which the next incident of this process instance counts; 0 if there is none.
+  /// What the guards of rollouts have counted of this process instance.
+  public List<RolloutMark> rolloutMarks() {
+    return attachments.rolloutMarks;
+  }
+
+  /// The rollout for which the next incident of this process instance counts, if it started before
+  /// [io.skep.domain.engine.Feature#COMPARING_GUARD]; 0 if there is none.
   public long rolloutId() {
     return attachments.rolloutId;
   }

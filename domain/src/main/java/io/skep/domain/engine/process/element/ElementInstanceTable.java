@@ -214,6 +214,8 @@ public final class ElementInstanceTable implements IndexedTable {
         Attachments holder = rows.edit(key).attach();
         holder.span = (holder.span == null ? OpenSpan.EMPTY : holder.span).and(note);
       }
+      case ElementEvent.RolloutMarksChanged(long key, var marks) ->
+          rows.edit(key).attach().rolloutMarks = marks;
       case ElementEvent.RolloutMarked(long key, long id) -> rows.edit(key).attach().rolloutId = id;
       case ElementEvent.StarterNamed(long key, String username) ->
           rows.edit(key).attach().startedBy = username;

@@ -78,7 +78,7 @@ public final class Incidents {
   /// Stops an element instance where it is.
   public static void raise(ElementInstance self, IncidentType type, String message, Turn turn) {
     turn.append(new IncidentCreated(turn.nextKey(), type, message, self.key(), 0, self.place()));
-    RolloutCounting.incidentRaised(self.processInstanceKey(), turn);
+    RolloutCounting.incidentRaised(self.place(), turn);
   }
 
   /// Stops a gateway none of whose flows can be taken.
@@ -96,7 +96,7 @@ public final class Incidents {
     turn.append(
         new IncidentCreated(
             turn.nextKey(), type, message, elementInstanceKey, job.key(), job.origin().place()));
-    RolloutCounting.incidentRaised(job.origin().place().processInstanceKey(), turn);
+    RolloutCounting.incidentRaised(job.origin().place(), turn);
   }
 
   /// The incident is over, because it was resolved or because what it stopped has ended.

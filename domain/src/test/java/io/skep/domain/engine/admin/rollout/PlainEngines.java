@@ -16,6 +16,7 @@ import io.skep.domain.engine.kernel.outbox.OutboxCommand.AcknowledgeMessages;
 import io.skep.domain.engine.kernel.outbox.OutboxCommand.ReceiveMessages;
 import io.skep.domain.engine.process.deployment.DeploymentCommand.DeployResources;
 import io.skep.domain.engine.process.deployment.Resource;
+import io.skep.domain.engine.process.timer.TimerCommand.TriggerDue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -24,6 +25,7 @@ import java.util.stream.IntStream;
 final class PlainEngines {
   private final FakeResources resources = new FakeResources();
   private final List<Engine> engines = new ArrayList<>();
+  private long nowMs = START_MS;
 
   PlainEngines(int count) {
     for (int id = 1; id <= count; id++) engines.add(new Engine(id, count, resources, false));
@@ -35,7 +37,7 @@ final class PlainEngines {
 
   /// Returns `null` if the answer waits for other partitions.
   Answer run(int partitionId, Command command) {
-    Outcome outcome = engines.get(partitionId - 1).process(command, START_MS, 1, 1);
+    Outcome outcome = engines.get(partitionId - 1).process(command, nowMs, 1, 1);
     assertNull(outcome.fault());
     return outcome.answer();
   }
@@ -46,6 +48,18 @@ final class PlainEngines {
     for (String id : processIds)
       files.add(resources.file(id + ".bpmn", ModelBuilder.process(id).start("start").build()));
     return run(1, new DeployResources(files, TENANT, isStaged));
+  }
+
+  Answer deploy(boolean isStaged, ModelBuilder model) {
+    Resource file = resources.file("model.bpmn", model.build());
+    return run(1, new DeployResources(List.of(file), TENANT, isStaged));
+  }
+
+  /// Moves the clock, and runs what is due by then.
+  void pass(long ms) {
+    nowMs += ms;
+    for (int id = 1; id <= engines.size(); id++)
+      while (engines.get(id - 1).nextDueAtMs() <= nowMs) run(id, new TriggerDue());
   }
 
   /// Delivers the messages to partition 1, and then those from it.

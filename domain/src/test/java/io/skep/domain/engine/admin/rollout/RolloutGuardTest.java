@@ -12,12 +12,14 @@ import static io.skep.domain.engine.admin.rollout.Releases.rollOut;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.EngineFixture;
 import io.skep.domain.engine.EngineFixture.Step;
 import io.skep.domain.engine.Events;
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.ModelBuilder;
 import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.Transfers;
@@ -320,8 +322,60 @@ class RolloutGuardTest {
     assertEquals("rollout guard", entries.getFirst().attempt().actor().name());
     assertEquals(new Context.OfSetting(TENANT, ID), entries.getFirst().context());
     assertEquals(
-        "rollback by the guard: 1 of 2 instances of version 2 had an incident, and the limit is 12.5 %",
+        "rollback by the guard: 1 of 2 instances of version 2 of order that reached 'check' had an incident there, and the limit is 12.5 %",
         entries.getFirst().attempt().act().description());
+  }
+
+  @Test
+  void shouldAuditTheStopWithoutAuthentication() {
+    begin(checking(ID), guarded(Rollout.ALL, 0, 1));
+
+    Step step = first.process(createCommand(ID, "{}"));
+
+    assertEquals(1, step.events().stream().filter(AuditEvent.class::isInstance).count());
+  }
+
+  private void follow(int logicVersion) {
+    for (int id = 1; id <= 3; id++) cluster.partitions.get(id).follow(logicVersion);
+  }
+
+  @Test
+  void shouldJudgeTheCandidateAloneInOlderLogs() {
+    // given
+    follow(Feature.ROLLOUTS.sinceLogic());
+    begin(checking(ID), guarded(5_000, 1_000, 5));
+
+    // when
+    for (int i = 0; i < 12; i++) start(2, true);
+    cluster.partitions.settle();
+
+    // then
+    assertEquals(5, stoppedAt().instances());
+    assertNull(cluster.release().rollout().stop().finding());
+  }
+
+  @Test
+  void shouldContinueWithTheCountsOfAnOlderLog() {
+    // given
+    follow(Feature.ROLLOUTS.sinceLogic());
+    begin(twoTasks(), guarded(Rollout.ALL, 4_000, 5));
+    for (int id : List.of(1, 2, 3, 3)) start(id, false);
+    EngineFixture second = cluster.partitions.get(2);
+    second.fail(second.activate("work"), 0, 0);
+    cluster.partitions.settle();
+    follow(Feature.COMPARING_GUARD.sinceLogic());
+
+    // when
+    start(3, false);
+    failJob();
+    cluster.partitions.settle();
+    assertEquals(new RolloutFigures(5, 2), cluster.figures());
+    EngineFixture third = cluster.partitions.get(3);
+    third.fail(third.activate("work", 1).getFirst(), 0, 0);
+    cluster.partitions.settle();
+
+    // then
+    assertEquals(new RolloutFigures(5, 3), stoppedAt());
   }
 
   @Test

@@ -45,7 +45,25 @@ public record Rollout(
   /// releases another version.
   ///
   /// @param atMs epoch milliseconds, by the leader's clock
-  public record GuardStop(long atMs, RolloutFigures figures) {}
+  /// @param figures the totals of the candidate that has exceeded the guard
+  /// @param finding `null` for a stop before [io.skep.domain.engine.Feature#COMPARING_GUARD]
+  public record GuardStop(long atMs, RolloutFigures figures, @Nullable GuardFinding finding) {
+    /// A stop because of the candidate's totals alone.
+    public GuardStop(long atMs, RolloutFigures figures) {
+      this(atMs, figures, null);
+    }
+
+    /// Why the guard has stopped a rollout, as a sentence without its period.
+    public String describe(Rollout rollout) {
+      if (finding != null) return finding.describe();
+      return "%d of %d instances of version %d had an incident, and the limit is %s"
+          .formatted(
+              figures.withIncidents(),
+              figures.instances(),
+              rollout.version,
+              percent(rollout.guard == null ? 0 : rollout.guard.maxShare()));
+    }
+  }
 
   /// Whether the candidate gets instances.
   public boolean isRunning() {

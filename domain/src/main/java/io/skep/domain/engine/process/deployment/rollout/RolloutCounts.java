@@ -7,8 +7,8 @@ import io.skep.domain.engine.kernel.setting.ClusterSetting;
 import io.skep.domain.engine.kernel.setting.SettingChanged;
 import io.skep.domain.engine.process.deployment.rollout.RolloutCommand.ReportRolloutFigures;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// What a partition has counted for the rollouts.
 ///
@@ -24,7 +24,17 @@ public record RolloutCounts(List<Tally> tallies, List<ReportRolloutFigures> repo
   /// The counts of one rollout on this partition.
   ///
   /// @param starts the instances of the default version and of the candidate together
-  public record Tally(long rolloutId, long starts, RolloutFigures figures) {}
+  /// @param stop `null` unless the rollout [is stopped here][#isStoppedHere]
+  public record Tally(
+      long rolloutId, long starts, RolloutFigures figures, @Nullable GuardFinding stop) {
+    Tally plus(int moreStarts, RolloutFigures more) {
+      return new Tally(rolloutId, starts + moreStarts, figures.plus(more), stop);
+    }
+
+    Tally stoppedBy(@Nullable GuardFinding finding) {
+      return new Tally(rolloutId, starts, figures, finding);
+    }
+  }
 
   /// The counts of a partition.
   public static RolloutCounts of(State state) {
@@ -32,7 +42,7 @@ public record RolloutCounts(List<Tally> tallies, List<ReportRolloutFigures> repo
   }
 
   /// The figures of all partitions, as partition 1 knows them. Beyond 128 instances on another
-  /// partition, they can be up to 2 % behind.
+  /// partition, they can be up to 2 % behind until its next review.
   public RolloutFigures total(long rolloutId) {
     RolloutFigures sum = tally(rolloutId).figures();
     for (ReportRolloutFigures report : reports)
@@ -42,7 +52,7 @@ public record RolloutCounts(List<Tally> tallies, List<ReportRolloutFigures> repo
 
   Tally tally(long rolloutId) {
     for (Tally tally : tallies) if (tally.rolloutId == rolloutId) return tally;
-    return new Tally(rolloutId, 0, RolloutFigures.NONE);
+    return new Tally(rolloutId, 0, RolloutFigures.NONE, null);
   }
 
   RolloutCounts with(Tally changed) {
@@ -62,19 +72,34 @@ public record RolloutCounts(List<Tally> tallies, List<ReportRolloutFigures> repo
     return new RolloutCounts(tallies, List.copyOf(all));
   }
 
-  /// Deletes the counts of the rollouts that no longer run.
+  /// Whether this partition has stopped a rollout by its own counts, because partition 1 did not
+  /// answer. The candidate then gets no instances here, although the rollout still runs.
+  public boolean isStoppedHere(long rolloutId) {
+    for (Tally tally : tallies) if (tally.rolloutId == rolloutId) return tally.stop != null;
+    return false;
+  }
+
+  /// Deletes the counts of the rollouts that no longer run, and lifts a partition's own stop if its
+  /// guard was changed or removed.
   public static void dropEnded(Turn turn) {
-    var running = new HashSet<Long>();
-    for (ProcessRelease process : Rollouts.of(turn.state()).processes()) {
-      Rollout rollout = process.running();
-      if (rollout != null) running.add(rollout.id());
-    }
+    Rollouts rollouts = Rollouts.of(turn.state());
     RolloutCounts before = of(turn.state());
+    var tallies = new ArrayList<Tally>();
+    for (Tally each : before.tallies) {
+      Rollout rollout = rollouts.running(each.rolloutId);
+      if (rollout == null) continue;
+      boolean isLifted = each.stop != null && !each.stop.guard().equals(rollout.guard());
+      tallies.add(isLifted ? each.stoppedBy(null) : each);
+    }
     var left =
         new RolloutCounts(
-            before.tallies.stream().filter(each -> running.contains(each.rolloutId)).toList(),
-            before.reports.stream().filter(each -> running.contains(each.rolloutId())).toList());
+            List.copyOf(tallies),
+            before.reports.stream()
+                .filter(each -> rollouts.running(each.rolloutId()) != null)
+                .toList());
     if (!left.equals(before)) left.save(turn);
+    for (long id : turn.state().guards().rolloutIds())
+      if (rollouts.running(id) == null) turn.append(new GuardEvent.WatchEnded(id));
   }
 
   /// Makes these the counts of the partition.

@@ -6,6 +6,7 @@ package io.skep.domain.engine.process.deployment.rollout;
 ///   or not it was resolved
 public record RolloutFigures(long instances, long withIncidents) {
   public static final RolloutFigures NONE = new RolloutFigures(0, 0);
+  static final RolloutFigures INCIDENT = new RolloutFigures(0, 1);
 
   RolloutFigures plus(RolloutFigures other) {
     return new RolloutFigures(instances + other.instances, withIncidents + other.withIncidents);

@@ -2,12 +2,13 @@ package io.skep.domain.engine.process.deployment.rollout;
 
 /// The limit at which a rollout stops by itself.
 ///
-/// @param maxShare of the candidate's instances that may have had an incident, in hundredths of a
-///   percent, from 0 to 9,999
-/// @param minInstances how many instances the candidate must have before the limit applies, 1 or
-///   more
+/// @param maxShare by how much the share of instances with an incident, or of stalled instances,
+///   may be higher in the candidate than in the default version; in hundredths of a percent, from 0
+///   to 9,999
+/// @param minInstances how many instances of the candidate must have got that far before the limit
+///   applies, 1 or more
 public record RolloutGuard(int maxShare, int minInstances) {
-  /// Whether these counts exceed the limit.
+  /// The rule before [io.skep.domain.engine.Feature#COMPARING_GUARD]; see [GuardVerdict].
   public boolean isExceededBy(RolloutFigures figures) {
     return figures.instances() >= minInstances
         && figures.withIncidents() * Rollout.ALL > figures.instances() * maxShare;

@@ -28,6 +28,7 @@ public final class VersionChoice {
     Rollouts rollouts = Rollouts.of(turn.state());
     Rollout rollout = rollouts.runningFor(current.key());
     if (rollout == null || rollout.defaultKey() != current.key()) return null;
+    if (RolloutCounts.of(turn.state()).isStoppedHere(rollout.id())) return null;
     long position =
         businessId.isEmpty() ? nextInTurn(rollout, turn) : hash(businessId, rollout.candidateKey());
     if (Math.unsignedMultiplyHigh(position, Rollout.ALL) >= rollout.share()) return null;
