@@ -40,15 +40,11 @@ final class FigureSums {
     return new Figures(completed, canceled, active, incidents, duration);
   }
 
-  private long percentile(int percent) {
+  /// The lowest value of the bin at a percentile of the completed instances, in milliseconds. There
+  /// must be at least one.
+  long percentile(int percent) {
     long total = histogram.values().stream().mapToLong(Long::longValue).sum();
-    return atRank(Math.ceilDiv(total * percent, 100));
-  }
-
-  /// The duration of the completed instance with this rank, in milliseconds. The fastest has rank
-  /// 1. There must be at least one.
-  long atRank(long rank) {
-    long left = rank;
+    long left = Math.ceilDiv(total * percent, 100);
     for (Map.Entry<Long, Long> bin : histogram.entrySet()) {
       left -= bin.getValue();
       if (left <= 0) return bin.getKey();

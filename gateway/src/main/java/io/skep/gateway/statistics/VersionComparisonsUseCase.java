@@ -13,11 +13,13 @@ import io.skep.port.in.query.Queries;
 import io.skep.port.in.query.ReadForbiddenException;
 import io.skep.port.in.rollout.ProcessRollouts;
 import io.skep.port.in.rollout.VersionComparisons;
+import io.skep.port.out.Clock;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /// Compares two versions by counts of the history.
 final class VersionComparisonsUseCase implements VersionComparisons {
@@ -30,12 +32,15 @@ final class VersionComparisonsUseCase implements VersionComparisons {
   private final ProcessRollouts rollouts;
   private final Queries queries;
   private final HistoryStatuses statuses;
+  private final Clock clock;
 
   @Inject
-  VersionComparisonsUseCase(ProcessRollouts rollouts, Queries queries, HistoryStatuses statuses) {
+  VersionComparisonsUseCase(
+      ProcessRollouts rollouts, Queries queries, HistoryStatuses statuses, Clock clock) {
     this.rollouts = rollouts;
     this.queries = queries;
     this.statuses = statuses;
+    this.clock = clock;
   }
 
   @Override
@@ -55,18 +60,26 @@ final class VersionComparisonsUseCase implements VersionComparisons {
                     .thenCompose(choice -> compare(scope, status, choice)));
   }
 
-  /// Counts one version after the other, so that one request does not fill the queue of searches.
   private CompletionStage<Comparison> compare(
       TenantScope scope, ReleaseStatus status, Choice choice) {
-    var sampler = new VersionSampler(queries, scope, choice.sinceMs());
-    return sampler
-        .of(choice.baseline())
-        .thenCompose(
-            baseline ->
-                sampler.of(choice.candidate()).thenApply(other -> new Verdicts(baseline, other)))
+    return new VersionSampler(queries, scope, choice.sinceMs())
+        .compare(
+            choice.baseline(),
+            choice.candidate(),
+            changesOf(status.rollout(), choice),
+            clock.nowMs())
         .thenCombine(
             hasGapSince(choice.sinceMs()),
             (verdicts, hasGap) -> comparison(status, choice.sinceMs(), verdicts, hasGap));
+  }
+
+  /// `null` unless the rollout has these two versions, and started before the period.
+  private static @Nullable List<Long> changesOf(@Nullable Rollout rollout, Choice choice) {
+    if (rollout == null
+        || rollout.candidateKey() != choice.candidate().key()
+        || rollout.defaultKey() != choice.baseline().key()
+        || choice.sinceMs() < rollout.startedAtMs()) return null;
+    return rollout.changedAtMs();
   }
 
   private CompletionStage<Boolean> hasGapSince(long sinceMs) {
@@ -85,6 +98,12 @@ final class VersionComparisonsUseCase implements VersionComparisons {
     Side candidate = verdicts.candidate().side();
     var warnings = new ArrayList<String>();
     if (hasGap) warnings.add("The history has a gap in this period, so instances may be missing.");
+    if (verdicts.cohorts().strata().isPooled())
+      warnings.add(
+          "The versions ran one after the other, so an outage or a change of the traffic may explain their differences.");
+    if (verdicts.hasMisleadingTotals())
+      warnings.add(
+          "The shares of incidents differ, but not clearly among instances that started at the same time and got equally far.");
     warnOfRollout(status, sinceMs, baseline, candidate, warnings);
     for (Side side : List.of(baseline, candidate)) {
       if (side.migrated() > 0)
@@ -93,7 +112,7 @@ final class VersionComparisonsUseCase implements VersionComparisons {
                 .formatted(side.version(), side.migrated(), side.instances()));
       if (side.figures().active() > 0)
         warnings.add(
-            "Version %d: %d of %d instances are still running. Its durations cover only the completed ones."
+            "Version %d: %d of %d instances are still running. The durations shown cover only the completed ones."
                 .formatted(side.version(), side.figures().active(), side.instances()));
     }
     List<Measure> measures = verdicts.measures();

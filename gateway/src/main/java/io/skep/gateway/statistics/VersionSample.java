@@ -1,31 +1,23 @@
 package io.skep.gateway.statistics;
 
-import io.skep.domain.engine.process.deployment.rollout.ListedVersion;
+import io.skep.domain.view.field.Condition;
 import io.skep.port.in.rollout.VersionComparisons.Side;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /// The instances that started in one version.
 ///
 /// @param sums the source of the side's figures, with the histogram of the durations
-record VersionSample(Side side, FigureSums sums) {
-  static VersionSample of(
-      ListedVersion version,
-      FigureSums sums,
-      long migrated,
-      Map<String, Long> incidentTypes,
-      Map<String, Long> endEvents) {
-    String tag = version.tag().isEmpty() ? null : version.tag();
-    return new VersionSample(
-        new Side(
-            version.version(),
-            version.key(),
-            tag,
-            sums.figures(),
-            migrated,
-            incidentTypes,
-            endEvents),
-        sums);
-  }
+/// @param condition matches these instances
+/// @param starts from the first start to the last; `null` if there are too few instances to compare
+/// @param incidentElements numbers of instances by the ID of an element at which they had an
+///   incident, sorted
+record VersionSample(
+    Side side,
+    FigureSums sums,
+    Condition condition,
+    @Nullable StartBins starts,
+    Map<String, Long> incidentElements) {
 
   long instances() {
     return side.instances();

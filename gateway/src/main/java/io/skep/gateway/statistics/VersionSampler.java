@@ -28,12 +28,15 @@ import io.skep.domain.view.value.ProcessInstanceState;
 import io.skep.gateway.query.Instances;
 import io.skep.port.in.TenantScope;
 import io.skep.port.in.query.Queries;
+import io.skep.port.in.rollout.VersionComparisons.Side;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Counts the instances that started in a version since a time.
 ///
@@ -44,13 +47,33 @@ record VersionSampler(Queries queries, TenantScope scope, long sinceMs) {
       withCause(CauseFields.TYPE.equalTo(CauseType.MIGRATION));
   private static final Condition IS_START =
       CauseFields.TYPE.in(Stream.of(CauseType.values()).filter(CauseType::isStart).toList());
-  private static final Condition WITH_INCIDENT =
+  static final Condition WITH_INCIDENT =
       any(
           withIncident(IncidentFields.PROCESS_INSTANCE_KEY),
           withIncident(IncidentFields.ROOT_PROCESS_INSTANCE_KEY),
           HAS_INCIDENT.equalTo(true));
 
-  CompletionStage<VersionSample> of(ListedVersion version) {
+  /// Counts one version after the other, so that one request does not fill the queue of searches.
+  ///
+  /// @param changedAtMs as for [CohortSampler#count]
+  /// @param nowMs epoch milliseconds
+  CompletionStage<Verdicts> compare(
+      ListedVersion baseline,
+      ListedVersion candidate,
+      @Nullable List<Long> changedAtMs,
+      long nowMs) {
+    return of(baseline)
+        .thenCompose(
+            before ->
+                of(candidate)
+                    .thenCompose(
+                        after ->
+                            new CohortSampler(queries, scope, before, after, nowMs)
+                                .count(changedAtMs)
+                                .thenApply(cohorts -> new Verdicts(before, after, cohorts))));
+  }
+
+  private CompletionStage<VersionSample> of(ListedVersion version) {
     Condition period = START_DATE.compare(Operator.GREATER_OR_EQUAL, sinceMs);
     Condition isThere = PROCESS_DEFINITION_KEY.equalTo(version.key());
     Condition startedThere =
@@ -85,13 +108,62 @@ record VersionSampler(Queries queries, TenantScope scope, long sinceMs) {
               // Under load, another count can see instances that this one has not.
               long all = total(states.join());
               sums.addIncidents(Math.min(all, withIncidents.join()));
-              return VersionSample.of(
-                  version,
-                  sums,
-                  Math.min(all, migrated.join()),
-                  byName(types.join(), Long.MAX_VALUE),
-                  byName(ends.join(), all));
+              var side =
+                  new Side(
+                      version.version(),
+                      version.key(),
+                      version.tag().isEmpty() ? null : version.tag(),
+                      sums.figures(),
+                      Math.min(all, migrated.join()),
+                      byName(types.join(), Long.MAX_VALUE),
+                      byName(ends.join(), all));
+              return new VersionSample(side, sums, sample, null, Map.of());
+            })
+        .thenCompose(this::withDetails);
+  }
+
+  /// Adds what only the verdicts need.
+  private CompletionStage<VersionSample> withDetails(VersionSample totals) {
+    if (totals.instances() < Verdicts.MIN_FOR_DIFFERENCE) return completedFuture(totals);
+    Condition sample = totals.condition();
+    var first = starts(sample, false);
+    var last = starts(sample, true);
+    CompletableFuture<List<Tally.Group>> elements =
+        totals.side().figures().incidents() == 0
+            ? completedFuture(List.of())
+            : groups(incidentElements(sample));
+    return CompletableFuture.allOf(first, last, elements)
+        .thenApply(
+            _ -> {
+              long firstMs = first.join().getMin();
+              long lastMs = last.join().getMax();
+              // The instances may have been deleted since they were counted.
+              StartBins starts = firstMs <= lastMs ? new StartBins(firstMs, lastMs) : null;
+              return new VersionSample(
+                  totals.side(),
+                  totals.sums(),
+                  sample,
+                  starts,
+                  byName(elements.join(), Long.MAX_VALUE));
             });
+  }
+
+  private CompletableFuture<LongSummaryStatistics> starts(Condition sample, boolean isLatest) {
+    var extreme = new Bins.OfExtreme(START_DATE, isLatest);
+    return groups(Tally.histogram(PROCESS_INSTANCE, sample, List.of(STATE), extreme))
+        .thenApply(
+            found ->
+                found.stream().mapToLong(each -> requireNonNull(each.bin())).summaryStatistics());
+  }
+
+  private static Tally incidentElements(Condition sample) {
+    return new Tally(
+        INCIDENT,
+        Condition.all(
+            IncidentFields.ELEMENT_ID.exists(true),
+            Instances.having(IncidentFields.PROCESS_INSTANCE_KEY, sample)),
+        List.of(IncidentFields.ELEMENT_ID),
+        IncidentFields.PROCESS_INSTANCE_KEY);
   }
 
   private static void add(Tally.Group group, FigureSums sums) {
@@ -149,7 +221,7 @@ record VersionSampler(Queries queries, TenantScope scope, long sinceMs) {
     return new Condition.Related(INCIDENT, instanceKey, PROCESS_INSTANCE_KEY, Condition.ALWAYS);
   }
 
-  private static Condition any(Condition... conditions) {
+  static Condition any(Condition... conditions) {
     return new Condition.Any(List.of(conditions));
   }
 }

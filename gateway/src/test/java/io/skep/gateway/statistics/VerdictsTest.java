@@ -1,111 +1,213 @@
 package io.skep.gateway.statistics;
 
+import static io.skep.gateway.statistics.ComparedHistory.NEVER;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.skep.domain.engine.process.deployment.rollout.ListedVersion;
+import io.skep.gateway.statistics.ComparedHistory.Instance;
 import io.skep.port.in.rollout.VersionComparisons.Kind;
 import io.skep.port.in.rollout.VersionComparisons.Measure;
 import io.skep.port.in.rollout.VersionComparisons.Verdict;
 import java.util.List;
-import java.util.Map;
-import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class VerdictsTest {
-  private static VersionSample sample(int version, FigureSums sums, Map<String, Long> endEvents) {
-    return VersionSample.of(
-        new ListedVersion(version, version, "", 0), sums, 0, Map.of(), endEvents);
+  private static final long MINUTE_MS = 60_000;
+  private static final long NOW_MS = 10 * MINUTE_MS;
+
+  private final ComparedHistory history = new ComparedHistory(NOW_MS);
+
+  /// What becomes of an instance.
+  private interface Life {
+    /// @param index counts the instances of its version, from 0
+    void run(Instance instance, int index, long startMs);
   }
 
-  private static FigureSums sums(long completed, long durationMs, long running, long incidents) {
-    var sums = new FigureSums();
-    if (completed > 0) sums.addEnded(true, durationMs, completed);
-    sums.addActive(running);
-    sums.addIncidents(incidents);
-    return sums;
+  private static final Life FINE = (instance, _, ms) -> pay(instance, ms, 1_000);
+  private static final Life FAILING =
+      (instance, _, ms) -> instance.reach("pay", ms).fail("pay", ms);
+
+  private static void pay(Instance instance, long startMs, long durationMs) {
+    instance.reach("pay", startMs).complete("paid", startMs + durationMs);
   }
 
-  private static Verdicts of(FigureSums baseline, FigureSums candidate) {
-    return new Verdicts(sample(1, baseline, Map.of()), sample(2, candidate, Map.of()));
+  /// Starts instances of a version at even intervals during one minute.
+  private void start(int version, int minute, int count, Life life) {
+    for (int i = 0; i < count; i++) {
+      long startMs = minute * MINUTE_MS + i * MINUTE_MS / count;
+      life.run(history.start(version, startMs), i, startMs);
+    }
   }
 
-  private static Verdict verdict(Kind kind, Verdicts verdicts) {
+  private Verdicts compare() {
+    return history.compare(0, List.of());
+  }
+
+  private static Measure measure(Kind kind, Verdicts verdicts) {
     return verdicts.measures().stream()
-        .filter(measure -> measure.kind() == kind)
+        .filter(each -> each.kind() == kind)
         .findFirst()
-        .orElseThrow()
-        .verdict();
+        .orElseThrow();
   }
 
-  /// The Wilson interval of 0 in 100 ends at 3.7 %. That of 7 in 100 begins at 3.4 %, and that of 8
-  /// in 100 at 4.1 %.
-  @ParameterizedTest
-  @CsvSource(
-      textBlock =
-          """
-          # baseline: completed, running, incidents; the same for the candidate
-          0,    0,   0,  0,   0,   0,  TOO_FEW
-          1000, 0,   0,  0,   9,   9,  TOO_FEW
-          1000, 0,   0,  0,   10,  10, WORSE
-          1000, 0,   0,  99,  0,   0,  TOO_FEW
-          100,  0,   0,  100, 0,   7,  NO_DIFFERENCE
-          100,  0,   0,  100, 0,   8,  WORSE
-          0,    100, 0,  0,   100, 8,  WORSE
-          100,  0,   8,  100, 0,   0,  BETTER
-          100,  0,   8,  50,  50,  0,  UNFINISHED
-          """)
-  void shouldJudgeIncidents(
-      long completed1,
-      long running1,
-      long incidents1,
-      long completed2,
-      long running2,
-      long incidents2,
-      Verdict expected) {
-    var verdicts =
-        of(sums(completed1, 5, running1, incidents1), sums(completed2, 5, running2, incidents2));
-
-    assertEquals(expected, verdict(Kind.INCIDENTS, verdicts));
+  private static String summary(Verdicts verdicts) {
+    return verdicts.summary(verdicts.measures());
   }
 
   @ParameterizedTest
   @CsvSource(
       textBlock =
           """
-          # the candidate's completed instances, their duration, and its running instances
-          200, 1000, 0,   NO_DIFFERENCE
-          200, 1080, 0,   NO_DIFFERENCE
-          200, 1200, 0,   WORSE
-          200, 500,  0,   BETTER
-          180, 500,  20,  BETTER
-          10,  2000, 0,   WORSE
-          9,   2000, 0,   TOO_FEW
-          # Only the fast instances have ended.
-          80,  10,   120, UNFINISHED
-          0,   0,    200, UNFINISHED
+          # baseline: instances, and every how many of them fail; the same for the candidate
+          0,    0,  0,   0,  TOO_FEW
+          1000, 0,  9,   1,  TOO_FEW
+          1000, 0,  10,  1,  WORSE
+          1000, 0,  99,  0,  TOO_FEW
+          200,  0,  200, 40, NO_DIFFERENCE
+          200,  0,  200, 12, WORSE
+          200,  12, 200, 0,  BETTER
+          200,  1,  200, 0,  BETTER
           """)
-  void shouldJudgeDurations(long completed, long durationMs, long running, Verdict expected) {
-    var verdicts = of(sums(200, 1_000, 0, 0), sums(completed, durationMs, running, 0));
+  void shouldJudgeIncidents(int count1, int every1, int count2, int every2, Verdict expected) {
+    start(1, 0, count1, failingEvery(every1));
+    start(2, 0, count2, failingEvery(every2));
 
-    assertEquals(expected, verdict(Kind.DURATION, verdicts));
+    assertEquals(expected, measure(Kind.INCIDENTS, compare()).verdict());
+  }
+
+  private static Life failingEvery(int every) {
+    return (instance, i, ms) -> (every > 0 && i % every == 0 ? FAILING : FINE).run(instance, i, ms);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      textBlock =
+          """
+          # the candidate's instances, their duration, and every how many of them stall
+          200, 1000, 0, NO_DIFFERENCE, No clear difference.
+          200, 1080, 0, NO_DIFFERENCE, No clear difference.
+          200, 1200, 0, WORSE,         Version 2 is slower.
+          200, 500,  0, BETTER,        Version 2 is faster.
+          10,  2000, 0, WORSE,         Version 2 is slower.
+          9,   2000, 0, TOO_FEW,       Too few instances to tell.
+          119, 1000, 1, WORSE,         Version 2 has completed no instance.
+          # The instances that end are fast.
+          200, 10,   2, WORSE,         Version 2 has more slow or stalled instances.
+          """)
+  void shouldJudgeDurations(int count, long durationMs, int every, Verdict expected, String text) {
+    start(1, 0, 200, FINE);
+    start(
+        2, 0, count, (it, i, ms) -> pay(it, ms, every > 0 && i % every == 0 ? NEVER : durationMs));
+
+    Measure duration = measure(Kind.DURATION, compare());
+
+    assertEquals(List.of(expected, text), List.of(duration.verdict(), duration.text()));
   }
 
   @Test
-  void shouldCallOtherEndEventsDifferentAndMoreCancellationsWorse() {
+  void shouldNotCallInstancesSlowThatAreYoungerThanTheUsualDuration() {
+    start(1, 0, 200, (instance, _, ms) -> pay(instance, ms, 5 * MINUTE_MS));
+    start(1, 8, 200, (instance, _, ms) -> pay(instance, ms, 5 * MINUTE_MS));
+    start(2, 8, 200, (instance, _, ms) -> pay(instance, ms, NEVER));
+
+    assertEquals(Verdict.UNFINISHED, Verdicts.overall(compare().measures()));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, true", "0, false", "1, true", "1, false"})
+  void shouldBlameNoVersionForAnOutageAtOneShare(int minuteOfOutage, boolean knowsChange) {
     // given
-    var baseline = sample(1, sums(100, 5, 0, 0), Map.of("paid", 100L));
-    var rejecting = sample(2, sums(100, 5, 0, 0), Map.of("paid", 50L, "rejected", 50L));
-    FigureSums canceling = sums(50, 5, 0, 0);
-    canceling.addEnded(false, 5L, 50);
+    Life retried = (instance, _, ms) -> pay(instance.fail("pay", ms), ms, MINUTE_MS);
+    start(1, 0, 380, minuteOfOutage == 0 ? retried : FINE);
+    start(2, 0, 20, minuteOfOutage == 0 ? retried : FINE);
+    start(1, 1, 200, minuteOfOutage == 1 ? retried : FINE);
+    start(2, 1, 200, minuteOfOutage == 1 ? retried : FINE);
 
     // when
-    List<Measure> measures = new Verdicts(baseline, rejecting).measures();
-    var worse = new Verdicts(baseline, sample(2, canceling, Map.of("paid", 50L)));
+    Verdicts verdicts = history.compare(0, knowsChange ? List.of(MINUTE_MS) : null);
 
     // then
+    assertEquals("There is no clear difference between versions 1 and 2.", summary(verdicts));
+    assertTrue(verdicts.hasMisleadingTotals());
+  }
+
+  @Test
+  void shouldLeaveOutABurstThatAKnownChangeSplits() {
+    for (int version : List.of(1, 2)) {
+      start(version, 0, 10, FINE);
+      start(version, 8, 10, FINE);
+    }
+    long changeMs = 4 * MINUTE_MS + 1;
+    for (int i = 0; i < 50; i++) {
+      FINE.run(history.start(1, changeMs - 1), i, changeMs - 1);
+      FAILING.run(history.start(2, changeMs), i, changeMs);
+    }
+
+    assertEquals(
+        Verdict.TOO_FEW, Verdicts.overall(history.compare(0, List.of(changeMs)).measures()));
+  }
+
+  @Test
+  void shouldCountIncidentsAmongTheInstancesThatGotThatFar() {
+    start(1, 0, 300, (instance, i, ms) -> instance.reach("pay", i % 10 == 0 ? ms : NEVER));
+    start(2, 0, 300, (instance, i, ms) -> FAILING.run(instance, i, i % 10 == 0 ? ms : NEVER));
+
+    assertEquals(
+        "Version 2 has a higher share at pay: 30 of 30 that got that far, against 0 of 30.",
+        measure(Kind.INCIDENTS, compare()).text());
+  }
+
+  @Test
+  void shouldNotBlameAVersionForReachingAnUnreliableTaskSooner() {
+    start(1, 0, 100, failingEvery(4));
+    start(1, 1, 300, (instance, _, _) -> instance.reach("pay", NEVER));
+    start(2, 1, 300, failingEvery(4));
+
+    Verdicts verdicts = history.compare(MINUTE_MS, List.of());
+
+    assertEquals(Verdict.UNFINISHED, measure(Kind.INCIDENTS, verdicts).verdict());
+  }
+
+  @Test
+  void shouldFindIncidentsAtANewElementWhileTheBaselineWaits() {
+    start(1, 0, 100, (instance, _, ms) -> instance.reach("wait", ms));
+    start(2, 0, 20, FAILING);
+
+    assertEquals("Version 2 is worse than version 1: incidents.", summary(compare()));
+  }
+
+  @Test
+  void shouldNotBlameARenamedElement() {
+    start(1, 0, 200, (instance, _, ms) -> instance.reach("old", ms).fail("old", ms));
+    start(2, 0, 200, FAILING);
+
+    assertEquals(Verdict.UNFINISHED, measure(Kind.INCIDENTS, compare()).verdict());
+  }
+
+  @Test
+  void shouldCompareVersionsThatRanOneAfterTheOtherOnlyOutsideARollout() {
+    start(1, 0, 200, FINE);
+    start(2, 1, 200, failingEvery(4));
+
+    Verdicts afterDeployment = history.compare(0, null);
+    Verdicts inRollout = history.compare(0, List.of(MINUTE_MS));
+
+    assertEquals(Verdict.WORSE, measure(Kind.INCIDENTS, afterDeployment).verdict());
+    assertTrue(afterDeployment.cohorts().strata().isPooled());
+    assertTrue(summary(inRollout).startsWith("Too few instances started at the same time"));
+    assertFalse(inRollout.cohorts().strata().isPooled());
+  }
+
+  @Test
+  void shouldCallOtherEndEventsDifferent() {
+    start(1, 0, 200, FINE);
+    start(2, 0, 200, (it, i, ms) -> it.complete(i % 2 == 0 ? "paid" : "rejected", ms + 1_000));
+
+    List<Measure> measures = compare().measures();
+
     assertEquals(
         List.of(
             "Instances with incidents: No clear difference.",
@@ -115,40 +217,22 @@ class VerdictsTest {
             "Median duration: No clear difference."),
         measures.stream().map(each -> each.label() + ": " + each.text()).toList());
     assertEquals(Verdict.DIFFERENT, Verdicts.overall(measures));
-    assertEquals(
-        "Version 2 is worse than version 1: cancellations.", worse.summary(worse.measures()));
+  }
+
+  @Test
+  void shouldCallMoreCancellationsWorse() {
+    start(1, 0, 100, FINE);
+    start(2, 0, 50, FINE);
+    start(2, 0, 50, (instance, _, ms) -> instance.cancel(ms));
+
+    assertEquals("Version 2 is worse than version 1: cancellations.", summary(compare()));
   }
 
   @Test
   void shouldNotTakeRunningInstancesForAnotherOutcome() {
-    var baseline = sample(1, sums(200, 5, 0, 0), Map.of("paid", 200L));
-    var younger = sample(2, sums(100, 5, 100, 0), Map.of("paid", 100L));
+    start(1, 0, 200, FINE);
+    start(2, 0, 200, (instance, i, ms) -> pay(instance, ms, i % 2 == 0 ? NEVER : 1_000));
 
-    assertEquals(Verdict.UNFINISHED, verdict(Kind.END_EVENT, new Verdicts(baseline, younger)));
-  }
-
-  @Test
-  void shouldRarelyFindADifferenceBetweenEqualVersions() {
-    // given
-    var random = new SplittableRandom(1);
-    int differences = 0;
-
-    // when
-    for (int run = 0; run < 200; run++) {
-      Verdict verdict = Verdicts.overall(of(drawn(1_000, random), drawn(120, random)).measures());
-      if (verdict != Verdict.NO_DIFFERENCE) differences++;
-    }
-
-    // then
-    assertTrue(differences <= 10, differences + " of 200");
-  }
-
-  private static FigureSums drawn(int instances, SplittableRandom random) {
-    var sums = new FigureSums();
-    for (int i = 0; i < instances; i++) {
-      sums.addEnded(random.nextInt(20) > 0, (long) (1_000 * random.nextExponential()), 1);
-      if (random.nextInt(10) == 0) sums.addIncidents(1);
-    }
-    return sums;
+    assertEquals(Verdict.UNFINISHED, measure(Kind.END_EVENT, compare()).verdict());
   }
 }

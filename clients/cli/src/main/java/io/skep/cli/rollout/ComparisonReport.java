@@ -36,6 +36,11 @@ final class ComparisonReport {
     StatusReport.warn(comparison.warnings(), output);
   }
 
+  /// Whether the candidate is clearly worse than the baseline in any measure.
+  static boolean isWorse(VersionComparison comparison) {
+    return comparison.verdict().equals("WORSE");
+  }
+
   private Table filled() {
     add("Instances", each -> "%,d".formatted(each.instances()));
     add("Running", each -> Percent.ofCount(each.running(), each.instances()));

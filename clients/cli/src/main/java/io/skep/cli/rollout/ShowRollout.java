@@ -46,7 +46,7 @@ public final class ShowRollout implements Runnable {
   @Option(
       names = "--check",
       description =
-          "Exit with code 1 unless a rollout is running, for example because the guard has stopped it")
+          "Exit with code 1 if the candidate is clearly worse, or if no rollout is running, for example because the guard has stopped it")
   private boolean check;
 
   @Mixin private Server server;
@@ -61,8 +61,9 @@ public final class ShowRollout implements Runnable {
     ObjectNode result = status.json().deepCopy();
     result.putNull("comparison");
     if (!output.isJson()) report.print(output);
+    VersionComparison comparison = null;
     try {
-      var comparison = new VersionComparison(server.get(name.path("/comparison") + choice));
+      comparison = new VersionComparison(server.get(name.path("/comparison") + choice));
       result.set("comparison", comparison.json());
       if (!output.isJson()) {
         output.say("");
@@ -76,7 +77,10 @@ public final class ShowRollout implements Runnable {
     } finally {
       output.tookJson(result);
     }
-    if (check) report.requireRunning();
+    if (!check) return;
+    report.requireRunning();
+    if (comparison != null && ComparisonReport.isWorse(comparison))
+      throw new Problem(comparison.summary());
   }
 
   /// The query parameters for the options; empty if the server chooses the versions and the period.
