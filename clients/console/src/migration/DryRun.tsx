@@ -1,9 +1,10 @@
 // What a migration or a modification would do. The engine tries it and takes it back.
-import type { BatchDryRun, DryRun } from '../api/types';
+import type { BatchDryRun, DryRun, OutdatedJobs } from '../api/types';
 import './migration.css';
 import { useLayoutEffect, useState } from 'preact/hooks';
 import { explain, post, Problem } from '../api/client';
 import { to } from '../app/address';
+import { Button } from '../ui/Button';
 import { count, counted, when, words } from '../ui/format';
 
 export interface DryRunProps {
@@ -12,10 +13,12 @@ export interface DryRunProps {
   body: object;
   /** What people call an element. */
   nameOf: (elementId: string) => string;
+  /** Adds job types without a worker to those that the migration recreates. */
+  onRecreate?: (jobTypes: string[]) => void;
 }
 
 /** It is tried once for each body, since a try goes through the log. */
-export function DryRun({ path, body, nameOf }: DryRunProps) {
+export function DryRun({ path, body, nameOf, onRecreate }: DryRunProps) {
   const asked = path + JSON.stringify(body);
   const [got, setGot] = useState<{ asked: string; answer?: DryRun | BatchDryRun; error?: unknown }>();
   useLayoutEffect(() => {
@@ -37,7 +40,25 @@ export function DryRun({ path, body, nameOf }: DryRunProps) {
         </p>
       )}
       {answer && ('selectedCount' in answer ? <Many {...answer} /> : <One {...answer} nameOf={nameOf} />)}
+      {answer && <Outdated groups={answer.outdatedJobs} onRecreate={onRecreate} />}
     </div>
+  );
+}
+
+function Outdated({ groups, onRecreate }: { groups: OutdatedJobs[] } & Pick<DryRunProps, 'onRecreate'>) {
+  const stuck = [...new Set(groups.filter((one) => !one.hasWorker).map((one) => one.jobType))];
+  return (
+    <>
+      {groups.map(({ jobType, targetJobType, count: some, hasWorker }) => (
+        <p key={JSON.stringify([jobType, targetJobType])} class={`user-text ${hasWorker ? 'quiet' : 'problem'}`}>
+          {counted(some, 'job')} would keep the type “{jobType}”, which has {hasWorker ? 'a' : 'no'} worker.{' '}
+          {targetJobType ? `The target has the type “${targetJobType}”.` : 'The target does not have that listener.'}
+        </p>
+      ))}
+      {stuck.length > 0 && onRecreate && (
+        <Button onClick={() => onRecreate(stuck)}>Recreate jobs without a worker</Button>
+      )}
+    </>
   );
 }
 

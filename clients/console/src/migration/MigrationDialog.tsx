@@ -65,6 +65,7 @@ export function MigrationDialog(props: MigrationDialogProps) {
   const counts = useLive((signal) => readCounts(props, signal), [definitionKey], calm).data;
   const [targetKey, setTargetKey] = useState(proposedKey);
   const [chosen, setChosen] = useState<ReadonlyMap<string, string>>(new Map());
+  const [recreated, setRecreated] = useState<string[]>([]);
   const [triedPlan, setTriedPlan] = useState('');
   const [isCompared, setCompared] = useState(false);
 
@@ -77,8 +78,15 @@ export function MigrationDialog(props: MigrationDialogProps) {
   const from = useModel(source?.processDefinitionKey, source?.processDefinitionId);
   const into = useModel(target?.processDefinitionKey, target?.processDefinitionId);
   const targets = from && into && targetsOf(from, into, chosen);
-  const plan = target && targets && planOf(target.processDefinitionKey, targets);
+  const plan = target && targets && planOf(target.processDefinitionKey, targets, recreated);
   const nameOf = (id: string) => nameIn(into?.nodes.has(id) ? into : from, id);
+  /** A dry run that is shown is repeated with the new plan. */
+  function recreate(jobTypes: string[]) {
+    setRecreated(jobTypes);
+    if (target && targets && triedPlan === JSON.stringify(plan))
+      setTriedPlan(JSON.stringify(planOf(target.processDefinitionKey, targets, jobTypes)));
+  }
+  const onRecreate = (jobTypes: string[]) => recreate([...new Set([...recreated, ...jobTypes])]);
   const isLonely = source && !target;
 
   return (
@@ -102,6 +110,7 @@ export function MigrationDialog(props: MigrationDialogProps) {
             onChange={({ currentTarget }) => {
               setTargetKey(currentTarget.value);
               setChosen(new Map());
+              setRecreated([]);
             }}
           >
             {others.map((one) => (
@@ -145,8 +154,19 @@ export function MigrationDialog(props: MigrationDialogProps) {
           )}
         </details>
       )}
+      {recreated.length > 0 && (
+        <p class="user-text">
+          Open jobs of the type {recreated.map((type) => `“${type}”`).join(', ')} will be recreated as the target
+          defines them. <Button onClick={() => recreate([])}>Keep the jobs</Button>
+        </p>
+      )}
       {plan && instanceKey && (
-        <DryRun path={`process-instances/${instanceKey}/migration`} body={plan} nameOf={nameOf} />
+        <DryRun
+          path={`process-instances/${instanceKey}/migration`}
+          body={plan}
+          nameOf={nameOf}
+          onRecreate={onRecreate}
+        />
       )}
       {plan && !instanceKey && (
         <div>
@@ -163,6 +183,7 @@ export function MigrationDialog(props: MigrationDialogProps) {
           path="process-instances/migration"
           body={{ filter: { ...filter, processDefinitionKey: definitionKey }, migrationPlan: plan }}
           nameOf={nameOf}
+          onRecreate={onRecreate}
         />
       )}
     </Dialog>

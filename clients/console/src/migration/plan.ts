@@ -18,9 +18,14 @@ export function targetsOf(from: Model, into: Model, chosen: ReadonlyMap<string, 
   return new Map(mappable(from).map((node) => [node.id, chosen.get(node.id) ?? proposed(node)]));
 }
 
-export const planOf = (targetKey: string, targets: ReadonlyMap<string, string>): MigrationPlan => ({
+export const planOf = (
+  targetKey: string,
+  targets: ReadonlyMap<string, string>,
+  recreateJobTypes: string[] = [],
+): MigrationPlan => ({
   targetProcessDefinitionKey: targetKey,
   mappingInstructions: [...targets]
     .filter(([, target]) => target)
     .map(([sourceElementId, targetElementId]) => ({ sourceElementId, targetElementId })),
+  ...(recreateJobTypes.length > 0 && { recreateJobTypes }),
 });

@@ -231,6 +231,29 @@ test('should show the stop of a guard until it is confirmed, and migrate the ins
   assert.deepEqual((await statusOf('claim')).withheldVersions, []);
 });
 
+test('should offer to recreate jobs whose type has no worker when it migrates back', async () => {
+  await deploy(skep.broker, { 'refund.bpmn': waiting('refund', 'Refund') });
+  await deploy(skep.broker, { 'refund.bpmn': waiting('refund', 'Refund').replace('type="refund"', 'type="refnud"') });
+  await start('refund', 2);
+  const page = await open('#/rollout/refund');
+  const dialog = page.getByRole('dialog');
+  await button(page, 'Roll back').click();
+  await button(dialog, 'Roll back to version 1').click();
+  await button(dialog, 'Migrate instances').click();
+
+  await button(dialog, 'Dry run').click();
+  await dialog.getByText('2 jobs would keep the type “refnud”, which has no worker.').waitFor();
+  await expectAccessible(page);
+  await screenshots(page, 'rollout-stuck-jobs');
+  await button(dialog, 'Recreate jobs without a worker').click();
+  await dialog.getByText('Job created: 2').waitFor();
+  await button(dialog, 'Continue').click();
+  await button(dialog, 'Migrate 2 instances').click();
+
+  const filter = { processDefinitionId: 'refund', type: 'refund', state: 'CREATED' };
+  await until(async () => (await api('POST', 'jobs/search', { filter })).page.totalItems === 2);
+});
+
 test('should roll back to any earlier version, unless the default has changed meanwhile', async () => {
   const add = async (name) => {
     await deploy(skep.broker, { 'parcel.bpmn': waiting('parcel', name) });

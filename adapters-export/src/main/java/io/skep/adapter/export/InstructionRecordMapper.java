@@ -1,10 +1,13 @@
 package io.skep.adapter.export;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.skep.domain.engine.operation.modification.ModificationCommand.Activation;
 import io.skep.domain.engine.operation.modification.ModificationCommand.MigrateProcessInstance;
 import io.skep.domain.engine.operation.modification.ModificationCommand.ModifyProcessInstance;
 import io.skep.domain.engine.operation.modification.ModificationCommand.Move;
 import io.skep.domain.engine.operation.modification.ModificationCommand.ScopeVariables;
+import io.skep.domain.json.JsonArray;
 import java.util.List;
 
 /// Writes the instructions for creating, modifying and migrating process instances, with the field
@@ -34,6 +37,9 @@ final class InstructionRecordMapper {
     to.number("processInstanceKey", command.processInstanceKey())
         .number("targetProcessDefinitionKey", command.targetDefinitionKey())
         .json("mappingInstructions", mappings);
+    if (command.recreatesJobs())
+      to.json(
+          "recreateJobTypes", new String(JsonArray.ofTexts(command.recreatedJobTypes()), UTF_8));
   }
 
   /// Moves and terminations by element ID extend the protocol. The event contains their result.

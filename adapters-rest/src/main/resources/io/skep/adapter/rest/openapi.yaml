@@ -456,9 +456,9 @@ paths:
       summary: Compare the incidents, outcomes and durations of two versions
       description: >-
         Skep extension. Needs the history. Counts the instances that started in the period, each for the version in which it started,
-        also after a migration. A share differs if the 95 % Wilson intervals of the versions do not overlap. The duration differs if
-        the 95 % intervals of the medians are more than 10 % apart. Except for a rise of incidents, that must hold however the running
-        instances end. A difference needs 10 instances in each version, and `NO_DIFFERENCE` needs 100.
+        also after a migration. The verdicts compare only instances that started at about the same time, and incidents among those that
+        got that far. A running instance is at least as slow as its age, and durations must be more than 10 % apart. A difference needs
+        10 instances in each version, and `NO_DIFFERENCE` needs 100.
       parameters:
         - {name: candidateVersion, in: query, description: 'Defaults to the version of the rollout, or else the newest version if it is withheld, or else the default version.', schema: {type: integer, format: int32, minimum: 1}}
         - {name: baselineVersion, in: query, description: 'Defaults to the default version, or to the released version before it if the default is the candidate.', schema: {type: integer, format: int32, minimum: 1}}
@@ -3760,7 +3760,7 @@ components:
         authorizationsEnabled: {type: boolean, description: False if authentication or authorizations are disabled.}
     BatchDryRun:
       type: object
-      required: [batchOperationType, selectedCount, acceptedCount, refusedCount, completedCount, terminatedCount, withNewIncidentsCount, incompleteCount, effects, refusals, matches]
+      required: [batchOperationType, selectedCount, acceptedCount, refusedCount, completedCount, terminatedCount, withNewIncidentsCount, incompleteCount, effects, refusals, outdatedJobs, matches]
       properties:
         batchOperationType: {type: string}
         selectedCount: {type: integer, description: Instances that the batch operation would select}
@@ -3772,6 +3772,7 @@ components:
         incompleteCount: {type: integer, description: Instances with more steps or effects than a dry run reports}
         effects: {type: array, items: {$ref: '#/components/schemas/EffectCount'}}
         refusals: {type: array, description: The 100 most frequent rejection reasons., items: {$ref: '#/components/schemas/BatchRefusal'}}
+        outdatedJobs: {type: array, description: 'The jobs that a migration would keep although the target defines another type. At most 100 groups, first those without a worker.', items: {$ref: '#/components/schemas/OutdatedJobs'}}
         matches: {type: array, description: 'The first 1,000 selected items.', items: {$ref: '#/components/schemas/ChangeMatch'}}
     BatchOperationError:
       type: object
@@ -4555,7 +4556,7 @@ components:
         steps: {type: array, items: {$ref: '#/components/schemas/DraftStep'}, description: The steps that it accepts.}
     DryRun:
       type: object
-      required: [processInstanceKey, resultingState, newIncidents, hasMoreSteps, omittedEffects, effects]
+      required: [processInstanceKey, resultingState, newIncidents, hasMoreSteps, omittedEffects, effects, outdatedJobs]
       properties:
         processInstanceKey: {$ref: '#/components/schemas/Key'}
         resultingState: {type: string, enum: [ACTIVE, SUSPENDED, TERMINATING, TERMINATED, COMPLETED], description: TERMINATING if the termination would wait for listeners}
@@ -4563,6 +4564,7 @@ components:
         hasMoreSteps: {type: boolean, description: Whether more than 500 steps would follow. The remaining steps were not simulated}
         omittedEffects: {type: integer, description: 'The number of effects beyond the first 1,000'}
         effects: {type: array, description: 'The changes that the command would make, in order', items: {$ref: '#/components/schemas/Effect'}}
+        outdatedJobs: {type: array, description: 'The jobs that a migration would keep although the target defines another type. At most 100 groups, first those without a worker.', items: {$ref: '#/components/schemas/OutdatedJobs'}}
     Durations:
       type: object
       required: [instances, versions, elements, isIncomplete, oldestEndDate]
@@ -5502,6 +5504,7 @@ components:
       properties:
         targetProcessDefinitionKey: {$ref: '#/components/schemas/Key'}
         mappingInstructions: {type: array, items: {$ref: '#/components/schemas/Mapping'}}
+        recreateJobTypes: {type: array, maxItems: 100, items: {type: string}, description: 'Skep extension. Open jobs of these types are canceled, and created again with the type that the target defines, if that differs. If the target does not have the listener of such a job, the listener is skipped. An instance is rejected while a worker holds such a job.'}
         operationReference: {type: integer, format: int64}
     MigrationPlan:
       type: object
@@ -5509,6 +5512,7 @@ components:
       properties:
         targetProcessDefinitionKey: {$ref: '#/components/schemas/Key'}
         mappingInstructions: {type: array, items: {$ref: '#/components/schemas/Mapping'}}
+        recreateJobTypes: {type: array, maxItems: 100, items: {type: string}, description: 'Skep extension. Open jobs of these types are canceled, and created again with the type that the target defines, if that differs. If the target does not have the listener of such a job, the listener is skipped. An instance is rejected while a worker holds such a job.'}
     ModelDescription:
       type: object
       required: [elements, triggers, jobTypes, messageNames, signalNames]
@@ -5644,6 +5648,14 @@ components:
       type: object
       properties:
         operationReference: {type: integer, format: int64}
+    OutdatedJobs:
+      type: object
+      required: [jobType, targetJobType, count, hasWorker]
+      properties:
+        jobType: {type: string, description: 'The type that the jobs have. To replace them, list it in `recreateJobTypes`.'}
+        targetJobType: {type: [string, 'null'], description: 'The type in the target, or its expression if that cannot be evaluated. Null for a listener that the target does not have.'}
+        count: {type: integer, format: int64}
+        hasWorker: {type: boolean, description: Whether a worker has requested `jobType` within the last minute.}
     OwnerType:
       type: string
       enum: [USER, CLIENT, GROUP, ROLE, MAPPING_RULE]

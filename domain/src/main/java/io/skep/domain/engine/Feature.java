@@ -551,6 +551,10 @@ public enum Feature {
   /// A large value of a signal is stored once for all receivers on a partition.
   SIGNAL_VALUES_STORED_ONCE(18),
 
+  /// A migration can recreate jobs with the type that its target defines, and its dry run reports
+  /// the jobs that would keep another type.
+  RECREATED_JOBS(18),
+
   /// A BPMN file with several processes is stored and sent once.
   FILES_STORED_ONCE(18),
 

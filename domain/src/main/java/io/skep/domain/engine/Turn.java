@@ -31,7 +31,9 @@ import io.skep.domain.expression.ProcessReader;
 import io.skep.domain.json.JsonObject;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -80,6 +82,7 @@ public final class Turn {
   private boolean continuing;
   private boolean isolating;
   private boolean isDryRun;
+  private Map<Long, String> dryRunDetails = Map.of();
   private boolean tracing;
   private TraceContext traceParent;
   private long keyAtBegin;
@@ -153,6 +156,16 @@ public final class Turn {
 
   void markAsDryRun() {
     isDryRun = true;
+    dryRunDetails = new HashMap<>();
+  }
+
+  /// Gives a dry run a detail about a job that no event has. Only for a turn that [#isDryRun].
+  public void describeInDryRun(long jobKey, String detail) {
+    dryRunDetails.put(jobKey, detail);
+  }
+
+  Map<Long, String> dryRunDetails() {
+    return dryRunDetails;
   }
 
   /// Whether the turn will be rolled back, so that its messages reach no other partition.

@@ -89,7 +89,13 @@ final class TurnRunner {
           outcome.answer instanceof Rejection || outcome.answer instanceof Answer.ResourcesNeeded
               ? outcome.answer
               : Effects.of(
-                  dryRun.processInstanceKey(), events, state, lastKey, isUnfinished, turn.sender());
+                  dryRun.processInstanceKey(),
+                  events,
+                  state,
+                  lastKey,
+                  isUnfinished,
+                  turn.sender(),
+                  turn.dryRunDetails());
       answer = turn.checked(answer);
     } catch (ArchiveException e) {
       throw e;

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.skep.domain.engine.admin.setting.SettingCommand.SetProcessPaused;
 import io.skep.domain.engine.operation.dryrun.DryRun;
+import io.skep.domain.engine.operation.dryrun.Effect;
 import io.skep.domain.engine.operation.dryrun.Effects;
 import io.skep.domain.engine.process.condition.ConditionCommand.EvaluateConditional;
 import io.skep.domain.engine.process.element.ElementCommand.ContinueFollowUps;
@@ -62,6 +63,7 @@ import io.skep.domain.engine.process.variable.VariableCommand.SetVariables;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -134,9 +136,18 @@ public final class RandomClient {
     }
     var told = (Answer.ChangeTried) tried;
     long key = dryRun.processInstanceKey();
+    // No event says which jobs are outdated.
+    var jobDetails = new HashMap<Long, String>();
+    for (Effect effect : told.effects()) jobDetails.put(effect.key(), effect.detail());
     assertEquals(
         Effects.of(
-            key, step.events(), partition.state(), lastKey, told.isUnfinished(), new Sender()),
+            key,
+            step.events(),
+            partition.state(),
+            lastKey,
+            told.isUnfinished(),
+            new Sender(),
+            jobDetails),
         told);
   }
 

@@ -7,6 +7,7 @@ import io.skep.domain.engine.operation.batch.BatchWork;
 import io.skep.domain.engine.operation.dryrun.DryRun;
 import io.skep.port.in.BatchDryRuns;
 import io.skep.port.in.CommandGateway;
+import io.skep.port.in.OutdatedJobs;
 import io.skep.port.in.TenantScope;
 import io.skep.port.in.query.ReadingException;
 import io.skep.port.out.Reply;
@@ -29,11 +30,13 @@ final class BatchDryRunsUseCase implements BatchDryRuns {
 
   private final CommandGateway gateway;
   private final Scheduler scheduler;
+  private final OutdatedJobs outdatedJobs;
 
   @Inject
-  BatchDryRunsUseCase(CommandGateway gateway, Scheduler scheduler) {
+  BatchDryRunsUseCase(CommandGateway gateway, Scheduler scheduler, OutdatedJobs outdatedJobs) {
     this.gateway = gateway;
     this.scheduler = scheduler;
+    this.outdatedJobs = outdatedJobs;
   }
 
   @Override
@@ -44,7 +47,8 @@ final class BatchDryRunsUseCase implements BatchDryRuns {
       List<BatchItem> some = items.subList(from, Math.min(items.size(), from + AT_ONCE));
       done = done.thenCompose(_ -> tryOut(work, some, scope, counts));
     }
-    return done.thenApply(_ -> counts.summary());
+    return done.thenCompose(_ -> outdatedJobs.withWorkers(counts.outdatedJobs()))
+        .thenApply(counts::summary);
   }
 
   private CompletableFuture<Void> tryOut(

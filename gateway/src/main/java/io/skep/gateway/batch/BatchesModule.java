@@ -6,6 +6,7 @@ import io.skep.port.in.BatchDryRuns;
 import io.skep.port.in.Batches;
 import io.skep.port.in.IncidentVariables;
 import io.skep.port.in.InstanceDeletion;
+import io.skep.port.in.OutdatedJobs;
 import io.skep.port.in.query.BatchSelection;
 import io.skep.port.in.query.ResourceHistory;
 
@@ -17,6 +18,9 @@ public interface BatchesModule {
 
   @Binds
   BatchDryRuns batchDryRuns(BatchDryRunsUseCase useCase);
+
+  @Binds
+  OutdatedJobs outdatedJobs(OutdatedJobsUseCase useCase);
 
   @Binds
   IncidentVariables incidentVariables(IncidentVariablesUseCase useCase);

@@ -5,10 +5,12 @@ import io.skep.domain.engine.Answer.ChangeTried;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.operation.dryrun.Effect;
 import io.skep.domain.engine.operation.dryrun.InstanceFate;
+import io.skep.domain.engine.operation.dryrun.OutdatedJob;
 import io.skep.port.in.BatchDryRuns;
 import io.skep.port.in.BatchDryRuns.EffectCount;
 import io.skep.port.in.BatchDryRuns.Refusal;
 import io.skep.port.in.BatchDryRuns.Summary;
+import io.skep.port.in.OutdatedJobs;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -21,6 +23,7 @@ final class DryRunCounts {
   private final Map<Effect.Subject, Map<Effect.Action, Long>> effects =
       new EnumMap<>(Effect.Subject.class);
   private final Map<Rejection, List<Long>> refusals = new LinkedHashMap<>();
+  private final Map<OutdatedJob, Long> outdatedJobs = new LinkedHashMap<>();
   private int accepted;
   private int refused;
   private int completed;
@@ -46,13 +49,19 @@ final class DryRunCounts {
     if (fate == InstanceFate.TERMINATED || fate == InstanceFate.TERMINATING) terminated++;
     if (tried.newIncidents() > 0) withNewIncidents++;
     if (tried.isUnfinished() || tried.omittedEffects() > 0) incomplete++;
+    OutdatedJob.count(tried.effects(), outdatedJobs);
     for (Effect effect : tried.effects())
       effects
           .computeIfAbsent(effect.subject(), _ -> new EnumMap<>(Effect.Action.class))
           .merge(effect.action(), 1L, Long::sum);
   }
 
-  Summary summary() {
+  Map<OutdatedJob, Long> outdatedJobs() {
+    return outdatedJobs;
+  }
+
+  /// @param jobs the [#outdatedJobs] with their workers
+  Summary summary(List<OutdatedJobs.Group> jobs) {
     var counts = new ArrayList<EffectCount>();
     effects.forEach(
         (subject, actions) ->
@@ -65,7 +74,15 @@ final class DryRunCounts {
             .limit(BatchDryRuns.MAX_NAMED)
             .toList();
     return new Summary(
-        accepted, refused, completed, terminated, withNewIncidents, incomplete, counts, reasons);
+        accepted,
+        refused,
+        completed,
+        terminated,
+        withNewIncidents,
+        incomplete,
+        counts,
+        reasons,
+        jobs);
   }
 
   private static Refusal refusal(Rejection why, List<Long> keys) {

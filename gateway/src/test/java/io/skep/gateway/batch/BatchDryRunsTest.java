@@ -66,7 +66,8 @@ class BatchDryRunsTest {
             250,
             0,
             List.of(new EffectCount(Subject.ELEMENT, Action.MIGRATED, 500)),
-            List.of(most, new Refusal(Rejection.Reason.INVALID_STATE, "gone", 1, List.of(2L)))),
+            List.of(most, new Refusal(Rejection.Reason.INVALID_STATE, "gone", 1, List.of(2L))),
+            List.of()),
         summary);
     assertEquals("'KEY' has no mapping", most.message());
     assertEquals(499, most.count());
@@ -111,7 +112,8 @@ class BatchDryRunsTest {
         };
     List<BatchItem> items =
         LongStream.rangeClosed(1, count).mapToObj(key -> new BatchItem(key, key)).toList();
-    return new BatchDryRunsUseCase(gateway, fixture.time)
+    return new BatchDryRunsUseCase(
+            gateway, fixture.time, _ -> CompletableFuture.completedFuture(List.of()))
         .tryOut(WORK, items, new TenantScope(true, List.of("red")))
         .toCompletableFuture();
   }

@@ -26,6 +26,7 @@ public interface BatchDryRuns {
   /// @param incomplete instances for which not all effects are known or counted
   /// @param effects of all accepted instances, ordered by subject and action
   /// @param refusals the most frequent first
+  /// @param outdatedJobs of all accepted instances
   record Summary(
       int accepted,
       int refused,
@@ -34,7 +35,8 @@ public interface BatchDryRuns {
       int withNewIncidents,
       int incomplete,
       List<EffectCount> effects,
-      List<Refusal> refusals) {}
+      List<Refusal> refusals,
+      List<OutdatedJobs.Group> outdatedJobs) {}
 
   /// How often one kind of effect would occur.
   record EffectCount(Effect.Subject subject, Effect.Action action, long count) {}

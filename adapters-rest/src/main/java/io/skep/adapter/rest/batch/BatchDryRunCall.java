@@ -2,6 +2,7 @@ package io.skep.adapter.rest.batch;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.skep.adapter.rest.command.MigrationJobs;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.search.ChangeFilter;
 import io.skep.domain.engine.operation.batch.BatchWork;
@@ -39,7 +40,8 @@ public final class BatchDryRunCall {
             preview -> {
               filter.expected().check(preview.count());
               if (simulates) return simulate(request, work, filter, preview);
-              var unknown = new Summary(0, 0, 0, 0, 0, preview.count(), List.of(), List.of());
+              var unknown =
+                  new Summary(0, 0, 0, 0, 0, preview.count(), List.of(), List.of(), List.of());
               return completedFuture(write(work, preview, unknown));
             });
   }
@@ -85,6 +87,7 @@ public final class BatchDryRunCall {
               "processInstanceKeys",
               each.processInstanceKeys().stream().map(String::valueOf).toList())
           .close();
-    return Response.json(ChangeFilter.withMatches(out.closeArray(), preview.matches()).close());
+    MigrationJobs.write(summary.outdatedJobs(), out.closeArray());
+    return Response.json(ChangeFilter.withMatches(out, preview.matches()).close());
   }
 }

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.adapter.rest.command.JobRoutes;
+import io.skep.adapter.rest.command.MigrationJobs;
 import io.skep.adapter.rest.command.NoteRoutes;
 import io.skep.adapter.rest.command.TimerRoutes;
 import io.skep.adapter.rest.http.Request;
@@ -148,10 +149,8 @@ public final class BatchRoutes implements RouteTable.Source {
       throw SearchProblems.property(
           "migrationPlan.targetProcessDefinitionKey", "a key, which is a whole number", target);
     }
-    return run.of(
-        request,
-        new BatchWork(BatchType.MIGRATE_PROCESS_INSTANCE, targetKey, mappings, List.of()),
-        filter);
+    List<String> recreated = MigrationJobs.recreatedTypes(request.body().child("migrationPlan"));
+    return run.of(request, BatchWork.migrating(targetKey, mappings, recreated), filter);
   }
 
   private CompletionStage<Response> modify(Request request, Run run, String... options) {

@@ -3,6 +3,7 @@ package io.skep.adapter.rest.command;
 import io.skep.adapter.rest.http.Handler;
 import io.skep.adapter.rest.http.OneCommandHandler;
 import io.skep.adapter.rest.http.Request;
+import io.skep.adapter.rest.search.ReadCall;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Answer.Done;
 import io.skep.domain.engine.Command;
@@ -14,6 +15,9 @@ import io.skep.port.in.CommandGateway;
 import io.skep.port.out.Reply;
 import io.skep.port.out.Reply.Answered;
 import io.skep.port.out.Reply.Refused;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
@@ -27,14 +31,14 @@ final class CommandCall<A extends Answer> implements OneCommandHandler {
   private final Function<Request, Command> read;
   private final ToLongFunction<Request> timeoutMs;
   private final Class<A> answerType;
-  private final Function<A, Response> respond;
+  private final BiConsumer<A, Client> respond;
 
   private CommandCall(
       CommandGateway commands,
       Function<Request, Command> read,
       ToLongFunction<Request> timeoutMs,
       Class<A> answerType,
-      Function<A, Response> respond) {
+      BiConsumer<A, Client> respond) {
     this.commands = commands;
     this.read = read;
     this.timeoutMs = timeoutMs;
@@ -49,7 +53,7 @@ final class CommandCall<A extends Answer> implements OneCommandHandler {
       Function<Request, Command> read,
       Class<A> answerType,
       Function<A, Response> respond) {
-    return new CommandCall<>(commands, read, _ -> CONFIGURED_TIMEOUT, answerType, respond);
+    return of(commands, read, _ -> CONFIGURED_TIMEOUT, answerType, respond);
   }
 
   /// The same for a call that says how long it may take.
@@ -61,7 +65,28 @@ final class CommandCall<A extends Answer> implements OneCommandHandler {
       ToLongFunction<Request> timeoutMs,
       Class<A> answerType,
       Function<A, Response> respond) {
-    return new CommandCall<>(commands, read, timeoutMs, answerType, respond);
+    return new CommandCall<>(
+        commands,
+        read,
+        timeoutMs,
+        answerType,
+        (answer, client) -> respondNow(respond, answer, client));
+  }
+
+  /// The same for a response that needs more than the command's answer.
+  static <A extends Answer> Handler later(
+      CommandGateway commands,
+      Function<Request, Command> read,
+      Class<A> answerType,
+      Function<A, CompletionStage<Response>> respond) {
+    return new CommandCall<>(
+        commands,
+        read,
+        _ -> CONFIGURED_TIMEOUT,
+        answerType,
+        (answer, client) ->
+            client.answerLater(
+                CompletableFuture.completedStage(answer).thenCompose(respond), ReadCall::problem));
   }
 
   /// For what is answered with nothing but that it is done.
@@ -98,9 +123,17 @@ final class CommandCall<A extends Answer> implements OneCommandHandler {
   }
 
   private void respond(Answer answer, Client client) {
+    if (answerType.isInstance(answer)) respond.accept(answerType.cast(answer), client);
+    else
+      client.fail(
+          new ClassCastException(
+              "Expected a %s, but got %s".formatted(answerType, answer.getClass())));
+  }
+
+  private static <A> void respondNow(Function<A, Response> respond, A answer, Client client) {
     Response response;
     try {
-      response = respond.apply(answerType.cast(answer));
+      response = respond.apply(answer);
     } catch (RuntimeException e) {
       client.fail(e);
       return;

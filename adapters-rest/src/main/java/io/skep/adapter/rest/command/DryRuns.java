@@ -6,9 +6,13 @@ import io.skep.domain.engine.Answer.ChangeTried;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.operation.dryrun.DryRun;
 import io.skep.domain.engine.operation.dryrun.Effect;
+import io.skep.domain.engine.operation.dryrun.OutdatedJob;
 import io.skep.http.JsonWriter;
 import io.skep.http.Response;
 import io.skep.port.in.CommandGateway;
+import io.skep.port.in.OutdatedJobs;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.function.Function;
 
 /// Handles dry runs, which report what a migration or a modification would do.
@@ -17,15 +21,20 @@ final class DryRuns {
 
   /// A call that takes the body of the change itself. Its `operationReference` is left aside, as
   /// there are no records to carry it.
-  static Handler of(CommandGateway commands, Function<Request, Command> change) {
-    return CommandCall.of(
+  static Handler of(
+      CommandGateway commands, OutdatedJobs outdatedJobs, Function<Request, Command> change) {
+    return CommandCall.later(
         commands,
         request -> new DryRun(change.apply(request).itself()),
         ChangeTried.class,
-        DryRuns::write);
+        tried -> {
+          var counts = new LinkedHashMap<OutdatedJob, Long>();
+          OutdatedJob.count(tried.effects(), counts);
+          return outdatedJobs.withWorkers(counts).thenApply(jobs -> write(tried, jobs));
+        });
   }
 
-  private static Response write(ChangeTried tried) {
+  private static Response write(ChangeTried tried, List<OutdatedJobs.Group> jobs) {
     JsonWriter out =
         new JsonWriter()
             .open()
@@ -36,7 +45,7 @@ final class DryRuns {
             .number("omittedEffects", tried.omittedEffects())
             .openArray("effects");
     for (Effect effect : tried.effects()) write(effect, out);
-    return Response.json(out.closeArray().close());
+    return Response.json(MigrationJobs.write(jobs, out.closeArray()).close());
   }
 
   private static void write(Effect effect, JsonWriter out) {

@@ -21,6 +21,7 @@ import io.skep.http.JsonWriter;
 import io.skep.http.Problem;
 import io.skep.http.Response;
 import io.skep.port.in.CommandGateway;
+import io.skep.port.in.OutdatedJobs;
 import io.skep.port.in.access.Operation;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -32,9 +33,11 @@ public final class InstanceRoutes implements RouteTable.Source {
   private static final int LATEST = -1;
 
   private final CommandGateway commands;
+  private final OutdatedJobs outdatedJobs;
 
   @Inject
-  InstanceRoutes(CommandGateway commands) {
+  InstanceRoutes(CommandGateway commands, OutdatedJobs outdatedJobs) {
+    this.outdatedJobs = outdatedJobs;
     this.commands = commands;
   }
 
@@ -56,10 +59,11 @@ public final class InstanceRoutes implements RouteTable.Source {
             CommandCall.done(commands, InstanceRoutes::assignBusinessId))
         .requiring(Operation.MODIFY_INSTANCE)
         .post(ONE + "modification", CommandCall.done(commands, Modifications::read))
-        .post(ONE + "modification/dry-run", DryRuns.of(commands, Modifications::read))
+        .post(ONE + "modification/dry-run", DryRuns.of(commands, outdatedJobs, Modifications::read))
         .requiring(Operation.REPAIR_INSTANCE)
         .post(ONE + "migration", CommandCall.done(commands, InstanceRoutes::migrate))
-        .post(ONE + "migration/dry-run", DryRuns.of(commands, InstanceRoutes::migrate))
+        .post(
+            ONE + "migration/dry-run", DryRuns.of(commands, outdatedJobs, InstanceRoutes::migrate))
         .requiring(Operation.CANCEL_INSTANCE)
         .post(ONE + "cancellation", CommandCall.done(commands, InstanceRoutes::cancel));
     add(table, Operation.SUSPEND_INSTANCE, "suspension", SuspendProcessInstance::new);
@@ -176,7 +180,10 @@ public final class InstanceRoutes implements RouteTable.Source {
     return OperationReferences.of(
         body,
         new MigrateProcessInstance(
-            key(request), body.neededKey("targetProcessDefinitionKey"), mappings(body)));
+            key(request),
+            body.neededKey("targetProcessDefinitionKey"),
+            mappings(body),
+            MigrationJobs.recreatedTypes(body)));
   }
 
   /// The field `mappingInstructions`.

@@ -35,7 +35,7 @@ class BatchDryRunCallTest {
           var refusal =
               new Refusal(Reason.INVALID_STATE, scope.tenantIds().toString(), keys.size(), keys);
           return CompletableFuture.completedFuture(
-              new Summary(0, keys.size(), 0, 0, 0, 0, List.of(), List.of(refusal)));
+              new Summary(0, keys.size(), 0, 0, 0, 0, List.of(), List.of(refusal), List.of()));
         };
 
     // when

@@ -49,7 +49,7 @@ class DryRunsTest {
         "omittedEffects":0,"effects":[{"subject":"ELEMENT","action":"MIGRATED","key":"6",\
         "processInstanceKey":"5","elementId":"b","elementType":"USER_TASK","sourceElementId":"a"},\
         {"subject":"INCIDENT","action":"CREATED","key":null,"processInstanceKey":"5","elementId":"b",\
-        "errorType":"UNKNOWN","errorMessage":"no"}]}\
+        "errorType":"UNKNOWN","errorMessage":"no"}],"outdatedJobs":[]}\
         """,
         answer);
   }

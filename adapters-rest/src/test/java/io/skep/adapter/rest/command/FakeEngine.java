@@ -65,7 +65,7 @@ final class FakeEngine implements CommandGateway, JobActivation {
             _ -> DeploymentWarnings.NONE,
             ResourceDeletions.UNCHECKED)
         .addTo(table);
-    new InstanceRoutes(this).addTo(table);
+    new InstanceRoutes(this, _ -> CompletableFuture.completedFuture(List.of())).addTo(table);
     new JobRoutes(this, this, settings, Access.OPEN).addTo(table);
     new MessageRoutes(this).addTo(table);
     new ElementRoutes(this).addTo(table);

@@ -14,6 +14,7 @@ import io.skep.domain.engine.admin.envelope.ReferencedCommand;
 import io.skep.domain.engine.kernel.outbox.OutboxCommand.ReceiveMessages;
 import io.skep.domain.engine.kernel.permission.OnlyProcesses;
 import io.skep.domain.engine.operation.batch.BatchWork;
+import io.skep.domain.engine.operation.modification.ModificationCommand.MigrateProcessInstance;
 import io.skep.domain.engine.process.deployment.DeployedProcess;
 import io.skep.domain.engine.process.deployment.DeployedResource;
 import io.skep.domain.engine.process.deployment.DeploymentCommand.DeleteResource;
@@ -184,6 +185,8 @@ public final class MadeUpMessages {
     if (kind == ResolveIncident.class) components = Arrays.copyOf(components, 1);
     // With a reason it goes by name: PinnedMessagesTest has it.
     if (kind == CancelProcessInstance.class) components = Arrays.copyOf(components, 1);
+    // With job types it is longer: PinnedMessagesTest has it.
+    if (kind == MigrateProcessInstance.class) components = Arrays.copyOf(components, 3);
     // A staged one goes by name: PinnedMessagesTest has it.
     if (kind == DeployResources.class) components = Arrays.copyOf(components, 2);
     // One that drains goes by name: PinnedMessagesTest has it.
@@ -207,6 +210,8 @@ public final class MadeUpMessages {
               ? value(parameters[i].getGenericType())
               : Array.get(Array.newInstance(types[i], 1), 0);
       if (kind == BatchWork.class && types[i] == String.class) arguments[i] = "";
+      if (types[i] == List.class && kind == BatchWork.class && i >= components.length)
+        arguments[i] = List.of();
     }
     try {
       return kind.getConstructor(types).newInstance(arguments);

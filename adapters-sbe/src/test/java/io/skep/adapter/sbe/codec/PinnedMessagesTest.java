@@ -16,6 +16,7 @@ import io.skep.domain.engine.Answer.ResourcesDeployed;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.ModelRules;
 import io.skep.domain.engine.operation.batch.BatchCommand.CreateBatch;
+import io.skep.domain.engine.operation.modification.ModificationCommand.MigrateProcessInstance;
 import io.skep.domain.engine.process.deployment.DeployedProcess;
 import io.skep.domain.engine.process.deployment.DeployedResource;
 import io.skep.domain.engine.process.deployment.DeploymentCommand.DeleteResource;
@@ -366,6 +367,16 @@ class PinnedMessagesTest {
 
     assertPinned("CancelProcessInstance@reason", bytes);
     assertEquals(cancel, codec.decode(bytes));
+  }
+
+  @Test
+  void shouldWriteAndReadAMigrationThatRecreatesJobsAsEver() {
+    var migrate = new MigrateProcessInstance(1, 2, List.of(), List.of("a"));
+
+    byte[] bytes = codec.encode(migrate);
+
+    assertPinned("MigrateProcessInstance@recreating", bytes);
+    assertEquals(migrate, codec.decode(bytes));
   }
 
   @Test

@@ -36,6 +36,10 @@ public final class Change {
     return hasFilter;
   }
 
+  public boolean isDryRun() {
+    return batch.confirmation().isDryRun();
+  }
+
   public long key() {
     return requireNonNull(key);
   }

@@ -33,6 +33,7 @@ public final class DryRunReport {
         output.say(
             "Incident at %s: %s",
             Table.printable(place(effect)), Table.whole(effect.errorMessage()));
+    StuckJobs.print(answer.outdatedJobs(), output);
     if (answer.hasMoreSteps()) output.say("Further steps would follow but were not simulated.");
     output.say(
         "Instance %s would be %s. Nothing was changed.",
@@ -83,6 +84,7 @@ public final class DryRunReport {
     for (var effect : answer.effects())
       table.row(Output.words(effect.subject()), Output.words(effect.action()), effect.count());
     if (!table.isEmpty()) output.table(table);
+    StuckJobs.print(answer.outdatedJobs(), output);
     if (answer.incompleteCount() > 0)
       output.say(
           "In %s of them, further steps would follow but were not simulated.",

@@ -1,19 +1,24 @@
 package io.skep.cli.instance;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.api.ProblemCode;
 import io.skep.api.Search;
+import io.skep.api.model.BatchDryRun;
+import io.skep.api.model.DryRun;
 import io.skep.api.model.ProcessDefinition;
 import io.skep.api.model.ProcessInstance;
+import io.skep.api.model.Workers;
 import io.skep.cli.batch.Action;
 import io.skep.cli.batch.Change;
 import io.skep.cli.batch.MappingHint;
+import io.skep.cli.batch.StuckJobs;
 import io.skep.cli.connection.ChangingServer;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
 import io.skep.cli.output.Table;
-import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -47,13 +52,15 @@ public final class Migrate implements Runnable {
           "Map a source element or sequence flow to a target. SOURCE= removes the mapping, which restarts a timer")
   private List<String> mapped = List.of();
 
+  @Option(names = StuckJobs.OPTION, description = StuckJobs.OPTION_TEXT)
+  private boolean recreatesJobs;
+
   @Mixin private ChangingServer server;
   @Mixin private Output output;
 
   @Override
   public void run() {
-    var mappings = new LinkedHashMap<String, String>();
-    for (String each : mapped) mappings.put(Change.pair(each)[0], Change.pair(each)[1]);
+    Map<String, String> mappings = MigrationPlan.parse(mapped);
     if (change.isBatch() && !isOfOneVersion())
       throw new Problem.Misuse(
           "Add --version, and --process without *, because a mapping applies to one version");
@@ -76,11 +83,46 @@ public final class Migrate implements Runnable {
             .formatted(Table.printable(target.processDefinitionId()), target.version());
     ObjectNode body = change.isBatch() ? change.batch().set("migrationPlan", plan) : plan;
     try {
+      if (recreatesJobs) stuckJobs(body).recreateIn(plan);
+      else if (!change.isDryRun()) warnOfStuckJobs(body);
       change.send(Action.MIGRATE, body, how, server, output);
     } catch (Problem.Refusal e) {
       if (!e.hasCode(ProblemCode.UNMAPPED_ELEMENT)) throw e;
       throw new Problem("%s%n%s".formatted(e.getMessage(), MappingHint.TEXT), e);
     }
+  }
+
+  private StuckJobs stuckJobs(ObjectNode body) {
+    String path =
+        "/process-instances/%smigration/dry-run"
+            .formatted(change.isBatch() ? "" : change.key() + "/");
+    JsonNode answer = server.post(path, body);
+    return new StuckJobs(
+        change.isBatch()
+            ? new BatchDryRun(answer).outdatedJobs()
+            : new DryRun(answer).outdatedJobs());
+  }
+
+  private void warnOfStuckJobs(ObjectNode body) {
+    try {
+      // A dry run of a batch costs about as much as the batch.
+      if (change.isBatch() && !hasJobsWithoutWorker()) return;
+      StuckJobs stuck = stuckJobs(body);
+      if (stuck.exist())
+        output.warn(
+            "Warning: the migration keeps %s, although the target defines another type. To replace them, migrate with %s"
+                .formatted(stuck.describe(), StuckJobs.OPTION));
+    } catch (Problem.Refusal _) {
+      // The migration reports its own rejection, and does not need the right to list workers.
+    }
+  }
+
+  private boolean hasJobsWithoutWorker() {
+    return new Workers(server.get("/workers"))
+        .items().stream()
+            .anyMatch(
+                type ->
+                    !type.isAskedFor() && type.backlog() + type.active() + type.incidents() > 0);
   }
 
   /// A server of an earlier release reports no rules.

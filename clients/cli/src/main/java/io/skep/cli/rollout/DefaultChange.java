@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
 /// so that a rollback waits neither for a dry run nor for an answer.
 public final class DefaultChange implements Keyboard.User {
   static final String EXIT_CODE =
-      "With --and-migrate, the exit code is 1 unless all of them are migrated. The new default version stays in any case.";
+      "With --and-migrate, the exit code is 1 unless all of them are migrated, and none keeps a job whose old type has no worker. The new default version stays in any case.";
 
   /// The property of the JSON output that has the running instances and their migrations.
   private static final String OTHER_VERSIONS = "otherVersions";
@@ -46,6 +46,8 @@ public final class DefaultChange implements Keyboard.User {
       description = "With --and-migrate: only show what the migration would do, and change nothing")
   private boolean isDryRun;
 
+  @Mixin private MigrationOptions options;
+
   private Keyboard keyboard = Keyboard.ofProcess();
 
   @Override
@@ -55,6 +57,7 @@ public final class DefaultChange implements Keyboard.User {
 
   /// @param version the default afterward; `null` if the server chooses it
   void run(Direction direction, @Nullable Integer version, ChangingServer server, Output output) {
+    options.check(migrates);
     if (isDryRun && !migrates)
       throw new Problem.Misuse(
           "Add --and-migrate, because --dry-run is about the migration. Nothing was changed");
@@ -78,6 +81,8 @@ public final class DefaultChange implements Keyboard.User {
       result.set(OTHER_VERSIONS, Json.array(others.versions()));
       if (migrates) migrate(others, status.defaultVersion().processDefinitionKey(), server, output);
       else others.offerMigration(output);
+    } catch (FollowUpMigration.Stuck e) {
+      throw e;
     } catch (Problem e) {
       if (migrates)
         throw new Problem(
@@ -115,9 +120,12 @@ public final class DefaultChange implements Keyboard.User {
       others.offerMigration(output);
       return;
     }
-    var migration = FollowUpMigration.tryOut(others, targetKey, server, output);
+    var migration = new FollowUpMigration(options, server, output);
+    migration.tryOut(others, targetKey);
     try {
       migration.run(yes ? null : keyboard);
+    } catch (FollowUpMigration.Stuck e) {
+      throw e;
     } catch (Problem e) {
       throw new Problem(
           "%s%nTo migrate the rest:%n%s".formatted(e.getMessage(), others.migrateCommands()), e);
@@ -138,10 +146,11 @@ public final class DefaultChange implements Keyboard.User {
     String key = name.keyOf(target, server);
     var others = OtherVersions.read(name, direction, target, server);
     if (others.versions().isEmpty()) others.offerMigration(output);
-    var migration = FollowUpMigration.tryOut(others, key, server, output);
+    var migration = new FollowUpMigration(options, server, output);
+    migration.tryOut(others, key);
     ObjectNode result = status.json().deepCopy();
     result.set(OTHER_VERSIONS, Json.array(others.versions()));
     if (!output.tookJson(result)) output.say("Nothing was changed.");
-    migration.requireNoRejection();
+    migration.requireNoProblem();
   }
 }

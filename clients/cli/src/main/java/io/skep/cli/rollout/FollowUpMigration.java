@@ -1,5 +1,7 @@
 package io.skep.cli.rollout;
 
+import static java.util.stream.Collectors.joining;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.api.Json;
 import io.skep.api.model.BatchDryRun;
@@ -7,12 +9,14 @@ import io.skep.api.model.VersionStatistics;
 import io.skep.cli.batch.Confirmation;
 import io.skep.cli.batch.DryRunReport;
 import io.skep.cli.batch.Operation;
+import io.skep.cli.batch.StuckJobs;
 import io.skep.cli.connection.Server;
 import io.skep.cli.instance.MigrationPlan;
 import io.skep.cli.output.Keyboard;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
@@ -21,62 +25,117 @@ import org.jspecify.annotations.Nullable;
 
 /// Migrates the instances of [OtherVersions] to the default version, with one batch operation for
 /// each version. It adds `dryRun` and `operation` to the JSON of each version.
+///
+/// Call [#tryOut] for each process, and then either [#requireNoProblem] or [#run].
 final class FollowUpMigration {
   private static final String PATH = "/process-instances/migration";
 
-  private record Part(VersionStatistics version, ObjectNode request, BatchDryRun dryRun) {
+  private record Part(
+      OtherVersions others, VersionStatistics version, ObjectNode request, BatchDryRun dryRun) {
     ObjectNode result() {
       return (ObjectNode) version.json();
     }
+
+    StuckJobs stuckJobs() {
+      return new StuckJobs(dryRun.outdatedJobs());
+    }
   }
 
-  private final OtherVersions others;
+  /// All instances were migrated, but some cannot continue.
+  static final class Stuck extends Problem {
+    private static final long serialVersionUID = 1;
+
+    Stuck(String message) {
+      super(message);
+    }
+  }
+
+  private final MigrationOptions options;
   private final Server server;
   private final Output output;
   private final List<Part> parts = new ArrayList<>();
 
-  private FollowUpMigration(OtherVersions others, Server server, Output output) {
-    this.others = others;
+  /// The mappings of `--map` that have applied to no version so far.
+  private final Map<String, String> unusedMappings;
+
+  FollowUpMigration(MigrationOptions options, Server server, Output output) {
+    this.options = options;
     this.server = server;
     this.output = output;
+    unusedMappings = new LinkedHashMap<>(options.mappings());
   }
 
-  /// Does the dry runs, and prints them.
-  static FollowUpMigration tryOut(
-      OtherVersions others, String targetKey, Server server, Output output) {
-    var migration = new FollowUpMigration(others, server, output);
-    for (VersionStatistics each : others.versions()) migration.add(each, targetKey);
-    return migration;
+  /// Does the dry runs for one process, and prints them.
+  ///
+  /// @param targetKey the process definition key of its default version
+  void tryOut(OtherVersions others, String targetKey) {
+    for (VersionStatistics version : others.versions()) {
+      Part part = tried(others, version, request(others, version, targetKey));
+      if (options.recreatesJobs()) part = recreatingJobs(part);
+      parts.add(part);
+      print(part);
+    }
   }
 
-  private void add(VersionStatistics version, String targetKey) {
+  private ObjectNode request(OtherVersions others, VersionStatistics version, String targetKey) {
     String id = others.process().id();
+    var source = new MigrationPlan.Version(version.processDefinitionKey(), id);
+    var target = new MigrationPlan.Version(targetKey, id);
+    Map<String, String> mappings =
+        MigrationPlan.applicable(source, target, options.mappings(), server);
+    unusedMappings.keySet().removeAll(mappings.keySet());
+    ObjectNode filter = others.process().filter();
     ObjectNode request = Json.object();
     request.set(
-        "filter",
-        others
-            .process()
-            .filter()
-            .put("processDefinitionVersion", version.processDefinitionVersion()));
-    request.set(
-        "migrationPlan",
-        MigrationPlan.of(
-            new MigrationPlan.Version(version.processDefinitionKey(), id),
-            new MigrationPlan.Version(targetKey, id),
-            Map.of(),
-            server));
-    var part = new Part(version, request, new BatchDryRun(server.post(PATH + "/dry-run", request)));
-    parts.add(part);
-    part.result().set("dryRun", part.dryRun().json());
+        "filter", filter.put("processDefinitionVersion", version.processDefinitionVersion()));
+    request.set("migrationPlan", MigrationPlan.of(source, target, mappings, server));
+    return request;
+  }
+
+  private Part tried(OtherVersions others, VersionStatistics version, ObjectNode request) {
+    var dryRun = new BatchDryRun(server.post(PATH + "/dry-run", request));
+    var part = new Part(others, version, request, dryRun);
+    part.result().set("dryRun", dryRun.json());
+    return part;
+  }
+
+  private Part recreatingJobs(Part part) {
+    if (!part.stuckJobs().exist()) return part;
+    part.stuckJobs().recreateIn(part.request().withObjectProperty("migrationPlan"));
+    return tried(part.others(), part.version(), part.request());
+  }
+
+  private void print(Part part) {
     if (output.isJson()) return;
     output.say(
         "%s. Dry run of the migration to version %d:",
-        OtherVersions.describe(version), others.target());
+        OtherVersions.describe(part.version()), part.others().target());
     DryRunReport.ofEffects(part.dryRun(), output);
   }
 
-  /// @throws Problem if a dry run has rejected an instance
-  void requireNoRejection() {
+  /// Ends a dry run.
+  ///
+  /// @throws Problem if a mapping applies to no version, or an instance would be rejected or stuck
+  void requireNoProblem() {
+    requireUsedMappings();
+    requireNoRejection();
+    if (stuckJobs().exist())
+      throw new Problem(
+          "The instances would wait for %s. Add %s"
+              .formatted(stuckJobs().describe(), StuckJobs.OPTION));
+  }
+
+  private void requireUsedMappings() {
+    if (parts.isEmpty() || unusedMappings.isEmpty()) return;
+    throw new Problem(
+        "%s applies to no version with running instances. Check the element IDs"
+            .formatted(
+                unusedMappings.entrySet().stream()
+                    .map(each -> "--map %s=%s".formatted(each.getKey(), each.getValue()))
+                    .collect(joining(" "))));
+  }
+
+  private void requireNoRejection() {
     long rejected = sum(BatchDryRun::refusedCount);
     if (rejected > 0)
       throw new Problem(
@@ -84,11 +143,15 @@ final class FollowUpMigration {
               .formatted(rejected, sum(BatchDryRun::selectedCount)));
   }
 
-  /// Asks once, and then migrates. A failure in one version does not leave out the others.
+  /// Asks for a confirmation, and then migrates. A failure in one version does not leave out the
+  /// others.
   ///
   /// @param keyboard `null` if any number of instances is confirmed
   /// @throws Problem unless it is confirmed, and all instances are migrated
+  /// @throws Stuck if all are migrated, but some wait for jobs without a worker
   void run(@Nullable Keyboard keyboard) {
+    requireUsedMappings();
+    if (keyboard != null) offerToRecreateJobs(keyboard);
     if (sum(BatchDryRun::acceptedCount) == 0) requireNoRejection();
     if (keyboard != null && sum(BatchDryRun::selectedCount) > 0) confirm(keyboard);
     var failures = new StringJoiner("\n");
@@ -96,21 +159,41 @@ final class FollowUpMigration {
       try {
         migrate(part, keyboard != null);
       } catch (Problem e) {
-        failures.add(
-            "Version %d: %s".formatted(part.version().processDefinitionVersion(), e.getMessage()));
+        failures.add("%s: %s".formatted(nameOf(part), e.getMessage()));
       }
     }
-    if (failures.length() > 0) throw new Problem(failures.toString());
+    if (failures.length() == 0) {
+      if (stuckJobs().exist()) throw new Stuck(stuckText());
+      return;
+    }
+    if (stuckJobs().exist()) failures.add(stuckText());
+    throw new Problem(failures.toString());
+  }
+
+  private String nameOf(Part part) {
+    String version = "Version " + part.version().processDefinitionVersion();
+    return processes().size() == 1 ? version : version + " of " + part.others().process().id();
+  }
+
+  private void offerToRecreateJobs(Keyboard keyboard) {
+    if (!stuckJobs().exist() || options.recreatesJobs()) return;
+    if (!keyboard.agrees("Recreate " + stuckJobs().describe())) return;
+    for (int i = 0; i < parts.size(); i++) {
+      if (!parts.get(i).stuckJobs().exist()) continue;
+      parts.set(i, recreatingJobs(parts.get(i)));
+      print(parts.get(i));
+    }
   }
 
   private void confirm(Keyboard keyboard) {
     long rejected = sum(BatchDryRun::refusedCount);
     String question =
-        "Migrate %s to %s, version %d%s"
+        "Migrate %s to %s%s"
             .formatted(
                 Operation.counted(sum(BatchDryRun::selectedCount), "instance"),
-                others.process().id(),
-                others.target(),
+                processes().stream()
+                    .map(each -> "%s, version %d".formatted(each.process().id(), each.target()))
+                    .collect(joining(" and ")),
                 rejected == 0 ? "" : ", although %,d would be rejected".formatted(rejected));
     if (!keyboard.agrees(question)) throw new Problem("The migration was not confirmed");
   }
@@ -118,7 +201,7 @@ final class FollowUpMigration {
   private void migrate(Part part, boolean hasConfirmedCount) {
     long count = part.dryRun().selectedCount();
     if (count == 0) {
-      requireEnded(part.version().processDefinitionVersion());
+      requireEnded(part.others(), part.version().processDefinitionVersion());
       return;
     }
     if (hasConfirmedCount) Confirmation.confirming(count, part.request());
@@ -127,10 +210,30 @@ final class FollowUpMigration {
   }
 
   /// A dry run selects no instances that have ended, but also none that the user may not change.
-  private void requireEnded(int version) {
+  private void requireEnded(OtherVersions others, int version) {
     var now = OtherVersions.read(others.process(), others.direction(), others.target(), server);
     if (now.versions().stream().anyMatch(each -> each.processDefinitionVersion() == version))
       throw new Problem("The dry run selected none of its instances. Check your permissions");
+  }
+
+  private String stuckText() {
+    return "The migrated instances wait for %s. Start a worker, or recreate the jobs:%n%s"
+        .formatted(
+            stuckJobs().describe(),
+            parts.stream()
+                .filter(part -> part.stuckJobs().exist())
+                .map(part -> part.others().recreateCommand())
+                .distinct()
+                .collect(joining("\n")));
+  }
+
+  private StuckJobs stuckJobs() {
+    return new StuckJobs(
+        parts.stream().flatMap(part -> part.dryRun().outdatedJobs().stream()).toList());
+  }
+
+  private List<OtherVersions> processes() {
+    return parts.stream().map(Part::others).distinct().toList();
   }
 
   private long sum(ToLongFunction<BatchDryRun> count) {

@@ -7,6 +7,7 @@ import io.skep.api.Json;
 import io.skep.api.model.VersionStatistics;
 import io.skep.api.model.VersionStatisticsPage;
 import io.skep.cli.batch.Operation;
+import io.skep.cli.batch.StuckJobs;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
@@ -79,6 +80,12 @@ record OtherVersions(
                 "--version %d --to-version %d".formatted(each.processDefinitionVersion(), target))
         .map(options -> "  " + process.command("instance migrate --process", options))
         .collect(joining("\n"));
+  }
+
+  /// The indented command that recreates stuck jobs after their instances were migrated.
+  String recreateCommand() {
+    String options = "--version %1$d --to-version %1$d %2$s".formatted(target, StuckJobs.OPTION);
+    return "  " + process.command("instance migrate --process", options);
   }
 
   /// Names the command that retries the incidents, if the instances had any.

@@ -20,6 +20,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("slow")
 @Tag("cli")
 class ChangeCommandsTest {
+  /// The task `ship` under another ID.
+  private static final String SEND =
+      Models.element("serviceTask", "send", "<zeebe:taskDefinition type='ship'/>");
+
   @RegisterExtension final CliFixture skep = new CliFixture();
 
   @Test
@@ -35,7 +39,7 @@ class ChangeCommandsTest {
         withOthers.apply(process("order", task("pay"), task("ship"), task("late"), task("gone"))));
     String key = skep.start("order");
     skep.ok("modify " + key + " --activate ship");
-    skep.deploy(withOthers.apply(process("order", task("pay"), task("send"), task("late"))));
+    skep.deploy(withOthers.apply(process("order", task("pay"), SEND, task("late"))));
 
     Result result = skep.run("migrate " + key + " --map ship=send -m late=");
 
@@ -73,7 +77,7 @@ class ChangeCommandsTest {
   void shouldShowTheEffectsOfADryRunAndChangeNothing() {
     skep.deploy(process("order", task("ship")));
     String key = skep.start("order");
-    skep.deploy(process("order", task("send")));
+    skep.deploy(process("order", SEND));
 
     assertEquals(
         """

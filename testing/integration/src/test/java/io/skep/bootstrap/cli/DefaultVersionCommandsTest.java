@@ -139,6 +139,25 @@ class DefaultVersionCommandsTest {
   }
 
   @Test
+  void shouldApplyAMappingToTheVersionsThatHaveItsElement() {
+    String atNewTask = skep.start("order --process-version 2");
+    skep.ok("job complete " + skep.jobOf(atNewTask));
+    skep.deploy(THIRD, "--staged");
+    String promote = "process promote order --version 3";
+    assertContains("Add --and-migrate", skep.run(promote + " --map check=bill").err());
+    assertContains("SOURCE=TARGET", skep.run(promote + " --and-migrate -y --map check").err());
+    assertEquals(1, defaultVersion());
+    assertContains(
+        "--map chek=bill applies to no version",
+        skep.fails(promote + " --and-migrate --dry-run --map chek=bill"));
+
+    skep.ok(promote + " --and-migrate --yes --map check=bill --recreate-jobs");
+
+    assertEquals(List.of("3", "3"), versionsOfInstances());
+    assertEquals(List.of("bill"), skep.activeElements(atNewTask));
+  }
+
+  @Test
   void shouldKeepTheNewDefaultIfTheMigrationIsDeclined() {
     skep.shell.reply = "n";
 

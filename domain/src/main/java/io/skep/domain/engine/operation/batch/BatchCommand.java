@@ -56,9 +56,11 @@ public sealed interface BatchCommand extends Command {
     private static final CommandKind OF_VARIABLES = KIND.needing(Feature.BATCH_VARIABLE_UPDATES);
 
     private static final CommandKind WITH_REASON = KIND.needing(Feature.NOTES);
+    private static final CommandKind RECREATING = KIND.needing(Feature.RECREATED_JOBS);
 
     @Override
     public CommandKind kind() {
+      if (work != null && !work.recreatedJobTypes().isEmpty()) return RECREATING;
       if (work != null && !work.reason().isEmpty()) return WITH_REASON;
       if (work != null && work.withCurrentInputs()) return WITH_INPUTS;
       if (work != null && work.isErasure()) return OF_ERASURE;

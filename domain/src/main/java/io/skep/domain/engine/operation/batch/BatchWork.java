@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// @param withCurrentInputs whether resolving an incident evaluates the input mappings again
 /// @param variableUpdate for variable updates, else `null`
 /// @param reason for cancellations, else empty
+/// @param recreatedJobTypes for migrations; see [MigrateProcessInstance]
 public record BatchWork(
     BatchType type,
     long targetDefinitionKey,
@@ -35,11 +36,13 @@ public record BatchWork(
     boolean isErasure,
     boolean withCurrentInputs,
     @Nullable VariableUpdate variableUpdate,
-    String reason) {
+    String reason,
+    List<String> recreatedJobTypes) {
 
   /// A deletion that is a part of an erasure.
   public static BatchWork erasing(BatchType type) {
-    return new BatchWork(type, 0, List.of(), List.of(), 0, null, null, true, false, null, "");
+    return new BatchWork(
+        type, 0, List.of(), List.of(), 0, null, null, true, false, null, "", List.of());
   }
 
   /// A resolution of incidents.
@@ -55,7 +58,8 @@ public record BatchWork(
         false,
         withCurrentInputs,
         null,
-        "");
+        "",
+        List.of());
   }
 
   /// An update of a variable for incidents.
@@ -71,7 +75,8 @@ public record BatchWork(
         false,
         false,
         update,
-        "");
+        "",
+        List.of());
   }
 
   /// A cancellation of instances.
@@ -89,13 +94,43 @@ public record BatchWork(
         false,
         false,
         null,
-        reason);
+        reason,
+        List.of());
+  }
+
+  /// A migration of instances.
+  public static BatchWork migrating(
+      long targetDefinitionKey, List<Mapping> mappings, List<String> recreatedJobTypes) {
+    return new BatchWork(
+        BatchType.MIGRATE_PROCESS_INSTANCE,
+        targetDefinitionKey,
+        mappings,
+        List.of(),
+        0,
+        null,
+        null,
+        false,
+        false,
+        null,
+        "",
+        recreatedJobTypes);
   }
 
   /// An update of jobs.
   public static BatchWork updating(JobChanges changes) {
     return new BatchWork(
-        BatchType.UPDATE_JOB, 0, List.of(), List.of(), 0, changes, null, false, false, null, "");
+        BatchType.UPDATE_JOB,
+        0,
+        List.of(),
+        List.of(),
+        0,
+        changes,
+        null,
+        false,
+        false,
+        null,
+        "",
+        List.of());
   }
 
   /// New dates for timers.
@@ -111,13 +146,26 @@ public record BatchWork(
         false,
         false,
         null,
-        "");
+        "",
+        List.of());
   }
 
   /// Work without a reference.
   public BatchWork(
       BatchType type, long targetDefinitionKey, List<Mapping> mappings, List<Move> moves) {
-    this(type, targetDefinitionKey, mappings, moves, 0, null, null, false, false, null, "");
+    this(
+        type,
+        targetDefinitionKey,
+        mappings,
+        moves,
+        0,
+        null,
+        null,
+        false,
+        false,
+        null,
+        "",
+        List.of());
   }
 
   /// Work that needs no more than its type.
@@ -138,7 +186,8 @@ public record BatchWork(
         isErasure,
         withCurrentInputs,
         variableUpdate,
-        reason);
+        reason,
+        recreatedJobTypes);
   }
 
   BatchWork filtered(VariableFilter filter) {
@@ -154,7 +203,8 @@ public record BatchWork(
         isErasure,
         withCurrentInputs,
         variableUpdate,
-        reason);
+        reason,
+        recreatedJobTypes);
   }
 
   /// Returns the migration or modification command for one instance.
@@ -163,7 +213,8 @@ public record BatchWork(
   public Command changeOf(long processInstanceKey) {
     return switch (type) {
       case MIGRATE_PROCESS_INSTANCE ->
-          new MigrateProcessInstance(processInstanceKey, targetDefinitionKey, mappings);
+          new MigrateProcessInstance(
+              processInstanceKey, targetDefinitionKey, mappings, recreatedJobTypes);
       case MODIFY_PROCESS_INSTANCE ->
           new ModifyProcessInstance(processInstanceKey, List.of(), List.of(), List.of(), moves);
       default ->

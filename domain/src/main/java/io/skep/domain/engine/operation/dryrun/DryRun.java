@@ -4,6 +4,7 @@ import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.operation.modification.ModificationCommand;
+import io.skep.domain.engine.operation.modification.ModificationCommand.MigrateProcessInstance;
 import java.util.List;
 
 /// A command that reports what a migration or a modification would do. The engine runs the change
@@ -22,10 +23,11 @@ public record DryRun(Command change) implements Command {
           .variables((c, f) -> new DryRun(f.apply(c.change)))
           .sizeNotCounted()
           .needing(Feature.DRY_RUNS);
+  private static final CommandKind RECREATING = KIND.needing(Feature.RECREATED_JOBS);
 
   @Override
   public CommandKind kind() {
-    return KIND;
+    return change instanceof MigrateProcessInstance c && c.recreatesJobs() ? RECREATING : KIND;
   }
 
   /// The instance that would be changed; 0 if the change is of another kind.

@@ -10,7 +10,7 @@ import io.skep.domain.encoding.Numbered;
 /// @param sourceElementId of a migrated element, else empty
 /// @param name the type of an element, job or incident; the name of a message, signal or variable;
 ///   else empty
-/// @param detail a correlation key or an incident's message, else empty
+/// @param detail a correlation key, an incident's message or [OutdatedJob#detail]; else empty
 /// @param dueAtMs of a timer, epoch milliseconds; else 0
 public record Effect(
     Subject subject,

@@ -40,6 +40,7 @@ public final class Effects {
   private final long instanceKey;
   private final long lastKeyBefore;
   private final Sender sender;
+  private final Map<Long, String> jobDetails;
   private final List<Effect> listed = new ArrayList<>();
 
   /// The places of element instances, which may be gone from the state when the turn ends.
@@ -50,7 +51,13 @@ public final class Effects {
   private boolean isUnfinished;
   private @Nullable InstanceFate ended;
 
-  private Effects(State state, long instanceKey, long lastKeyBefore, Sender sender) {
+  private Effects(
+      State state,
+      long instanceKey,
+      long lastKeyBefore,
+      Sender sender,
+      Map<Long, String> jobDetails) {
+    this.jobDetails = jobDetails;
     this.sender = sender;
     this.state = state;
     this.instanceKey = instanceKey;
@@ -63,14 +70,16 @@ public final class Effects {
   /// @param lastKeyBefore higher keys were assigned in this turn, and will be assigned again
   /// @param isUnfinished whether the turn has left steps for a later turn
   /// @param sender sees no effects in processes that it may not change, such as a parent
+  /// @param jobDetails by the keys of migrated jobs
   public static ChangeTried of(
       long processInstanceKey,
       List<Event> events,
       State state,
       long lastKeyBefore,
       boolean isUnfinished,
-      Sender sender) {
-    var effects = new Effects(state, processInstanceKey, lastKeyBefore, sender);
+      Sender sender,
+      Map<Long, String> jobDetails) {
+    var effects = new Effects(state, processInstanceKey, lastKeyBefore, sender, jobDetails);
     effects.isUnfinished = isUnfinished;
     for (Event event : events)
       if (event instanceof ElementEvent.LifeEvent life)
@@ -150,7 +159,9 @@ public final class Effects {
     element(Action.MIGRATED, place, event.before().element().id());
     for (long key : event.jobKeys()) {
       var job = state.jobs().get(key);
-      if (job != null) at(place, Subject.JOB, Action.MIGRATED, key).named(job.type());
+      if (job != null)
+        at(place, Subject.JOB, Action.MIGRATED, key)
+            .named(job.type(), jobDetails.getOrDefault(key, ""));
     }
     if (event.userTaskKey() != 0)
       at(place, Subject.USER_TASK, Action.MIGRATED, event.userTaskKey()).named("");

@@ -33,6 +33,15 @@ record ListenerProgress(int place, @Nullable Listener overtaken) {
     return new ListenerProgress(place, null);
   }
 
+  /// Returns the target's listener for one of the source, or `null` if it was removed.
+  ///
+  /// @param index in `before`
+  static @Nullable Listener counterpart(int index, List<Listener> before, List<Listener> now) {
+    int[] sources = placesOf(before.get(index).kind(), before);
+    int match = match(sources, before, now)[Arrays.binarySearch(sources, index)];
+    return match < 0 ? null : now.get(match);
+  }
+
   /// Returns the indexes of the listeners of one event, ascending.
   static int[] placesOf(JobKind kind, List<Listener> listeners) {
     return IntStream.range(0, listeners.size())

@@ -63,6 +63,7 @@ final class MigrationPlan {
   private final MappedTokens tokens;
   private final NextElements next;
   private final MigratedSteps steps;
+  private final MigratedJobs jobs;
   private final Turn turn;
   private final List<Move> moves = new ArrayList<>();
   private @Nullable ProblemCode code;
@@ -73,6 +74,7 @@ final class MigrationPlan {
       ElementInstance outermost,
       ProcessDefinition target,
       Map<String, String> targets,
+      List<String> recreatedJobTypes,
       Turn turn) {
     this.root = root;
     this.source = root.definition();
@@ -84,6 +86,7 @@ final class MigrationPlan {
     tokens = new MappedTokens(counterparts, turn);
     next = new NextElements(counterparts);
     steps = new MigratedSteps(root, outermost, counterparts, next, turn);
+    jobs = new MigratedJobs(recreatedJobTypes, target, outermost, turn);
   }
 
   /// The migration of one element instance.
@@ -158,6 +161,7 @@ final class MigrationPlan {
     if (problem == null) problem = tokens.map(instance, to, move.countedTokens());
     if (problem == null) problem = problemOfListeners(instance, to);
     if (problem == null && move.converted() != null) problem = move.converted().problem();
+    if (problem == null) problem = jobs.plan(instance, to);
     if (problem != null) return problem;
     moves.add(move);
     for (ElementInstance child : Children.of(instance, turn)) {
@@ -322,6 +326,7 @@ final class MigrationPlan {
       UniqueIds.migrate(root.details().businessId(), root.definition(), target, turn);
     if (turn.has(Feature.MIGRATION_AT_ANY_STEP)) steps.run();
     for (Move move : moves) run(move);
+    jobs.run();
     if (turn.has(Feature.MIGRATED_CONTAINERS)) {
       for (Move move : moves)
         MigratedContainers.adapt(move.before().key(), move.before().element(), turn);

@@ -66,7 +66,9 @@ public final class Migrations {
       reject(root, Reason.INVALID_STATE, stopped, turn);
       return;
     }
-    var plan = new MigrationPlan(root, outermost, target, targets(command), turn);
+    var plan =
+        new MigrationPlan(
+            root, outermost, target, targets(command), command.recreatedJobTypes(), turn);
     String problem = plan.prepare();
     if (problem != null) {
       reject(root, Reason.INVALID_STATE, problem, plan.code(), turn);

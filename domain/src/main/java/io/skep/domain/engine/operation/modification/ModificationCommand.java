@@ -63,8 +63,14 @@ public sealed interface ModificationCommand extends Command {
   }
 
   /// Migrates a process instance to another process definition.
+  ///
+  /// @param recreatedJobTypes open jobs of these types are replaced if the target defines another
+  ///   type for them
   record MigrateProcessInstance(
-      long processInstanceKey, long targetDefinitionKey, List<Mapping> mappings)
+      long processInstanceKey,
+      long targetDefinitionKey,
+      List<Mapping> mappings,
+      List<String> recreatedJobTypes)
       implements ModificationCommand {
     private static final CommandKind KIND =
         CommandKind.toKey(
@@ -84,10 +90,21 @@ public sealed interface ModificationCommand extends Command {
                 (c, turn) -> turn.has(Feature.MIGRATION_AT_ANY_STEP) ? 0 : c.processInstanceKey())
             .sizeNotCounted()
             .byPeople();
+    private static final CommandKind RECREATING = KIND.needing(Feature.RECREATED_JOBS);
+
+    /// A migration that keeps all jobs.
+    public MigrateProcessInstance(
+        long processInstanceKey, long targetDefinitionKey, List<Mapping> mappings) {
+      this(processInstanceKey, targetDefinitionKey, mappings, List.of());
+    }
+
+    public boolean recreatesJobs() {
+      return recreatedJobTypes != null && !recreatedJobTypes.isEmpty();
+    }
 
     @Override
     public CommandKind kind() {
-      return KIND;
+      return recreatesJobs() ? RECREATING : KIND;
     }
   }
 

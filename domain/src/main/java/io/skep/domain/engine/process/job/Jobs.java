@@ -129,6 +129,13 @@ public final class Jobs {
     if (job.incidentKey() != 0) Incidents.end(job.incidentKey(), turn);
   }
 
+  /// Cancels the job of a listener, and continues as if it had completed without a result.
+  public static void skip(Job job, Turn turn) {
+    Command next = next(job.origin(), Turn.nothing(), JobResult.NONE);
+    cancel(job.key(), turn);
+    turn.then(next);
+  }
+
   /// Its process instance was suspended just now.
   public static void suspend(long key, Turn turn) {
     Job job = turn.state().jobs().get(key);

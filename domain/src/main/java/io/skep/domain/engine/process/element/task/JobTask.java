@@ -30,13 +30,15 @@ public record JobTask(
 
   @Override
   public void enter(ElementInstance self, Turn turn) {
-    Jobs.Offer offer = linked.isEmpty() ? Jobs.offer(self, this, turn) : offerWithFiles(self, turn);
+    Jobs.Offer offer = offer(self, turn);
     if (offer == null || !Subscriptions.open(self, turn)) return;
     Jobs.create(self, offer, turn);
     Elements.activated(self, turn);
   }
 
-  private Jobs.Offer offerWithFiles(ElementInstance self, Turn turn) {
+  /// The job for an instance of this task; `null` if an incident was raised instead.
+  public Jobs.Offer offer(ElementInstance self, Turn turn) {
+    if (linked.isEmpty()) return Jobs.offer(self, this, turn);
     JsonObject told = LinkedFiles.headers(self, this, turn);
     return told == null ? null : Jobs.offer(self, this, told, turn);
   }
