@@ -19,7 +19,7 @@ interface InboundModule {
   /// The warnings that are also logged, for all APIs.
   @Provides
   static DeploymentWarnings warnings(InboundConnectors connectors, Provider<RuleWarnings> rules) {
-    return connectors.and(new LoggedRuleWarnings(rules));
+    return new LoggedReleaseNotices().and(connectors).and(new LoggedRuleWarnings(rules));
   }
 
   @Provides

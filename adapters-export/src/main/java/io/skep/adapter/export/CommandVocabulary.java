@@ -94,7 +94,7 @@ final class CommandVocabulary {
     else if (command instanceof SetRetryPolicy c) JobTypeRecordMapper.command(c, to);
     else if (command instanceof SetVariables c)
       EventVocabulary.document(c, to.number("scopeKey", c.elementInstanceKey()));
-    else if (command instanceof DeployResources(var files, String tenantId, _, _))
+    else if (command instanceof DeployResources(var files, String tenantId, _, _, _, _))
       DeploymentRecordMapper.files(files, to.text("tenantId", tenantId));
     else if (command instanceof DistributeDeployment(long key, var processes))
       DeploymentRecordMapper.files(

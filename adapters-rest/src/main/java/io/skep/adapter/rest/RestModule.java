@@ -21,6 +21,7 @@ import io.skep.adapter.rest.command.JobTypeRoutes;
 import io.skep.adapter.rest.command.MessageRoutes;
 import io.skep.adapter.rest.command.NoteRoutes;
 import io.skep.adapter.rest.command.ProcessUsageRoutes;
+import io.skep.adapter.rest.command.ReleaseRoutes;
 import io.skep.adapter.rest.command.RolloutRoutes;
 import io.skep.adapter.rest.command.SecretRoutes;
 import io.skep.adapter.rest.command.TimerRoutes;
@@ -87,6 +88,10 @@ public interface RestModule {
   @Binds
   @IntoSet
   RouteTable.Source rollouts(RolloutRoutes routes);
+
+  @Binds
+  @IntoSet
+  RouteTable.Source releases(ReleaseRoutes routes);
 
   @Binds
   @IntoSet

@@ -373,6 +373,132 @@ paths:
         '400': {$ref: '#/components/responses/Refused'}
         '503': {$ref: '#/components/responses/NotNow'}
         default: {$ref: '#/components/responses/Problem'}
+  /v2/releases:
+    get:
+      tags: [definitions]
+      operationId: listReleases
+      summary: List the releases, and the other deployments that are staged or rolled back
+      description: >-
+        Skep extension. Needs no history. A promoted release is listed while one of its members is the default. While some brokers run
+        release 0.5, all requests for releases fail with the code `UPGRADE_PENDING`.
+      parameters:
+        - {name: tenantId, in: query, description: Lists only this tenant. Defaults to all tenants of the caller., schema: {type: string}}
+      responses:
+        '200': {description: 'The releases.', content: {application/json: {schema: {$ref: '#/components/schemas/ReleaseList'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+    post:
+      tags: [definitions]
+      operationId: stageRelease
+      summary: Stage files as a release
+      description: >-
+        Skep extension. Takes the parts of a deployment, without `staged`. The files need no process. `release.deploymentKey` names the
+        release. Files that are already staged or rolled back return that release. If the files equal the default versions, nothing is
+        staged, and the response has no `release`.
+      requestBody: {required: true, content: {multipart/form-data: {schema: {$ref: '#/components/schemas/DeployRequest'}}}}
+      responses:
+        '200': {description: 'The versions, and the key of the release.', content: {application/json: {schema: {$ref: '#/components/schemas/Deployment'}}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '409': {$ref: '#/components/responses/OtherState'}
+        '503': {$ref: '#/components/responses/NotNow'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/releases/{deploymentKey}:
+    parameters:
+      - {name: deploymentKey, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
+    get:
+      tags: [definitions]
+      operationId: getRelease
+      summary: Get the state, the members and the rollout of a deployment
+      description: >-
+        Skep extension. Works for every deployment that has created versions, and needs no history.
+      responses:
+        '200': {description: 'The status.', content: {application/json: {schema: {$ref: '#/components/schemas/Release'}}}}
+        '404': {$ref: '#/components/responses/Unknown'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/releases/{deploymentKey}/rollout:
+    parameters:
+      - {name: deploymentKey, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
+    patch:
+      tags: [definitions]
+      operationId: rollOutRelease
+      summary: Start or change the rollout of a release
+      description: >-
+        Skep extension. An absent property keeps its value, and null removes the condition or the guard. The status is 409 if instances
+        could mix releases, or if the guard has stopped these files and no rollback has confirmed that.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/ReleaseRolloutRequest'}}}}
+      responses:
+        '200': {description: 'The status after the change. All partitions have applied the change, or five seconds have passed.', content: {application/json: {schema: {$ref: '#/components/schemas/Release'}}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '404': {$ref: '#/components/responses/Unknown'}
+        '409': {$ref: '#/components/responses/OtherState'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/releases/{deploymentKey}/promotion:
+    parameters:
+      - {name: deploymentKey, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
+    post:
+      tags: [definitions]
+      operationId: promoteRelease
+      summary: Make all members of a release the default, and end its rollout
+      description: >-
+        Skep extension. Running instances stay in their version. Repeating the request changes nothing.
+      responses:
+        '200': {description: 'The status after the change. All partitions have applied the change, or five seconds have passed.', content: {application/json: {schema: {$ref: '#/components/schemas/Release'}}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '404': {$ref: '#/components/responses/Unknown'}
+        '409': {$ref: '#/components/responses/OtherState'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/releases/{deploymentKey}/rollback:
+    parameters:
+      - {name: deploymentKey, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
+    post:
+      tags: [definitions]
+      operationId: rollBackRelease
+      summary: Withhold all members of a deployment, and end its rollout
+      description: >-
+        Skep extension. Also works after a promotion or a plain deployment, and confirms a stop by the guard. A member without another
+        version stays in use, and a warning names it. Repeating the request changes nothing.
+      responses:
+        '200': {description: 'The status after the change. All partitions have applied the change, or five seconds have passed.', content: {application/json: {schema: {$ref: '#/components/schemas/Release'}}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '404': {$ref: '#/components/responses/Unknown'}
+        '409': {$ref: '#/components/responses/OtherState'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/staging-policies:
+    get:
+      tags: [definitions]
+      operationId: listStagingPolicies
+      summary: List the processes whose plain deployments are staged
+      description: >-
+        Skep extension. Needs no history.
+      parameters:
+        - {name: tenantId, in: query, description: Lists only this tenant. Defaults to all tenants of the caller., schema: {type: string}}
+      responses:
+        '200': {description: 'The policies.', content: {application/json: {schema: {$ref: '#/components/schemas/StagingPolicyList'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/staging-policies/{processDefinitionId}:
+    parameters:
+      - {name: processDefinitionId, in: path, required: true, schema: {type: string}}
+      - {name: tenantId, in: query, description: Required if multi-tenancy is enabled., schema: {type: string}}
+    put:
+      tags: [definitions]
+      operationId: addStagingPolicy
+      summary: Stage every changed deployment that contains a process
+      description: >-
+        Skep extension. The process must be deployed. The policy applies to all clients, also over gRPC.
+      responses:
+        '204': {description: The process has the policy.}
+        '404': {$ref: '#/components/responses/Unknown'}
+        '409': {$ref: '#/components/responses/OtherState'}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      tags: [definitions]
+      operationId: removeStagingPolicy
+      summary: Remove the staging policy of a process
+      description: >-
+        Skep extension. The releases that it has staged stay staged.
+      responses:
+        '204': {description: The process has no policy.}
+        '404': {$ref: '#/components/responses/Unknown'}
+        default: {$ref: '#/components/responses/Problem'}
   /v2/rollouts:
     get:
       tags: [definitions]
@@ -4360,14 +4486,15 @@ components:
         deploymentKey: {$ref: '#/components/schemas/Key'}
         tenantId: {type: string}
         deployments: {type: array, items: {$ref: '#/components/schemas/Deployed'}}
-        warnings: {type: array, description: 'Unknown FEEL functions and wrong parameters; ignored settings; uncaught errors and escalations; non-interrupting boundary events that lead back into their activity; forms, processes and decisions that are not deployed; connectors that no runtime handles; webhooks that cannot work; and places where the model rules of a version change a result or give a wrong value. Absent if there are no warnings.', items: {$ref: '#/components/schemas/DeploymentWarning'}}
+        warnings: {type: array, description: 'Unknown FEEL functions and wrong parameters; ignored settings; uncaught errors and escalations; non-interrupting boundary events that lead back into their activity; forms, processes and decisions that are not deployed; connectors that no runtime handles; webhooks that cannot work; a rollout that the deployment has ended, or a release that has held it back; and places where the model rules of a version change a result or give a wrong value. Absent if there are no warnings.', items: {$ref: '#/components/schemas/DeploymentWarning'}}
         unchangedKeys: {type: array, description: 'The keys in `deployments` that got no new version, because their file is unchanged. Absent if there are none.', items: {$ref: '#/components/schemas/Key'}}
-        isStaged: {type: boolean, description: 'Present only if the request was `staged`. False if nothing was staged, because the files equal the default versions.'}
+        isStaged: {type: boolean, description: 'Present only if the request has asked for staging, or the files were staged instead. False if nothing was staged, because the files equal the default versions.'}
+        release: {$ref: '#/components/schemas/ReleaseOutcome'}
     DeploymentWarning:
       type: object
       required: [processDefinitionId, elementId, message]
       properties:
-        processDefinitionId: {type: string, description: Empty in a warning about a decision.}
+        processDefinitionId: {type: string, description: Empty in a warning about a decision or a release.}
         decisionDefinitionId: {type: string, description: Only in a warning about a decision.}
         elementId: {type: string}
         message: {type: string}
@@ -5897,6 +6024,68 @@ components:
       properties:
         storeId: {type: string}
         secretName: {type: string}
+    Release:
+      type: object
+      required: [deploymentKey, tenantId, state, isProtected, members, rollout, warnings]
+      properties:
+        deploymentKey: {$ref: '#/components/schemas/Key'}
+        tenantId: {type: string}
+        state: {type: string, enum: [STAGED, ROLLING_OUT, STOPPED_BY_GUARD, ROLLED_BACK, RELEASED, PARTLY_RELEASED, SUPERSEDED], description: '`PARTLY_RELEASED`: requests for single processes have released some processes, and withhold others. `SUPERSEDED`: later deployments have replaced all members, or one of them while it was staged.'}
+        isProtected: {type: boolean, description: 'Whether a plain deployment cannot overrule its state. That applies once a request for releases or a staging policy has handled it, and to an unconfirmed stop by the guard.'}
+        members: {type: array, description: The processes first., items: {$ref: '#/components/schemas/ReleaseMember'}}
+        rollout: {oneOf: [{$ref: '#/components/schemas/ReleaseRollout'}, {type: 'null'}], description: 'Its figures count the instances of other processes that have needed a member. Each member process has its own figures. If a single process has a rollout of its own, this is that rollout.'}
+        warnings: {type: array, items: {type: string}, description: 'Sentences for people about what does not follow the release. Empty in a list.'}
+    ReleaseList:
+      type: object
+      required: [items, hasMore]
+      properties:
+        items: {type: array, description: 'Newest first: all with a rollout, and at most 500 others.', items: {$ref: '#/components/schemas/Release'}}
+        hasMore: {type: boolean, description: Whether older ones were left out.}
+    ReleaseMember:
+      type: object
+      required: [type, id, version, key, isDefault, otherVersion, rollout]
+      properties:
+        type: {type: string, enum: [PROCESS, DECISION_REQUIREMENTS, FORM, RESOURCE]}
+        id: {type: string}
+        version: {type: integer, format: int32}
+        key: {$ref: '#/components/schemas/Key'}
+        isDefault: {type: boolean}
+        isChanged: {type: boolean, description: 'Whether it is new, or its file or its rules differ from `otherVersion`. Absent in a list.'}
+        otherVersion: {oneOf: [{$ref: '#/components/schemas/ReleaseMemberVersion'}, {type: 'null'}], description: 'The default version. If the member is the default, the version that a rollback returns to.'}
+        rollout: {oneOf: [{$ref: '#/components/schemas/ReleaseRollout'}, {type: 'null'}], description: Only a process with a default version has one.}
+    ReleaseMemberVersion:
+      type: object
+      required: [version, key]
+      properties:
+        version: {type: integer, format: int32}
+        key: {$ref: '#/components/schemas/Key'}
+    ReleaseOutcome:
+      type: object
+      description: Present if the files are staged as a release, or a protected release has kept the deployment from changing anything.
+      required: [deploymentKey, outcome, message]
+      properties:
+        deploymentKey: {$ref: '#/components/schemas/Key'}
+        outcome: {type: string, enum: [STAGED, STAGED_INSTEAD, IGNORED], description: '`STAGED_INSTEAD`: a plain deployment was staged, because of a staging policy or a file of a protected release. `IGNORED`: it has the files of a protected release, or those that one has just replaced, and returns their versions.'}
+        message: {type: string, description: 'For people. Unless the outcome is `STAGED`, it is also a warning, and names the command that releases the files.'}
+    ReleaseRollout:
+      type: object
+      required: [state, percent, condition, guard, startDate, instances, withIncidents, guardStop]
+      properties:
+        state: {type: string, enum: [RUNNING, STOPPED_BY_GUARD], description: 'After the guard has stopped it, the version gets no more instances. The rollout stays until a rollback confirms that, or another version is released.'}
+        percent: {type: number, description: The share of the new instances that meet the condition.}
+        condition: {type: [string, 'null'], description: A FEEL expression with a leading equals sign.}
+        guard: {oneOf: [{$ref: '#/components/schemas/RolloutGuard'}, {type: 'null'}]}
+        startDate: {type: string, format: date-time}
+        instances: {type: integer, format: int64, description: 'How many instances have started in the version, up to a stop by the guard. Beyond 128 on a partition, the count can be 2 % behind.'}
+        withIncidents: {type: integer, format: int64, description: 'How many of them have had an incident, also in a called instance, resolved or not.'}
+        changedDates: {type: array, items: {type: string, format: date-time}, description: 'When the share or the condition has changed, oldest first; the last 50. Absent if they have not changed.'}
+        guardStop: {oneOf: [{$ref: '#/components/schemas/RolloutGuardStop'}, {type: 'null'}]}
+    ReleaseRolloutRequest:
+      type: object
+      properties:
+        percent: {type: number, minimum: 0, maximum: 100, description: 'The share of the new instances that meet the condition, with at most two decimals. Required to start a rollout without a condition, and to remove the condition. A new rollout with a condition defaults to 100.'}
+        condition: {type: [string, 'null'], minLength: 1, maxLength: 4095, description: 'A FEEL expression over the start variables, the cluster variables and `camunda.processInstance.businessId`. An instance for which it is not true gets the default version.'}
+        guard: {oneOf: [{$ref: '#/components/schemas/RolloutGuardRequest'}, {type: 'null'}]}
     ReplayExample:
       type: object
       required: [processInstanceKey, detail]
@@ -6104,6 +6293,8 @@ components:
         state: {type: string, enum: [RUNNING, STOPPED_BY_GUARD], description: 'After the guard has stopped it, the version gets no more instances. The rollout stays until a rollback confirms that, or another version is released.'}
         version: {type: integer, format: int32}
         processDefinitionKey: {$ref: '#/components/schemas/Key'}
+        deploymentKey: {$ref: '#/components/schemas/Key'}
+        isOfRelease: {type: boolean, description: 'True if the whole deployment is rolled out, so that only the requests for releases change it. Otherwise absent.'}
         versionTag: {type: [string, 'null']}
         percent: {type: number, description: The share of the new instances that meet the condition.}
         condition: {type: [string, 'null'], description: A FEEL expression with a leading equals sign.}
@@ -6162,6 +6353,7 @@ components:
       properties:
         version: {type: integer, format: int32}
         processDefinitionKey: {$ref: '#/components/schemas/Key'}
+        deploymentKey: {$ref: '#/components/schemas/Key'}
         versionTag: {type: [string, 'null']}
     RunningInstance:
       type: object
@@ -6305,6 +6497,17 @@ components:
       properties:
         field: {type: string}
         order: {type: string, enum: [ASC, DESC]}
+    StagingPolicy:
+      type: object
+      required: [processDefinitionId, tenantId]
+      properties:
+        processDefinitionId: {type: string}
+        tenantId: {type: string}
+    StagingPolicyList:
+      type: object
+      required: [items]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/StagingPolicy'}}
     StartInstruction:
       type: object
       description: The server rejects an instruction without an elementId.
@@ -6809,6 +7012,7 @@ components:
       properties:
         version: {type: integer, format: int32}
         processDefinitionKey: {$ref: '#/components/schemas/Key'}
+        deploymentKey: {$ref: '#/components/schemas/Key'}
         versionTag: {type: [string, 'null']}
         state: {type: string, enum: [STAGED, ROLLED_BACK], description: '`ROLLED_BACK` after a rollback, also by the guard. To release it again, a request must name it.'}
     Workers:

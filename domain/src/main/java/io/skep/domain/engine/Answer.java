@@ -14,6 +14,7 @@ import io.skep.domain.engine.operation.transfer.NewKey;
 import io.skep.domain.engine.process.decision.DecisionResult;
 import io.skep.domain.engine.process.deployment.DeployedProcess;
 import io.skep.domain.engine.process.deployment.DeployedResource;
+import io.skep.domain.engine.process.deployment.rollout.ReleaseNotice;
 import io.skep.domain.engine.process.job.ActivatedJob;
 import io.skep.domain.engine.process.usertask.listener.GlobalListener;
 import io.skep.domain.json.JsonObject;
@@ -68,12 +69,14 @@ public sealed interface Answer extends PartitionResponse
   /// @param processes without the content of their files
   /// @param resources likewise
   /// @param isStaged whether the versions are withheld. Staging the default's files stages nothing
+  /// @param notices empty unless the command has asked for them
   record ResourcesDeployed(
       long deploymentKey,
       List<DeployedProcess> processes,
       String tenantId,
       List<DeployedResource> resources,
-      boolean isStaged)
+      boolean isStaged,
+      List<ReleaseNotice> notices)
       implements Answer {
     /// The answer to a deployment that has staged nothing.
     public ResourcesDeployed(
@@ -81,7 +84,7 @@ public sealed interface Answer extends PartitionResponse
         List<DeployedProcess> processes,
         String tenantId,
         List<DeployedResource> resources) {
-      this(deploymentKey, processes, tenantId, resources, false);
+      this(deploymentKey, processes, tenantId, resources, false, List.of());
     }
   }
 

@@ -25,6 +25,7 @@ import io.skep.domain.engine.admin.purge.PurgeCommand;
 import io.skep.domain.engine.admin.purge.Purges;
 import io.skep.domain.engine.admin.recovery.Recoveries;
 import io.skep.domain.engine.admin.recovery.RecoveryCommand;
+import io.skep.domain.engine.admin.rollout.DeploymentEffects;
 import io.skep.domain.engine.admin.rollout.GuardChecks;
 import io.skep.domain.engine.admin.rollout.RolloutChanges;
 import io.skep.domain.engine.admin.savedview.SavedViewCommand;
@@ -162,7 +163,7 @@ final class Deciders {
       case CorrelationCommand c -> Correlations.process(c, turn);
       case CatchUpCommand c -> CatchUps.process(c, turn);
       case SignalCommand c -> Signals.process(c, turn);
-      case DeploymentCommand c -> Deployments.process(c, RolloutChanges::publish, turn);
+      case DeploymentCommand c -> Deployments.process(c, DeploymentEffects.INSTANCE, turn);
       case RolloutCommand c -> RolloutChanges.process(c, turn);
       case DecisionCommand c -> Decisions.process(c, turn);
       case EvaluationCommand c -> Evaluations.process(c, turn);

@@ -188,6 +188,17 @@ public sealed interface PartitionQuery extends PartitionRequest {
     }
   }
 
+  /// Asks for releases and staging policies. Answered with [QueryResult.ReleasesRead].
+  ///
+  /// @param tenantIds of the list; empty for all tenants
+  /// @param deploymentKey -1 for the list and the policies
+  record ReadReleases(List<String> tenantIds, long deploymentKey) implements PartitionQuery {
+    @Override
+    public int partitionId() {
+      return Routing.DEPLOYMENT_PARTITION;
+    }
+  }
+
   /// Asks for the withheld versions and rollouts. Answered with [QueryResult.RolloutsRead]. A
   /// broker that is too old for it refuses it as malformed.
   ///

@@ -12,7 +12,9 @@ import io.skep.domain.engine.admin.erasure.StateSearch;
 import io.skep.domain.engine.admin.savedview.SavedViewTable;
 import io.skep.domain.engine.operation.transfer.Export;
 import io.skep.domain.engine.process.deployment.InboundVersion;
+import io.skep.domain.engine.process.deployment.rollout.DeploymentStatus;
 import io.skep.domain.engine.process.deployment.rollout.ReleaseStatus;
+import io.skep.domain.engine.process.deployment.rollout.StagingPolicy;
 import io.skep.domain.engine.process.job.type.JobTypeSetting;
 import io.skep.domain.engine.process.job.type.JobTypeUsage;
 import io.skep.domain.engine.process.job.type.PausedProcess;
@@ -171,6 +173,10 @@ public sealed interface QueryResult extends PartitionResponse {
 
   /// One page of saved views.
   record SavedViewsListed(SavedViewTable.Page page) implements QueryResult {}
+
+  /// The deployments that were asked for, and with their list the policies of all tenants.
+  record ReleasesRead(List<DeploymentStatus> releases, List<StagingPolicy> policies)
+      implements QueryResult {}
 
   /// The status of each process that was asked for and is deployed.
   record RolloutsRead(List<ReleaseStatus> processes) implements QueryResult {}

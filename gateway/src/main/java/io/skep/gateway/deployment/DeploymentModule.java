@@ -4,6 +4,7 @@ import dagger.Binds;
 import dagger.Module;
 import io.skep.port.in.ResourceDeletions;
 import io.skep.port.in.rollout.ProcessRollouts;
+import io.skep.port.in.rollout.Releases;
 
 /// Binds the ports for rollouts, and for deleting resources.
 @Module
@@ -13,4 +14,7 @@ public interface DeploymentModule {
 
   @Binds
   ProcessRollouts rollouts(ProcessRolloutsUseCase useCase);
+
+  @Binds
+  Releases releases(ReleasesUseCase useCase);
 }

@@ -3,7 +3,9 @@ package io.skep.partition.replica;
 import io.skep.domain.engine.State;
 import io.skep.domain.engine.admin.document.Document;
 import io.skep.domain.engine.process.deployment.UpgradeOrigin;
+import io.skep.domain.engine.process.deployment.rollout.DeploymentStatus;
 import io.skep.domain.engine.process.deployment.rollout.ReleaseStatus;
+import io.skep.domain.engine.process.deployment.rollout.Rollouts;
 import io.skep.domain.protocol.ManageBackups;
 import io.skep.domain.protocol.PartitionQuery.AwaitChanges;
 import io.skep.domain.protocol.PartitionQuery.ExportInstance;
@@ -22,11 +24,13 @@ import io.skep.domain.protocol.PartitionQuery.ReadHistoryStatus;
 import io.skep.domain.protocol.PartitionQuery.ReadJobTypes;
 import io.skep.domain.protocol.PartitionQuery.ReadLayout;
 import io.skep.domain.protocol.PartitionQuery.ReadProcessUsage;
+import io.skep.domain.protocol.PartitionQuery.ReadReleases;
 import io.skep.domain.protocol.PartitionQuery.ReadRollouts;
 import io.skep.domain.protocol.PartitionQuery.ReadUpgradeOrigin;
 import io.skep.domain.protocol.PartitionQuery.ReportPollers;
 import io.skep.domain.protocol.PeerCall.CopyHistory;
 import io.skep.domain.protocol.PeerCall.ReadRecords;
+import io.skep.domain.protocol.QueryResult.ReleasesRead;
 import io.skep.domain.protocol.QueryResult.RolloutsRead;
 import io.skep.domain.protocol.QueryResult.SavedViewsListed;
 import io.skep.domain.protocol.QueryResult.UpgradeOriginRead;
@@ -38,6 +42,7 @@ import io.skep.partition.state.EngineTurns;
 import io.skep.partition.state.PartitionOrigin;
 import io.skep.partition.usage.UsageQueries;
 import io.skep.port.out.Reply;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Builds one replica from the assemblies of its parts. Nothing is started here.
@@ -128,6 +133,7 @@ final class ReplicaAssembly {
             (query, state) ->
                 new SavedViewsListed(state.savedViews().page(query.selection(), query.afterKey())))
         .fromConfirmedState(ReadRollouts.class, ReplicaAssembly::readRollouts)
+        .fromConfirmedState(ReadReleases.class, ReplicaAssembly::readReleases)
         .fromState(ReadUpgradeOrigin.class, (_, state) -> upgradeOrigin(state))
         .onLeader(ReadProcessUsage.class, (query, to) -> to.onReply(usage(query)))
         .on(CopyHistory.class, history.copies::give)
@@ -158,6 +164,13 @@ final class ReplicaAssembly {
     var pending = UpgradeOrigin.report(state.logicVersion());
     return new UpgradeOriginRead(
         pending == null ? UpgradeOrigin.of(state).rules() : pending.origin());
+  }
+
+  private static ReleasesRead readReleases(ReadReleases query, State state) {
+    return query.deploymentKey() < 0
+        ? new ReleasesRead(
+            DeploymentStatus.all(query.tenantIds(), state), Rollouts.of(state).policies())
+        : new ReleasesRead(DeploymentStatus.of(query.deploymentKey(), state), List.of());
   }
 
   private static RolloutsRead readRollouts(ReadRollouts query, State state) {

@@ -5,12 +5,14 @@ import io.skep.adapter.rest.http.Part;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
 import io.skep.domain.engine.Answer.ResourcesDeployed;
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.process.deployment.DeployedDecision;
 import io.skep.domain.engine.process.deployment.DeployedProcess;
 import io.skep.domain.engine.process.deployment.DeployedResource;
 import io.skep.domain.engine.process.deployment.DeploymentCommand.DeployResources;
 import io.skep.domain.engine.process.deployment.Resource;
 import io.skep.domain.engine.process.deployment.ResourceNames;
+import io.skep.domain.engine.process.deployment.rollout.ReleaseNotice;
 import io.skep.domain.limit.DeploymentLimits;
 import io.skep.http.Client;
 import io.skep.http.JsonWriter;
@@ -58,6 +60,7 @@ public final class DeploymentRoutes implements RouteTable.Source {
     table
         .requiring(Operation.DEPLOY)
         .post("/v2/deployments", (OneCommandHandler) this::handleDeployment)
+        .post("/v2/releases", (OneCommandHandler) this::handleRelease)
         .requiring(Operation.DELETE_RESOURCE)
         .post(
             "/v2/resources/{resourceKey}/deletion",
@@ -65,7 +68,15 @@ public final class DeploymentRoutes implements RouteTable.Source {
   }
 
   private void handleDeployment(Request request, Client client) {
-    DeployResources command = deploy(request);
+    DeployResources command = deploy(request, false);
+    send(commands.supports(Feature.RELEASES) ? command.withNotices() : command, request, client);
+  }
+
+  private void handleRelease(Request request, Client client) {
+    send(deploy(request, true).asRelease(), request, client);
+  }
+
+  private void send(DeployResources command, Request request, Client client) {
     var found = new ArrayList<Warning>();
     CommandCall.of(
             warnings.and(modelWarnings.seenBy(request.tenants())).around(commands, found::addAll),
@@ -75,7 +86,7 @@ public final class DeploymentRoutes implements RouteTable.Source {
         .handle(request, client);
   }
 
-  private static DeployResources deploy(Request request) {
+  private static DeployResources deploy(Request request, boolean isRelease) {
     var resources = new ArrayList<Resource>();
     String tenantId = "";
     var staged = new ArrayList<String>();
@@ -92,6 +103,8 @@ public final class DeploymentRoutes implements RouteTable.Source {
             "Expected files and a tenantId, but part '%s' has no file name".formatted(part.name()));
       }
     }
+    if (isRelease && !staged.isEmpty())
+      throw Problem.invalid("A release is always staged. Remove the part 'staged'");
     DeploymentLimits.check(resources, Runtime.getRuntime().maxMemory());
     if (request.query(RequestedRules.PART) != null)
       throw Problem.invalid("Expected rules as a part of the form, but it is in the query");
@@ -131,7 +144,14 @@ public final class DeploymentRoutes implements RouteTable.Source {
     if (!warnings.isEmpty()) write(warnings, body);
     List<String> unchanged = unchangedKeys(answer);
     if (!unchanged.isEmpty()) body.texts("unchangedKeys", unchanged);
-    if (wantsStaging) body.bool("isStaged", answer.isStaged());
+    if (wantsStaging || answer.isStaged()) body.bool("isStaged", answer.isStaged());
+    for (ReleaseNotice notice : answer.notices())
+      if (notice.kind() != ReleaseNotice.Kind.ROLLOUT_ENDED)
+        body.open("release")
+            .key("deploymentKey", notice.deploymentKey())
+            .text("outcome", notice.kind().name())
+            .text("message", notice.message())
+            .close();
     return Response.json(body.close());
   }
 

@@ -8,7 +8,9 @@ import io.skep.domain.engine.process.deployment.rollout.ReleaseStatus;
 import io.skep.domain.engine.process.deployment.rollout.Rollout;
 import io.skep.domain.engine.process.deployment.rollout.RolloutCommand.PromoteVersion;
 import io.skep.domain.engine.process.deployment.rollout.RolloutCommand.RollBackToVersion;
+import io.skep.domain.engine.process.deployment.rollout.RolloutCommand.RollOutRelease;
 import io.skep.domain.engine.process.deployment.rollout.RolloutCommand.RollOutVersion;
+import io.skep.domain.engine.process.deployment.rollout.RolloutFigures;
 import io.skep.domain.engine.process.deployment.rollout.RolloutGuard;
 import io.skep.http.JsonWriter;
 import io.skep.http.Response;
@@ -28,15 +30,26 @@ final class RolloutJson {
   private RolloutJson() {}
 
   static RollOutVersion rollOut(String tenantId, String id, JsonBody body) {
-    String condition = body.text("condition");
-    // An unset variable in a script must not remove the condition.
-    if (condition != null && condition.isBlank())
-      throw body.unreadable("condition", "a FEEL expression, or null to remove it");
+    RollOutRelease terms = rollOut(0, body);
     return new RollOutVersion(
         tenantId,
         id,
         positive(body, VERSION, 0),
         positive(body, EXPECTED, 0),
+        terms.share(),
+        terms.condition(),
+        terms.keepsCondition(),
+        terms.guard(),
+        terms.keepsGuard());
+  }
+
+  static RollOutRelease rollOut(long deploymentKey, JsonBody body) {
+    String condition = body.text("condition");
+    // An unset variable in a script must not remove the condition.
+    if (condition != null && condition.isBlank())
+      throw body.unreadable("condition", "a FEEL expression, or null to remove it");
+    return new RollOutRelease(
+        deploymentKey,
         body.omits("percent") ? RollOutVersion.KEEP_SHARE : share(body, "percent"),
         condition == null ? "" : condition,
         body.omits("condition"),
@@ -112,14 +125,15 @@ final class RolloutJson {
     out.closeArray();
     Rollout rollout = status.rollout();
     if (rollout == null) out.nothing("rollout");
-    else write(rollout, status, out.open("rollout")).close();
+    else write(rollout, status, open(rollout, out)).close();
     out.texts("warnings", status.warnings()).close();
   }
 
   private static JsonWriter write(ListedVersion version, JsonWriter out) {
-    return out.number(VERSION, version.version())
+    out.number(VERSION, version.version())
         .key("processDefinitionKey", version.key())
         .textOrNull("versionTag", version.tag());
+    return version.deploymentKey() == 0 ? out : out.key("deploymentKey", version.deploymentKey());
   }
 
   private static JsonWriter write(Rollout rollout, ReleaseStatus status, JsonWriter out) {
@@ -129,9 +143,18 @@ final class RolloutJson {
             .filter(each -> each.key() == rollout.candidateKey())
             .findAny()
             .orElseGet(() -> new ListedVersion(rollout.version(), rollout.candidateKey(), "", 0));
-    write(candidate, out.text("state", rollout.isRunning() ? "RUNNING" : "STOPPED_BY_GUARD"))
-        .json("percent", percent(rollout.share()))
-        .textOrNull("condition", rollout.condition());
+    if (rollout.deploymentKey() != 0) out.bool("isOfRelease", true);
+    return writeTerms(rollout, status.figures(), write(candidate, out));
+  }
+
+  /// Opens the property `rollout`, and writes its state.
+  static JsonWriter open(Rollout rollout, JsonWriter out) {
+    return out.open("rollout").text("state", rollout.isRunning() ? "RUNNING" : "STOPPED_BY_GUARD");
+  }
+
+  /// Writes what the rollouts of processes and of releases have in common.
+  static JsonWriter writeTerms(Rollout rollout, RolloutFigures figures, JsonWriter out) {
+    out.json("percent", percent(rollout.share())).textOrNull("condition", rollout.condition());
     RolloutGuard guard = rollout.guard();
     if (guard == null) out.nothing("guard");
     else
@@ -140,8 +163,8 @@ final class RolloutJson {
           .number("minInstances", guard.minInstances())
           .close();
     out.time("startDate", rollout.startedAtMs())
-        .number("instances", status.figures().instances())
-        .number("withIncidents", status.figures().withIncidents());
+        .number("instances", figures.instances())
+        .number("withIncidents", figures.withIncidents());
     if (!rollout.changedAtMs().isEmpty())
       out.texts(
           "changedDates",

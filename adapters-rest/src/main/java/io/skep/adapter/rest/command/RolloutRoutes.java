@@ -15,10 +15,12 @@ import jakarta.inject.Inject;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /// Routes that show, roll out, promote and roll back the versions of a process.
 public final class RolloutRoutes implements RouteTable.Source {
   private static final String ID = "processDefinitionId";
+  private static final String TENANT = "tenantId";
   private static final String ONE = "/v2/rollouts/{" + ID + "}";
 
   private final CommandGateway commands;
@@ -39,18 +41,19 @@ public final class RolloutRoutes implements RouteTable.Source {
   public void addTo(RouteTable table) {
     table
         .requiring(Operation.SEARCH_PROCESSES)
-        .get("/v2/rollouts", call(this::list))
+        .get("/v2/rollouts", call(this::list, TENANT))
         .requiring(Operation.READ_PROCESS)
-        .get(ONE, call(this::status))
+        .get(ONE, call(this::status, TENANT))
         .requiring(Operation.DEPLOY)
-        .patch(ONE, call(request -> change(request, RolloutJson::rollOut)))
-        .post(ONE + "/promotion", call(request -> change(request, RolloutJson::promotion)))
-        .post(ONE + "/rollback", call(request -> change(request, RolloutJson::rollback)));
+        .patch(ONE, call(request -> change(request, RolloutJson::rollOut), TENANT))
+        .post(ONE + "/promotion", call(request -> change(request, RolloutJson::promotion), TENANT))
+        .post(ONE + "/rollback", call(request -> change(request, RolloutJson::rollback), TENANT));
   }
 
-  private static Handler call(Function<Request, CompletionStage<Response>> run) {
+  /// @param query the names of the query parameters that the route takes
+  static Handler call(Function<Request, CompletionStage<Response>> run, String... query) {
     return (request, client) -> {
-      request.refuseQueryExcept("tenantId");
+      request.refuseQueryExcept(query);
       client.answerLater(run.apply(request), failure -> problem(request, failure));
     };
   }
@@ -62,9 +65,12 @@ public final class RolloutRoutes implements RouteTable.Source {
         : ReadCall.reported(request, failure);
   }
 
+  static @Nullable String tenantOrAll(Request request) {
+    return request.query(TENANT) == null ? null : Tenants.inQuery(request);
+  }
+
   private CompletionStage<Response> list(Request request) {
-    String tenantId = request.query("tenantId") == null ? null : Tenants.inQuery(request);
-    return rollouts.list(request.tenants(), tenantId).thenApply(RolloutJson::ofAll);
+    return rollouts.list(request.tenants(), tenantOrAll(request)).thenApply(RolloutJson::ofAll);
   }
 
   private CompletionStage<Response> status(Request request) {

@@ -154,9 +154,9 @@ class RolloutRoutesTest {
   void shouldWriteTheStatus() {
     String status =
         "{'processDefinitionId':'order','tenantId':'<default>',"
-            + "'defaultVersion':{'version':1,'processDefinitionKey':'11','versionTag':null},"
-            + "'withheldVersions':[{'version':2,'processDefinitionKey':'13','versionTag':'next','state':'STAGED'}],"
-            + "'rollout':{'state':'STOPPED_BY_GUARD','version':2,'processDefinitionKey':'13','versionTag':'next',"
+            + "'defaultVersion':{'version':1,'processDefinitionKey':'11','versionTag':null,'deploymentKey':'10'},"
+            + "'withheldVersions':[{'version':2,'processDefinitionKey':'13','versionTag':'next','deploymentKey':'12','state':'STAGED'}],"
+            + "'rollout':{'state':'STOPPED_BY_GUARD','version':2,'processDefinitionKey':'13','versionTag':'next','deploymentKey':'12',"
             + "'percent':100,'condition':'=vip','guard':{'maxIncidentPercent':2.5,'minInstances':20},"
             + "'startDate':'1970-01-01T00:00:01.000Z','instances':20,'withIncidents':7,"
             + "'guardStop':{'date':'1970-01-01T00:00:02.000Z',"
@@ -199,7 +199,8 @@ class RolloutRoutesTest {
 
   @Test
   void shouldReportWhetherADeploymentWasStagedOnlyIfItAskedForThat() {
-    engine.reply = new Answered(new ResourcesDeployed(5, List.of(), TENANT, List.of(), true));
+    engine.reply =
+        new Answered(new ResourcesDeployed(5, List.of(), TENANT, List.of(), true, List.of()));
     assertTrue(deploy("", "true").endsWith("[],\"isStaged\":true}"));
     assertTrue(((DeployResources) engine.command()).isStaged());
 

@@ -39,7 +39,10 @@ public final class AnswerCodec {
       case Done(long key) ->
           new DoneEncoder().wrapAndApplyHeader(to, at, new MessageHeaderEncoder()).key(key).limit();
       // The message is older than decisions, forms and other files; likewise below.
-      case ResourcesDeployed deployed when deployed.resources().isEmpty() && !deployed.isStaged() ->
+      case ResourcesDeployed deployed
+          when deployed.resources().isEmpty()
+              && !deployed.isStaged()
+              && deployed.notices().isEmpty() ->
           encode(deployed, to, at);
       case InstanceCreated created when !created.isDetailed() ->
           new InstanceCreatedEncoder()

@@ -30,9 +30,10 @@ final class DeploymentCodec {
 
   static int encode(DeploymentCommand command, MutableDirectBuffer to, int at) {
     return switch (command) {
-      case DeployResources deploy when deploy.isStaged() || !deploy.fileRules().isEmpty() ->
+      case DeployResources deploy
+          when deploy.isStaged() || deploy.wantsNotices() || !deploy.fileRules().isEmpty() ->
           NamedCodec.encode(deploy, to, at);
-      case DeployResources(List<Resource> resources, String tenantId, _, _) -> {
+      case DeployResources(List<Resource> resources, String tenantId, _, _, _, _) -> {
         var message = new DeployResourcesEncoder();
         message.wrapAndApplyHeader(to, at, new MessageHeaderEncoder());
         var group = message.resourcesCount(resources.size());

@@ -11,7 +11,7 @@ class StagedAnswerTest {
   @Test
   void shouldKeepTheFlagOfADeploymentWithoutOtherFiles() {
     // given
-    var answer = new ResourcesDeployed(5, List.of(), "<default>", List.of(), true);
+    var answer = new ResourcesDeployed(5, List.of(), "<default>", List.of(), true, List.of());
 
     // when
     byte[] bytes = Scratch.encode(answer, AnswerCodec::encode);

@@ -9,6 +9,8 @@ import io.skep.domain.engine.admin.setting.ClusterSettings;
 import io.skep.domain.engine.process.audit.Context;
 import io.skep.domain.engine.process.deployment.ProcessDefinition;
 import io.skep.domain.engine.process.deployment.ProcessTable;
+import io.skep.domain.engine.process.deployment.ReleaseMembers;
+import io.skep.domain.engine.process.deployment.ReleaseUpkeep;
 import io.skep.domain.engine.process.deployment.Withholding;
 import io.skep.domain.engine.process.deployment.rollout.ProcessRelease;
 import io.skep.domain.engine.process.deployment.rollout.Release;
@@ -37,34 +39,43 @@ public final class RolloutChanges {
   /// counts.
   static final int MAX_RUNNING = 100;
 
+  static final Rejection TOO_MANY_RUNNING =
+      conflict(
+          "%d rollouts are running, which is the limit. Promote or roll back one of them."
+              .formatted(MAX_RUNNING));
+
   private RolloutChanges() {}
 
   public static void process(RolloutCommand command, Turn turn) {
-    switch (command) {
-      case ChangeRelease change -> {
-        Rejection rejection = decide(change, turn);
-        if (rejection != null) turn.reject(rejection);
-      }
-      case ReportRolloutFigures report -> GuardChecks.note(report, turn);
-    }
+    Rejection rejection =
+        switch (command) {
+          case ChangeRelease change -> decide(change, turn);
+          case RolloutCommand.ChangeDeployment change -> ReleaseChanges.decide(change, turn);
+          case RolloutCommand.SetStagingPolicy policy -> ReleaseChanges.setPolicy(policy, turn);
+          case ReportRolloutFigures report -> {
+            GuardChecks.note(report, turn);
+            yield null;
+          }
+        };
+    if (rejection != null) turn.reject(rejection);
   }
 
   /// Distributes a value that a deployment or a deletion has caused, ahead of the next messages.
-  public static void publish(Rollouts value, Turn turn) {
+  static void publish(Rollouts value, Turn turn) {
     ClusterSettings.publish(Rollouts.SETTING, value, turn);
   }
 
   /// Rolls back a running rollout for its guard, together with the others of its release.
   ///
   /// @return the tenant and the process ID for an audit entry; for the rollout of a release itself,
-  ///   the deployment key instead of an ID
+  ///   an empty ID
   static Context.OfSetting stop(Rollout rollout, Rollout.GuardStop why, Turn turn) {
     Rollouts next = Rollouts.of(turn.state());
     Context.OfSetting owner = null;
     Release release = next.release(rollout.deploymentKey());
     if (release != null && release.rollout() != null) {
       next = next.with(release.with(true, release.rollout().stopped(why)));
-      owner = new Context.OfSetting(release.tenantId(), String.valueOf(release.deploymentKey()));
+      owner = new Context.OfSetting(release.tenantId(), "");
     }
     for (ProcessRelease process : next.processes()) {
       Rollout own = process.running();
@@ -104,6 +115,8 @@ public final class RolloutChanges {
     ProcessRelease process = Rollouts.of(turn.state()).process(id, tenantId);
     Rejection objection = objection(command, process, version, currentVersion);
     if (objection != null) return objection;
+    String problem = turn.has(Feature.RELEASES) ? problemOf(command, process, target, turn) : null;
+    if (problem != null) return conflict(problem);
     return switch (command) {
       case RollOutVersion rollOut -> rollOut(rollOut, process, current, target, turn);
       case PromoteVersion _, RollBackToVersion _ ->
@@ -112,6 +125,36 @@ public final class RolloutChanges {
               version < currentVersion,
               turn);
     };
+  }
+
+  /// Why a command about one process would be ambiguous, or would take a release apart.
+  private static @Nullable String problemOf(
+      ChangeRelease command, ProcessRelease process, ProcessDefinition target, Turn turn) {
+    Rollouts rollouts = Rollouts.of(turn.state());
+    long key = target.deploymentKey();
+    long rolling = process.rollout() instanceof Rollout rollout ? rollout.deploymentKey() : 0;
+    boolean isWithheld = process.find(target.version(), key) != null;
+    boolean isOfRelease =
+        isWithheld && rollouts.release(key) != null && rollouts.hidesFilesOf(key, null);
+    if (rolling != 0 || isOfRelease)
+      return "Process '%s' belongs to release %d, whose files are released together. Run 'skep release %s %d'."
+          .formatted(
+              process.bpmnProcessId(),
+              rolling != 0 ? rolling : key,
+              switch (command) {
+                case RollOutVersion _ -> "roll-out";
+                case PromoteVersion _ -> "promote";
+                case RollBackToVersion _ -> rolling != 0 ? "rollback" : "promote";
+              },
+              rolling != 0 ? rolling : key);
+    String ambiguity = ReleaseChoices.ambiguityOf(command, target.version(), turn.state());
+    if (ambiguity != null) return ambiguity;
+    boolean isRunning = process.rolloutOf(target.key()) != null;
+    if (command instanceof RollBackToVersion || !isWithheld || key == 0) return null;
+    if (command instanceof RollOutVersion && isRunning) return null;
+    var conflicts = new ReleaseConflicts(key, ReleaseMembers.of(key, turn.state()), turn);
+    String problem = conflicts.ofStoppedFiles();
+    return problem != null ? problem : conflicts.ofRunningRelease();
   }
 
   private static @Nullable Rejection objection(
@@ -153,31 +196,44 @@ public final class RolloutChanges {
     String problem = problemOf(terms, turn);
     if (problem != null) return new Rejection(Reason.INVALID_ARGUMENT, problem);
     Rollout before = process.running();
-    if (before == null && runningCount(turn) >= MAX_RUNNING)
-      return conflict(
-          "%d rollouts are running, which is the limit. Promote or roll back one of them."
-              .formatted(MAX_RUNNING));
+    if (before == null && isAtLimit(turn)) return TOO_MANY_RUNNING;
     if (before != null && before.candidateKey() != candidate.key()) before = null;
-    var rollout =
-        new Rollout(
-            // The change draws the next key, so no later rollout gets the same ID.
-            before == null ? turn.lastKey() + 1 : before.id(),
-            candidate.version(),
-            candidate.key(),
-            current.key(),
-            terms.share(),
-            terms.condition(),
-            terms.guard(),
-            before == null ? turn.machineMs() : before.startedAtMs(),
-            turn.sender().audited(),
-            null,
-            0,
-            changesOf(before, terms, turn));
+    // The change draws the next key, so no later rollout gets the same ID.
+    long id = before == null ? turn.lastKey() + 1 : before.id();
+    Rollout rollout =
+        rollout(id, candidate.version(), candidate.key(), current.key(), 0, before, terms, turn);
     ProcessRelease changed = process.with(rollout).marking(candidate.version(), false);
     Rejection rejection = change(Rollouts.of(turn.state()).with(changed), true, turn);
     // A new or stricter guard applies to the instances so far.
     if (rejection == null) GuardChecks.check(rollout.id(), turn);
     return rejection;
+  }
+
+  /// A running rollout: see [Rollout].
+  ///
+  /// @param before the one that it changes; `null` if it is new
+  static Rollout rollout(
+      long id,
+      int version,
+      long candidateKey,
+      long defaultKey,
+      long deploymentKey,
+      @Nullable Rollout before,
+      Terms terms,
+      Turn turn) {
+    return new Rollout(
+        id,
+        version,
+        candidateKey,
+        defaultKey,
+        terms.share(),
+        terms.condition(),
+        terms.guard(),
+        before == null ? turn.machineMs() : before.startedAtMs(),
+        turn.sender().audited(),
+        null,
+        deploymentKey,
+        changesOf(before, terms, turn));
   }
 
   private static List<Long> changesOf(@Nullable Rollout before, Terms terms, Turn turn) {
@@ -190,13 +246,15 @@ public final class RolloutChanges {
     return List.copyOf(times);
   }
 
-  private static long runningCount(Turn turn) {
-    return Rollouts.of(turn.state()).processes().stream()
-        .filter(each -> each.running() != null)
-        .count();
+  /// A release counts once.
+  static boolean isAtLimit(Turn turn) {
+    return Rollouts.of(turn.state()).running().stream()
+            .filter(each -> each.deploymentKey() == 0 || each.version() == 0)
+            .count()
+        >= MAX_RUNNING;
   }
 
-  private static @Nullable String problemOf(Terms terms, Turn turn) {
+  static @Nullable String problemOf(Terms terms, Turn turn) {
     if (terms.share() == RollOutVersion.KEEP_SHARE)
       return "The rollout needs a share of the new instances. Give a share from 0 to 100 %.";
     if (terms.share() < 0 || terms.share() > Rollout.ALL)
@@ -213,13 +271,14 @@ public final class RolloutChanges {
   }
 
   /// @param mayGrow whether the size limit applies. It never prevents the end of a rollout
-  private static @Nullable Rejection change(Rollouts value, boolean mayGrow, Turn turn) {
+  static @Nullable Rejection change(Rollouts value, boolean mayGrow, Turn turn) {
     if (mayGrow && value.isTooLarge()) return Withholding.TOO_MANY;
-    ClusterSettings.change(Rollouts.SETTING, value, new Answer.Done(-1), turn);
+    Rollouts next = turn.has(Feature.RELEASES) ? ReleaseUpkeep.valid(value, turn.state()) : value;
+    ClusterSettings.change(Rollouts.SETTING, next, new Answer.Done(-1), turn);
     return null;
   }
 
-  private static Rejection conflict(String message) {
+  static Rejection conflict(String message) {
     return new Rejection(Reason.INVALID_STATE, message);
   }
 }

@@ -6,6 +6,7 @@ import io.skep.domain.engine.process.businessid.UniqueIds;
 import io.skep.domain.engine.process.camunda7.Camunda7Rules;
 import io.skep.domain.engine.process.compensation.Compensation;
 import io.skep.domain.engine.process.deployment.ProcessDefinition;
+import io.skep.domain.engine.process.deployment.ReleaseBindings;
 import io.skep.domain.engine.process.element.ElementCommand.ActivateElement;
 import io.skep.domain.engine.process.element.ElementEvent.DetailsGiven;
 import io.skep.domain.engine.process.element.ElementEvent.ElementMigrated;
@@ -368,6 +369,7 @@ final class MigrationPlan {
     long taskKey = instance(key).part(PartKind.USER_TASK);
     turn.append(
         new ElementMigrated(place, before, move.kept(), move.countedTokens(), jobKeys, taskKey));
+    ReleaseBindings.forget(instance(key), turn);
     if (move.after() >= 0) turn.append(new EndingMigrated(key, move.after()));
     if (turn.has(Feature.MIGRATED_EXECUTION_LISTENERS))
       MigratedListeners.move(instance(key), before.element(), turn);

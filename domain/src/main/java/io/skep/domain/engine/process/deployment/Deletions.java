@@ -11,15 +11,13 @@ import io.skep.domain.engine.process.deployment.DeploymentEvent.DecisionDeleted;
 import io.skep.domain.engine.process.deployment.DeploymentEvent.ProcessDeleted;
 import io.skep.domain.engine.process.deployment.DeploymentEvent.ResourceDeleted;
 import io.skep.domain.engine.process.deployment.DeploymentEvent.VersionDeleted;
-import io.skep.domain.engine.process.deployment.rollout.Rollouts;
 import java.util.List;
-import java.util.function.BiConsumer;
 
 /// Deletes versions of what was deployed on every partition.
 final class Deletions {
   private Deletions() {}
 
-  static void delete(DeleteResource command, BiConsumer<Rollouts, Turn> publish, Turn turn) {
+  static void delete(DeleteResource command, RolloutEffects effects, Turn turn) {
     long resourceKey = command.resourceKey();
     ProcessDefinition definition = turn.state().processes().get(resourceKey);
     DeployedResource resource = turn.state().resources().get(resourceKey);
@@ -47,7 +45,8 @@ final class Deletions {
     Distributions.begin(
         key, new Answer.Done(key), List.of(new DistributeDeletion(resourceKey)), turn);
     // After the deletion, so that no partition releases the version in between.
-    Deployments.updateRollouts(Withholding::afterDeletion, publish, turn);
+    Deployments.updateRollouts(
+        state -> Withholding.afterDeletion(turn.has(Feature.RELEASES), state), effects, turn);
   }
 
   private static boolean drains(DeleteResource command, Turn turn) {

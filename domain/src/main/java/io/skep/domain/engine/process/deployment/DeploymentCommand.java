@@ -21,8 +21,17 @@ public sealed interface DeploymentCommand extends Command {
   /// @param tenantId whose they are, `<default>` if there are no tenants
   /// @param isStaged whether the new versions are withheld until they are rolled out or promoted
   /// @param fileRules for the files that are to get certain rules. A file must not select others
+  /// @param isRelease whether the staged files become a
+  ///   [io.skep.domain.engine.process.deployment.rollout.Release]. They then need no process
+  /// @param wantsNotices whether the sender can read the notices of the answer, which a gateway
+  ///   before release 0.6 cannot
   record DeployResources(
-      List<Resource> resources, String tenantId, boolean isStaged, List<FileRules> fileRules)
+      List<Resource> resources,
+      String tenantId,
+      boolean isStaged,
+      List<FileRules> fileRules,
+      boolean isRelease,
+      boolean wantsNotices)
       implements DeploymentCommand {
     private static final CommandKind KIND =
         CommandKind.<DeployResources>to(
@@ -38,6 +47,14 @@ public sealed interface DeploymentCommand extends Command {
             .byPeople();
     private static final CommandKind STAGED = KIND.needing(Feature.ROLLOUTS);
 
+    private static final CommandKind WITH_RELEASES = KIND.needing(Feature.RELEASES);
+
+    /// A deployment that does not ask for a release.
+    public DeployResources(
+        List<Resource> resources, String tenantId, boolean isStaged, List<FileRules> fileRules) {
+      this(resources, tenantId, isStaged, fileRules, false, false);
+    }
+
     /// A deployment whose versions become the default at once.
     public DeployResources(List<Resource> resources, String tenantId) {
       this(resources, tenantId, false);
@@ -48,8 +65,19 @@ public sealed interface DeploymentCommand extends Command {
       this(resources, tenantId, isStaged, List.of());
     }
 
+    /// The same files, staged as a release.
+    public DeployResources asRelease() {
+      return new DeployResources(resources, tenantId, true, fileRules, true, true);
+    }
+
+    /// The same command for a sender that can read notices.
+    public DeployResources withNotices() {
+      return new DeployResources(resources, tenantId, isStaged, fileRules, isRelease, true);
+    }
+
     @Override
     public CommandKind kind() {
+      if (isRelease || wantsNotices) return WITH_RELEASES;
       return isStaged ? STAGED : KIND;
     }
   }

@@ -1,7 +1,5 @@
 package io.skep.domain.engine.process.deployment;
 
-import io.skep.domain.engine.Answer;
-import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.State;
@@ -11,21 +9,18 @@ import io.skep.domain.engine.process.deployment.DeploymentEvent.*;
 import io.skep.domain.engine.process.deployment.rollout.Rollouts;
 import io.skep.domain.engine.process.element.model.ProcessModel;
 import java.util.List;
-import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /// Deploys files on every partition.
 public final class Deployments {
   private Deployments() {}
 
-  /// @param publish changes the setting [Rollouts] on all partitions
-  public static void process(
-      DeploymentCommand command, BiConsumer<Rollouts, Turn> publish, Turn turn) {
+  public static void process(DeploymentCommand command, RolloutEffects effects, Turn turn) {
     switch (command) {
-      case DeployResources deploy -> deploy(deploy, publish, turn);
+      case DeployResources deploy -> deploy(deploy, effects, turn);
       case DistributeDeployment deployment -> take(deployment, turn);
       case DistributeResources(_, var resources) -> take(resources, turn);
-      case DeleteResource delete -> Deletions.delete(delete, publish, turn);
+      case DeleteResource delete -> Deletions.delete(delete, effects, turn);
       case DistributeDeletion(long key) -> Deletions.take(key, turn);
       case NoteDelivery(int partitionId, long upToNumber) ->
           Distributions.noteDelivery(partitionId, upToNumber, turn);
@@ -34,8 +29,7 @@ public final class Deployments {
     }
   }
 
-  private static void deploy(
-      DeployResources command, BiConsumer<Rollouts, Turn> publish, Turn turn) {
+  private static void deploy(DeployResources command, RolloutEffects effects, Turn turn) {
     if (command.resources().isEmpty()) {
       turn.reject(
           Reason.INVALID_ARGUMENT, "Expected to deploy at least one resource, but none given");
@@ -68,72 +62,20 @@ public final class Deployments {
           "Expected to deploy new resources, but execution listeners can listen to 'start' and 'end' only");
       return;
     }
-    if (command.isStaged() && files.processes().isEmpty()) {
+    if (command.isStaged() && !command.isRelease() && files.processes().isEmpty()) {
       turn.reject(
           Reason.INVALID_ARGUMENT,
-          "A staged deployment needs a process, because forms and decisions are released with it. Add the process that uses these files.");
+          "A staged deployment needs a process, because forms and decisions are released with it. Add the process that uses these files, or stage them as a release.");
       return;
     }
-    accept(command, files, rules, publish, turn);
+    new DeploymentAcceptance(command, files, rules, effects, turn).run();
   }
 
-  private static void accept(
-      DeployResources command,
-      DeploymentFiles files,
-      RulesChoice rules,
-      BiConsumer<Rollouts, Turn> publish,
-      Turn turn) {
-    // The key is drawn once nothing can be rejected.
-    long deploymentKey = turn.lastKey() + 1;
-    var byDefault = new Versioning(deploymentKey, command.tenantId(), false, rules, turn);
-    boolean isDefault = byDefault.isUnchanged(files);
-    boolean stages = command.isStaged() && !isDefault;
-    var versioning =
-        stages ? new Versioning(deploymentKey, command.tenantId(), true, rules, turn) : byDefault;
-    boolean unchanged = isDefault || (stages && versioning.isUnchanged(files));
-    Rollouts staged =
-        stages && !unchanged
-            ? Withholding.staging(
-                files.processes(), deploymentKey, command.tenantId(), turn.state())
-            : null;
-    if (staged != null && staged.isTooLarge()) {
-      turn.reject(Withholding.TOO_MANY);
-      return;
-    }
-    turn.nextKey();
-    // Each partition must withhold the versions before it gets them.
-    if (staged != null) publish.accept(staged, turn);
-    var processes =
-        files.processes().stream()
-            .map(file -> unchanged ? versioning.found(file) : versioning.deploy(file))
-            .toList();
-    var resources =
-        files.resources().stream()
-            .map(file -> unchanged ? versioning.found(file) : versioning.deploy(file))
-            .toList();
-    turn.append(
-        new ResourcesDeployed(
-            deploymentKey, processes, resources, command.tenantId(), turn.sender().username()));
-    updateRollouts(Withholding::afterDeployment, publish, turn);
-    var answer =
-        new Answer.ResourcesDeployed(
-            deploymentKey,
-            processes.stream().map(DeployedProcess::withoutContent).toList(),
-            command.tenantId(),
-            resources.stream().map(DeployedResource::withoutContent).toList(),
-            stages);
-    // Unchanged files are sent too, so that deploying again repairs a partition that has refused
-    // them. Once they are acknowledged, so is all that went before them.
-    List<Command> messages = Distributions.messages(deploymentKey, processes, resources, turn);
-    Distributions.begin(deploymentKey, answer, messages, turn);
-  }
-
-  static void updateRollouts(
-      Function<State, Rollouts> update, BiConsumer<Rollouts, Turn> publish, Turn turn) {
+  static void updateRollouts(Function<State, Rollouts> update, RolloutEffects effects, Turn turn) {
     Rollouts before = Rollouts.of(turn.state());
-    if (before.isEmpty()) return;
+    if (before.equals(Rollouts.NONE)) return;
     Rollouts next = update.apply(turn.state());
-    if (!next.equals(before)) publish.accept(next, turn);
+    if (!next.equals(before)) effects.publish(next, turn);
   }
 
   static void add(ProcessDefinition definition, Turn turn) {

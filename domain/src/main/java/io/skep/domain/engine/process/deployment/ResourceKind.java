@@ -24,7 +24,7 @@ public enum ResourceKind implements Numbered {
   }
 
   /// The name of the kind in error messages.
-  String label() {
+  public String label() {
     return label;
   }
 }

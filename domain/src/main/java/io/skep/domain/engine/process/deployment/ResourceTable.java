@@ -140,6 +140,14 @@ public final class ResourceTable implements IndexedTable {
         : among.of(name, binding, own, each -> rollouts.isStaged(each.deploymentKey()));
   }
 
+  Versions versions(ResourceKind kind) {
+    return versions.get(kind);
+  }
+
+  Versions decisionVersions() {
+    return decisionVersions;
+  }
+
   /// The keys of the deployments that have a version here, as a new set.
   Set<Long> deploymentKeys() {
     var keys = new HashSet<Long>();

@@ -1,11 +1,13 @@
 package io.skep.domain.engine.process.deployment;
 
 import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.State;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.deployment.DeploymentFiles.NewProcess;
 import io.skep.domain.engine.process.deployment.DeploymentFiles.NewResource;
 import io.skep.domain.engine.process.deployment.rollout.Rollouts;
 import io.skep.domain.expression.DecisionModel;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.LongStream;
 
@@ -41,9 +43,22 @@ record Versioning(
     ProcessDefinition latest = latest(process);
     return latest != null
         && processes.version(id, processes.nextVersion(id, tenantId) - 1, tenantId) != null
-        && latest.deployed().resource().isSameAs(process.file())
-        && !rules.differs(process.model().rules(), process.file(), latest.deployed().rules())
-        && (latest.deployed().namesSecrets() || !namesSecrets(process));
+        && latest.deployed().resource().name().equals(process.file().name())
+        && hasContent(process, latest.deployed());
+  }
+
+  /// Whether a version has the bytes and the rules that a process would get, under any file name.
+  boolean hasContent(NewProcess process, DeployedProcess version) {
+    return Arrays.equals(version.resource().content(), process.file().content())
+        && !rules.differs(process.model().rules(), process.file(), version.rules())
+        && (version.namesSecrets() || !namesSecrets(process));
+  }
+
+  /// Like [#hasContent(NewProcess, DeployedProcess)].
+  boolean hasContent(NewResource resource, DeployedResource version) {
+    return Arrays.equals(version.resource().content(), resource.file().content())
+        && (resource.decisions() == null
+            || !rules.differs(resource.decisions().rules(), resource.file(), version.rules()));
   }
 
   /// Whether the process refers to secrets. If its file was deployed before secrets were supported,
@@ -61,9 +76,8 @@ record Versioning(
     int next = resources.nextVersion(resource.kind(), resource.id(), tenantId);
     return latest != null
         && resources.version(resource.kind(), resource.id(), next - 1, tenantId) != null
-        && latest.resource().isSameAs(resource.file())
-        && (resource.decisions() == null
-            || !rules.differs(resource.decisions().rules(), resource.file(), latest.rules()))
+        && latest.resource().name().equals(resource.file().name())
+        && hasContent(resource, latest)
         && (includesWithheld || !Rollouts.of(turn.state()).withholdsPartOf(latest.deploymentKey()))
         && (!turn.has(Feature.REDEPLOYED_DECISIONS)
             || resources.hasNewestDecisions(latest, includesWithheld));
@@ -82,15 +96,40 @@ record Versioning(
     return includesWithheld ? processes.newest(id, tenantId) : processes.latest(id, tenantId);
   }
 
-  DeployedProcess found(NewProcess process) {
-    return latest(process).deployed().asDuplicate();
+  /// The versions of a deployment, each list in the order of the files.
+  record Deployed(List<DeployedProcess> processes, List<DeployedResource> resources) {}
+
+  Versioning includingWithheld() {
+    return new Versioning(deploymentKey, tenantId, true, rules, turn);
   }
 
-  DeployedResource found(NewResource resource) {
-    return latest(resource).asDuplicate();
+  /// The versions with which [#isUnchanged] has compared the files.
+  Deployed found(DeploymentFiles files) {
+    return new Deployed(
+        files.processes().stream().map(each -> latest(each).deployed().asDuplicate()).toList(),
+        files.resources().stream().map(each -> latest(each).asDuplicate()).toList());
   }
 
-  DeployedProcess deploy(NewProcess process) {
+  /// @param keys of existing versions: those of the processes, then those of the other files
+  Deployed found(DeploymentFiles files, List<Long> keys) {
+    int count = files.processes().size();
+    State state = turn.state();
+    return new Deployed(
+        keys.stream()
+            .limit(count)
+            .map(key -> state.processes().deployed(key).asDuplicate())
+            .toList(),
+        keys.stream().skip(count).map(key -> state.resources().get(key).asDuplicate()).toList());
+  }
+
+  /// Creates a new version of each file.
+  Deployed deploy(DeploymentFiles files) {
+    return new Deployed(
+        files.processes().stream().map(this::deploy).toList(),
+        files.resources().stream().map(this::deploy).toList());
+  }
+
+  private DeployedProcess deploy(NewProcess process) {
     String id = process.model().bpmnProcessId();
     int version = turn.state().processes().nextVersion(id, tenantId);
     var deployed =
@@ -109,7 +148,7 @@ record Versioning(
     return deployed;
   }
 
-  DeployedResource deploy(NewResource resource) {
+  private DeployedResource deploy(NewResource resource) {
     DecisionModel model = resource.decisions();
     List<DeployedDecision> decisions =
         model == null ? List.of() : model.decisions().stream().map(this::number).toList();

@@ -99,6 +99,12 @@ final class Versions implements Journal.Undoable {
     return versions == null ? List.of() : versions.tailMap(number, false).values();
   }
 
+  /// The versions of an ID, descending.
+  Collection<Version> newestFirst(String id) {
+    var versions = byId.get(id);
+    return versions == null ? List.of() : versions.descendingMap().values();
+  }
+
   /// Visits all versions, in no certain order.
   void forEach(Consumer<Version> visitor) {
     byId.values().forEach(versions -> versions.values().forEach(visitor));

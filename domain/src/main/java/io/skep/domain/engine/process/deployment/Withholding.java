@@ -5,6 +5,7 @@ import io.skep.domain.engine.State;
 import io.skep.domain.engine.process.deployment.DeploymentFiles.NewProcess;
 import io.skep.domain.engine.process.deployment.Versions.Version;
 import io.skep.domain.engine.process.deployment.rollout.ProcessRelease;
+import io.skep.domain.engine.process.deployment.rollout.Release;
 import io.skep.domain.engine.process.deployment.rollout.Rollout;
 import io.skep.domain.engine.process.deployment.rollout.Rollouts;
 import io.skep.domain.engine.process.deployment.rollout.WithheldDeployment;
@@ -39,7 +40,7 @@ public final class Withholding {
       var withheld = new ArrayList<>(process.withheld());
       // After a forced recovery, the number may belong to a version that was lost.
       withheld.removeIf(lost -> lost.version() >= version);
-      withheld.add(new WithheldVersion(version, deploymentKey, false, false));
+      withheld.add(new WithheldVersion(version, deploymentKey, false, false, false));
       processes.add(process.withholding(List.copyOf(withheld)));
     }
     var deployments = new ArrayList<>(before.deployments());
@@ -60,7 +61,7 @@ public final class Withholding {
     var rolledBack = new HashSet<Long>();
     for (Version later : state.processes().versions().above(process.name(), target.version())) {
       if (process.find(later.number(), later.deploymentKey()) != null) continue;
-      withheld.add(new WithheldVersion(later.number(), later.deploymentKey(), true, true));
+      withheld.add(new WithheldVersion(later.number(), later.deploymentKey(), true, true, false));
       if (later.deploymentKey() != 0) rolledBack.add(later.deploymentKey());
     }
     withheld.sort(Comparator.comparingInt(WithheldVersion::version));
@@ -90,7 +91,10 @@ public final class Withholding {
     var deployments = new ArrayList<>(own.deployments());
     for (WithheldDeployment each : other.deployments())
       if (each.key() > afterKey) deployments.add(each);
-    return own.with(processes, deployments);
+    var releases = new ArrayList<>(own.releases());
+    for (Release each : other.releases())
+      if (each.deploymentKey() > afterKey) releases.add(each.with(each.isRolledBack(), null));
+    return own.with(processes, deployments).withReleases(releases);
   }
 
   /// The keys of the deployments that have a process version which is not withheld.
@@ -107,42 +111,45 @@ public final class Withholding {
     return keys;
   }
 
-  /// The value after a deployment: a rollout ends if its process has another default version.
-  static Rollouts afterDeployment(State state) {
-    Rollouts before = Rollouts.of(state);
-    return before.with(
-        before.processes().stream().map(each -> withValidRollout(each, state)).toList(),
-        before.deployments());
+  /// A value in which the staged versions of a deployment's processes are
+  /// [outdated][WithheldVersion#isOutdated], or are not.
+  static Rollouts outdating(
+      DeploymentFiles files, String tenantId, boolean isOutdated, Rollouts before) {
+    var processes = new ArrayList<>(before.processes());
+    for (NewProcess each : files.processes()) {
+      ProcessRelease process = before.process(each.model().bpmnProcessId(), tenantId);
+      processes.add(
+          process.withholding(
+              process.withheld().stream().map(one -> one.outdated(isOutdated)).toList()));
+    }
+    return before.with(processes, before.deployments());
   }
 
   /// The value after a deletion, without the entries that no longer refer to anything.
-  static Rollouts afterDeletion(State state) {
+  ///
+  /// @param keepsHiding whether the entry of a deleted version stays while its deployment has
+  ///   files, so that the process's default version does not get them
+  static Rollouts afterDeletion(boolean keepsHiding, State state) {
     Rollouts before = Rollouts.of(state);
     Versions versions = state.processes().versions();
     var processes = new ArrayList<ProcessRelease>();
-    Set<Long> inUse = state.resources().deploymentKeys();
+    Set<Long> withFiles = state.resources().deploymentKeys();
+    var inUse = new HashSet<>(withFiles);
     for (ProcessRelease process : before.processes()) {
       List<WithheldVersion> left =
           process.withheld().stream()
-              .filter(each -> versions.of(process.name(), each.version()) != 0)
+              .filter(
+                  each ->
+                      versions.of(process.name(), each.version()) != 0
+                          || (keepsHiding && withFiles.contains(each.deploymentKey())))
               .toList();
       for (WithheldVersion each : left) inUse.add(each.deploymentKey());
-      processes.add(withValidRollout(process, state).withholding(left));
+      processes.add(process.withholding(left));
     }
-    return before.with(
-        processes,
-        before.deployments().stream().filter(each -> inUse.contains(each.key())).toList());
-  }
-
-  private static ProcessRelease withValidRollout(ProcessRelease process, State state) {
-    Rollout rollout = process.rollout();
-    if (rollout == null) return process;
-    Versions versions = state.processes().versions();
-    Version current = versions.latest(process.name(), Rollouts.of(state));
-    boolean isValid =
-        current != null
-            && current.key() == rollout.defaultKey()
-            && versions.of(process.name(), rollout.version()) == rollout.candidateKey();
-    return isValid ? process : process.with(null);
+    return ReleaseUpkeep.valid(
+        before.with(
+            processes,
+            before.deployments().stream().filter(each -> inUse.contains(each.key())).toList()),
+        state);
   }
 }

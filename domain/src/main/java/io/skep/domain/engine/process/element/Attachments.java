@@ -129,6 +129,9 @@ final class Attachments implements Cloneable {
   /// [io.skep.domain.engine.Feature#COMPARING_GUARD]; 0 if there is none.
   long rolloutId;
 
+  /// See [ElementInstance#releaseChoices].
+  long[] releaseChoices = NO_KEYS;
+
   /// Its parts but for the first, in the order in which they came.
   private long[] partKeys = NO_KEYS;
 

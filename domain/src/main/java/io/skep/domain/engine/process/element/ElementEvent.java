@@ -165,6 +165,11 @@ public sealed interface ElementEvent extends Event {
   /// @param rolloutId 0 once it has been counted
   record RolloutMarked(long key, long rolloutId) implements Internal {}
 
+  /// A root instance has chosen for or against releases.
+  ///
+  /// @param choices all of them: see [ElementInstance#releaseChoices]
+  record ReleasesChosen(long key, List<Long> choices) implements Internal {}
+
   /// A process instance was created by a user or a client that has proved who it is.
   record StarterNamed(long key, String username) implements Internal {}
 

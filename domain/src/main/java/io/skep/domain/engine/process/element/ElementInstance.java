@@ -23,6 +23,7 @@ import io.skep.domain.json.JsonObject;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /// One visit to an element. A container's instance is a scope: it knows its children, as a linked
 /// list in the order in which they were entered, and the tokens on their way in it.
@@ -99,9 +100,18 @@ public final class ElementInstance extends Row implements Stored {
       attach().allowance = ElementAllowance.of(allowed);
     if (fields.laterInteger(135, isQueueRestrained() ? 1 : 0) == 1 && !isQueueRestrained())
       attach().isQueueRestrained = true;
+    long[] choices = fields.numbers(136, attachments.releaseChoices);
+    if (choices.length > attachments.releaseChoices.length) attach().releaseChoices = choices;
     byte[] marks = fields.bytes(140, RolloutMark.toBytes(attachments.rolloutMarks));
     if (marks != null && rolloutMarks().isEmpty())
       attach().rolloutMarks = RolloutMark.listOf(marks);
+  }
+
+  /// The deployment keys of the releases that a root instance has chosen, and the negated keys of
+  /// those that it has declined. An instance of a member process stores none.
+  public List<Long> releaseChoices() {
+    long[] choices = attachments.releaseChoices;
+    return choices.length == 0 ? List.of() : LongStream.of(choices).boxed().toList();
   }
 
   /// What else it has, for reading.

@@ -15,6 +15,7 @@ import io.skep.domain.engine.kernel.store.Table;
 import io.skep.domain.engine.kernel.trace.OpenSpan;
 import io.skep.domain.engine.process.deployment.ProcessDefinition;
 import io.skep.domain.engine.process.element.ElementEvent.*;
+import io.skep.domain.engine.process.element.ElementEvent.Cause;
 import io.skep.domain.engine.process.element.ElementEvent.EffortCounted;
 import io.skep.domain.engine.process.element.ElementEvent.IterationTerminated;
 import io.skep.domain.engine.process.element.ElementEvent.SignalStartsCounted;
@@ -217,6 +218,9 @@ public final class ElementInstanceTable implements IndexedTable {
       case ElementEvent.RolloutMarksChanged(long key, var marks) ->
           rows.edit(key).attach().rolloutMarks = marks;
       case ElementEvent.RolloutMarked(long key, long id) -> rows.edit(key).attach().rolloutId = id;
+      case ElementEvent.ReleasesChosen(long key, List<Long> choices) ->
+          rows.edit(key).attach().releaseChoices =
+              choices.stream().mapToLong(Long::longValue).toArray();
       case ElementEvent.StarterNamed(long key, String username) ->
           rows.edit(key).attach().startedBy = username;
       case ElementEvent.SourceNamed(long key, String source, String id) -> {

@@ -4,6 +4,7 @@ import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.process.deployment.ReleaseBindings;
 import io.skep.domain.engine.process.deployment.rollout.RolloutCounting;
 import io.skep.domain.engine.process.element.ElementCommand.ResumeElement;
 import io.skep.domain.engine.process.element.ElementInstance;
@@ -59,6 +60,7 @@ public final class Incidents {
       }
     }
     end(key, turn);
+    chooseAgain(created, turn);
     if (created.jobKey() == 0) turn.then(new ResumeElement(created.elementInstanceKey()));
     turn.answer(new Answer.Done(key));
   }
@@ -70,9 +72,18 @@ public final class Incidents {
     Job job = turn.state().jobs().get(incident.jobKey());
     if (job != null && job.retries() <= 0) turn.append(new JobRetriesUpdated(job.origin(), 1));
     end(incident.key(), turn);
+    chooseAgain(incident, turn);
     if (job == null && hasInputs) Elements.resumeAfterInputs(self.key(), turn);
     else if (job == null) turn.then(new ResumeElement(self.key()));
     turn.answer(new Answer.Done(incident.key()));
+  }
+
+  private static void chooseAgain(IncidentCreated incident, Turn turn) {
+    switch (incident.type()) {
+      case DECISION_EVALUATION_ERROR, CALLED_DECISION_ERROR, CALLED_ELEMENT_ERROR ->
+          ReleaseBindings.retry(turn.state().elements().get(incident.elementInstanceKey()), turn);
+      default -> {}
+    }
   }
 
   /// Stops an element instance where it is.

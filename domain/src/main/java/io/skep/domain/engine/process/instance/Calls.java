@@ -6,6 +6,9 @@ import io.skep.domain.engine.process.camunda7.Camunda7Mappings;
 import io.skep.domain.engine.process.camunda7.Camunda7Rules;
 import io.skep.domain.engine.process.deployment.Binding;
 import io.skep.domain.engine.process.deployment.ProcessDefinition;
+import io.skep.domain.engine.process.deployment.ReleaseBindings;
+import io.skep.domain.engine.process.deployment.rollout.Rollout;
+import io.skep.domain.engine.process.deployment.rollout.Rollouts;
 import io.skep.domain.engine.process.deployment.rollout.VersionChoice;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.InstanceDetails;
@@ -32,8 +35,7 @@ public final class Calls {
   public static void begin(ElementInstance self, CallActivity activity, Turn turn) {
     String processId = Extraction.text(self, activity.processId(), turn);
     if (processId == null) return;
-    ProcessDefinition called =
-        turn.state().processes().bound(processId, activity.binding(), self.definition());
+    ProcessDefinition called = ReleaseBindings.process(processId, activity.binding(), self, turn);
     String problem = problemOf(self, activity, processId, called, turn);
     if (problem != null) {
       Incidents.raise(self, IncidentType.CALLED_ELEMENT_ERROR, problem, turn);
@@ -56,6 +58,9 @@ public final class Calls {
       JsonObject variables,
       Turn turn) {
     if (activity.binding().kind() != Binding.Kind.LATEST) return called;
+    // In a release, the root instance has chosen.
+    Rollout rollout = Rollouts.of(turn.state()).runningFor(called.key());
+    if (rollout == null || rollout.deploymentKey() != 0) return called;
     ProcessDefinition candidate =
         VersionChoice.candidate(called, details.businessId(), variables, turn);
     return candidate == null || candidate.model().root().startEvent() < 0 ? called : candidate;

@@ -163,7 +163,6 @@ class RolloutChangesTest {
     cluster.change(
         new RollOutVersion(TENANT, ID, 0, 0, 500, " variable vip ", false, GUARD, false));
     Rollout before = cluster.release().running();
-    cluster.stage(order());
     cluster.first().pass(Duration.ofHours(1));
 
     // when

@@ -67,6 +67,7 @@ import io.skep.domain.engine.process.deployment.DeployedResource;
 import io.skep.domain.engine.process.deployment.DeploymentCommand.DeleteResource;
 import io.skep.domain.engine.process.deployment.DeploymentCommand.DeployResources;
 import io.skep.domain.engine.process.deployment.Resource;
+import io.skep.domain.engine.process.deployment.rollout.RolloutCommand;
 import io.skep.domain.engine.process.deployment.rollout.RolloutCommand.PromoteVersion;
 import io.skep.domain.engine.process.deployment.rollout.RolloutCommand.RollBackToVersion;
 import io.skep.domain.engine.process.deployment.rollout.RolloutCommand.RollOutVersion;
@@ -149,6 +150,13 @@ class CommandPermissionsTest {
             new RollOutVersion(TENANT, "sample", 0, 0, 500, "", false, null, false),
             new PromoteVersion(TENANT, "sample", 0, 0),
             new RollBackToVersion(TENANT, "sample", 1, 0)))
+      cases.add(of(release, ResourceType.RESOURCE, PermissionType.CREATE, "*"));
+    for (Command release :
+        List.of(
+            new RolloutCommand.RollOutRelease(1, 500, "", false, null, false),
+            new RolloutCommand.PromoteRelease(1),
+            new RolloutCommand.RollBackRelease(1),
+            new RolloutCommand.SetStagingPolicy(TENANT, "sample", true)))
       cases.add(of(release, ResourceType.RESOURCE, PermissionType.CREATE, "*"));
     for (SettingSample sample : SettingSample.ALL)
       if (sample.need() instanceof Need(List<Permit> permits, String resourceId))

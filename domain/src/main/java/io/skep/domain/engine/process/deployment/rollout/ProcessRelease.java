@@ -34,6 +34,11 @@ public record ProcessRelease(
     return rollout != null && rollout.isRunning() ? rollout : null;
   }
 
+  /// The rollout, running or stopped, if a version is its candidate; otherwise `null`.
+  public @Nullable Rollout rolloutOf(long processDefinitionKey) {
+    return rollout != null && rollout.candidateKey() == processDefinitionKey ? rollout : null;
+  }
+
   /// A copy with another rollout, or with none.
   public ProcessRelease with(@Nullable Rollout other) {
     return new ProcessRelease(tenantId, bpmnProcessId, withheld, other);
@@ -47,7 +52,11 @@ public record ProcessRelease(
                 each ->
                     each.version() == version
                         ? new WithheldVersion(
-                            version, each.deploymentKey(), each.wasReleased(), isRolledBack)
+                            version,
+                            each.deploymentKey(),
+                            each.wasReleased(),
+                            isRolledBack,
+                            each.isOutdated())
                         : each)
             .toList());
   }

@@ -1,10 +1,16 @@
 package io.skep.domain.engine.process.deployment.rollout;
 
 import io.skep.domain.engine.State;
+import io.skep.domain.engine.Tenants;
 import io.skep.domain.engine.process.deployment.ProcessDefinition;
+import io.skep.domain.engine.process.deployment.ReleaseMembers;
+import io.skep.domain.engine.process.deployment.rollout.RolloutCommand.ChangeDeployment;
 import io.skep.domain.engine.process.deployment.rollout.RolloutCommand.ChangeRelease;
 import io.skep.domain.engine.process.deployment.rollout.RolloutCommand.RollBackToVersion;
+import io.skep.domain.engine.process.deployment.rollout.RolloutCommand.RollOutRelease;
 import io.skep.domain.engine.process.deployment.rollout.RolloutCommand.RollOutVersion;
+import io.skep.domain.engine.process.deployment.rollout.RolloutCommand.RolloutRequest;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Fills in what a command leaves to the state, for its decision and for its audit entry.
@@ -33,12 +39,52 @@ public final class ReleaseChoices {
     return rollout == null ? 0 : rollout.version();
   }
 
+  /// Why a command that names no version could mean another one than [#versionOf] gives; `null` if
+  /// it could not. A retry, or the next step of a pipeline, would then release the wrong version.
+  public static @Nullable String ambiguityOf(ChangeRelease command, int version, State state) {
+    if (command.version() != 0 || command instanceof RollBackToVersion) return null;
+    String id = command.bpmnProcessId();
+    ProcessRelease process = Rollouts.of(state).process(id, command.tenantId());
+    for (ListedVersion each : state.processes().listed(id, command.tenantId()).reversed()) {
+      WithheldVersion entry = process.find(each.version(), each.deploymentKey());
+      if (entry == null || each.version() < version) break;
+      if (each.version() > version && !entry.isRolledBack())
+        return "Process '%s' has version %d in a rollout, and version %d staged. Name the version that you mean."
+            .formatted(id, version, each.version());
+      if (each.version() == version && entry.isOutdated())
+        return "The last files that were staged for process '%s' equal its default version, so version %d may be outdated. Name the version that you mean."
+            .formatted(id, version);
+    }
+    return null;
+  }
+
   /// The terms that a command asks for. The share is [RollOutVersion#KEEP_SHARE] if nothing
   /// determines it.
   public static Terms termsOf(RollOutVersion command, State state) {
     Rollout before =
         Rollouts.of(state).process(command.bpmnProcessId(), command.tenantId()).running();
     if (before != null && before.version() != versionOf(command, state)) before = null;
+    return termsOf(command, before);
+  }
+
+  /// The running rollout of a deployment: its own, or else that of a member process; `null` if
+  /// there is none.
+  public static @Nullable Rollout runningOf(
+      long deploymentKey, List<ReleaseMember> members, Rollouts rollouts) {
+    if (rollouts.release(deploymentKey) instanceof Release release && release.rollout() != null)
+      return release.running();
+    for (ReleaseMember member : members)
+      if (member.isProcess()
+          && rollouts.process(member.id(), member.tenantId()).rolloutOf(member.key())
+              instanceof Rollout own
+          && own.isRunning()) return own;
+    return null;
+  }
+
+  /// Like [#termsOf(RollOutVersion, State)].
+  ///
+  /// @param before the rollout that the command changes; `null` if it starts one
+  public static Terms termsOf(RolloutRequest command, @Nullable Rollout before) {
     String condition = before == null ? "" : before.condition();
     if (!command.keepsCondition()) condition = asExpression(command.condition().strip());
     RolloutGuard guard = before == null ? null : before.guard();
@@ -59,11 +105,25 @@ public final class ReleaseChoices {
     int version = versionOf(command, state);
     if (version == 0) return "";
     if (!(command instanceof RollOutVersion rollOut)) return ": version " + version;
-    Terms terms = termsOf(rollOut, state);
+    return ": version %d%s".formatted(version, describe(termsOf(rollOut, state)));
+  }
+
+  static String describe(ChangeDeployment command, State state) {
+    if (!(command instanceof RollOutRelease rollOut)) return "";
+    long key = command.deploymentKey();
+    return describe(
+        termsOf(rollOut, runningOf(key, ReleaseMembers.of(key, state), Rollouts.of(state))));
+  }
+
+  static String tenantOf(ChangeDeployment command, State state) {
+    List<ReleaseMember> members = ReleaseMembers.of(command.deploymentKey(), state);
+    return members.isEmpty() ? Tenants.DEFAULT : members.getFirst().tenantId();
+  }
+
+  private static String describe(Terms terms) {
     RolloutGuard guard = terms.guard();
-    return ": version %d to %s%s%s"
+    return " to %s%s%s"
         .formatted(
-            version,
             Rollout.percent(Math.max(0, terms.share())),
             terms.condition().isEmpty() ? "" : " of the instances that meet a condition",
             guard == null

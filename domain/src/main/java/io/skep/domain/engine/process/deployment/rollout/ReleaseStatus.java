@@ -34,7 +34,7 @@ public record ReleaseStatus(
     var all = new ArrayList<ReleaseStatus>();
     for (ProcessRelease process : Rollouts.of(state).processes())
       if (tenantIds.isEmpty() || tenantIds.contains(process.tenantId()))
-        all.addAll(of(process.bpmnProcessId(), process.tenantId(), state));
+        all.addAll(of(process.bpmnProcessId(), process.tenantId(), false, state));
     // A forced recovery can leave entries for versions that were lost.
     all.removeIf(status -> status.withheld.isEmpty() && status.rollout == null);
     return all;
@@ -42,6 +42,12 @@ public record ReleaseStatus(
 
   /// The status of one process, or an empty list if it is not deployed.
   public static List<ReleaseStatus> of(String bpmnProcessId, String tenantId, State state) {
+    return of(bpmnProcessId, tenantId, true, state);
+  }
+
+  /// @param readsFiles whether to warn about other changed members, for which files are compared
+  private static List<ReleaseStatus> of(
+      String bpmnProcessId, String tenantId, boolean readsFiles, State state) {
     List<ListedVersion> versions = state.processes().listed(bpmnProcessId, tenantId);
     if (versions.isEmpty()) return List.of();
     ProcessRelease process = Rollouts.of(state).process(bpmnProcessId, tenantId);
@@ -57,6 +63,10 @@ public record ReleaseStatus(
         current == null
             ? List.of("The process has no default version. Promote a version to release it.")
             : warningsOf(process.running(), state);
+    if (current != null && readsFiles) {
+      warnings = new ArrayList<>(warnings);
+      warnings.addAll(ReleaseWarnings.ofProcess(process, versions, current, state));
+    }
     return List.of(
         new ReleaseStatus(
             tenantId,
@@ -68,13 +78,13 @@ public record ReleaseStatus(
             warnings));
   }
 
-  private static RolloutFigures figuresOf(@Nullable Rollout rollout, State state) {
+  static RolloutFigures figuresOf(@Nullable Rollout rollout, State state) {
     if (rollout == null) return RolloutFigures.NONE;
     Rollout.GuardStop stop = rollout.stop();
     return stop == null ? RolloutCounts.of(state).total(rollout.id()) : stop.figures();
   }
 
-  private static List<String> warningsOf(@Nullable Rollout running, State state) {
+  static List<String> warningsOf(@Nullable Rollout running, State state) {
     if (running == null) return List.of();
     ProcessDefinition current = state.processes().get(running.defaultKey());
     ProcessDefinition candidate = state.processes().get(running.candidateKey());

@@ -5,11 +5,14 @@ import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
 import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.State;
 import io.skep.domain.engine.kernel.audit.Act;
 import io.skep.domain.engine.kernel.audit.Subject;
 import io.skep.domain.engine.kernel.audit.Verb;
 import io.skep.domain.engine.kernel.permission.CommandPermits;
 import io.skep.domain.engine.process.audit.Context;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// Commands that change which version of a process new instances get. Partition 1 decides them. It
@@ -28,6 +31,24 @@ public sealed interface RolloutCommand extends Command {
 
     /// The default version that the sender has seen; 0 to accept any.
     int expectedDefault();
+  }
+
+  /// A client's command about a deployment as a whole. It makes that deployment a [Release].
+  sealed interface ChangeDeployment extends RolloutCommand {
+    long deploymentKey();
+  }
+
+  /// What a command asks of a rollout: see [RollOutVersion].
+  interface RolloutRequest {
+    int share();
+
+    String condition();
+
+    boolean keepsCondition();
+
+    @Nullable RolloutGuard guard();
+
+    boolean keepsGuard();
   }
 
   /// Starts a rollout, or changes the running one of the same version.
@@ -49,7 +70,7 @@ public sealed interface RolloutCommand extends Command {
       boolean keepsCondition,
       @Nullable RolloutGuard guard,
       boolean keepsGuard)
-      implements ChangeRelease {
+      implements ChangeRelease, RolloutRequest {
     public static final int KEEP_SHARE = -1;
     private static final CommandKind KIND = ofClients("rollout");
 
@@ -85,6 +106,65 @@ public sealed interface RolloutCommand extends Command {
     }
   }
 
+  /// Starts or changes the rollout of all members of a deployment. The components are those of
+  /// [RollOutVersion].
+  record RollOutRelease(
+      long deploymentKey,
+      int share,
+      String condition,
+      boolean keepsCondition,
+      @Nullable RolloutGuard guard,
+      boolean keepsGuard)
+      implements ChangeDeployment, RolloutRequest {
+    private static final CommandKind KIND = ofReleases("rollout of the release");
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
+  /// Makes all members of a deployment the default, and ends its rollout.
+  record PromoteRelease(long deploymentKey) implements ChangeDeployment {
+    private static final CommandKind KIND = ofReleases("promotion of the release");
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
+  /// Withholds all members of a deployment, ends its rollout, and confirms a stop by the guard.
+  record RollBackRelease(long deploymentKey) implements ChangeDeployment {
+    private static final CommandKind KIND = ofReleases("rollback of the release");
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
+  /// Adds or removes the [StagingPolicy] of a deployed process.
+  record SetStagingPolicy(String tenantId, String bpmnProcessId, boolean isStaging)
+      implements RolloutCommand {
+    private static final CommandKind KIND =
+        ofDeployers(
+                (SetStagingPolicy c, State _) -> c.act(),
+                SetStagingPolicy::act,
+                (c, _) -> new Context.OfSetting(c.tenantId, c.bpmnProcessId))
+            .needing(Feature.RELEASES);
+
+    private Act act() {
+      return Act.on(Subject.RESOURCE, Verb.UPDATE, bpmnProcessId)
+          .described(isStaging ? "staging policy added" : "staging policy removed");
+    }
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
   /// Reports the totals of one partition to partition 1, which then checks the guard.
   record ReportRolloutFigures(long rolloutId, int partitionId, RolloutFigures figures)
       implements RolloutCommand {
@@ -97,24 +177,40 @@ public sealed interface RolloutCommand extends Command {
     }
   }
 
-  /// A caller who may deploy decides the default version anyway. These commands are accepted under
-  /// overload, which a faulty version may be causing.
   private static CommandKind ofClients(String action) {
-    return CommandKind.<ChangeRelease>to(
-            null, null, _ -> new Destination.Fixed(Routing.DEPLOYMENT_PARTITION))
-        .permissionOnAll(CommandPermits.DEPLOY)
-        .auditedFromState(
-            (c, state) -> act(c, action + ReleaseChoices.describe(c, state)),
-            c -> act(c, action),
+    return ofDeployers(
+            (ChangeRelease c, State state) ->
+                act(c.bpmnProcessId(), action + ReleaseChoices.describe(c, state)),
+            c -> act(c.bpmnProcessId(), action),
             (c, _) -> new Context.OfSetting(c.tenantId(), c.bpmnProcessId()))
-        .runsWhileSuspended()
-        .sizeNotCounted()
-        .endingWork()
-        .byPeople()
         .needing(Feature.ROLLOUTS);
   }
 
-  private static Act act(ChangeRelease command, String description) {
-    return Act.on(Subject.RESOURCE, Verb.UPDATE, command.bpmnProcessId()).described(description);
+  private static CommandKind ofReleases(String action) {
+    return ofDeployers(
+            (ChangeDeployment c, State state) ->
+                act("" + c.deploymentKey(), action + ReleaseChoices.describe(c, state)),
+            c -> act("" + c.deploymentKey(), action),
+            (c, state) -> new Context.OfSetting(ReleaseChoices.tenantOf(c, state), ""))
+        .needing(Feature.RELEASES);
+  }
+
+  /// A caller who may deploy decides the default version anyway. These commands are accepted under
+  /// overload, which a faulty version may be causing.
+  private static <C extends Command> CommandKind ofDeployers(
+      BiFunction<C, State, Act> done,
+      Function<C, Act> tried,
+      BiFunction<C, State, Context> context) {
+    return CommandKind.<C>to(null, null, _ -> new Destination.Fixed(Routing.DEPLOYMENT_PARTITION))
+        .permissionOnAll(CommandPermits.DEPLOY)
+        .auditedFromState(done, tried, context)
+        .runsWhileSuspended()
+        .sizeNotCounted()
+        .endingWork()
+        .byPeople();
+  }
+
+  private static Act act(String id, String description) {
+    return Act.on(Subject.RESOURCE, Verb.UPDATE, id).described(description);
   }
 }

@@ -79,6 +79,16 @@ public record RolloutCounts(List<Tally> tallies, List<ReportRolloutFigures> repo
     return false;
   }
 
+  /// Like [#isStoppedHere(long)], also for the other rollouts of its release.
+  boolean isStoppedHere(Rollout rollout, Rollouts all) {
+    if (rollout.deploymentKey() == 0) return isStoppedHere(rollout.id());
+    for (Tally tally : tallies)
+      if (tally.stop != null
+          && all.running(tally.rolloutId) instanceof Rollout other
+          && other.deploymentKey() == rollout.deploymentKey()) return true;
+    return false;
+  }
+
   /// Deletes the counts of the rollouts that no longer run, and lifts a partition's own stop if its
   /// guard was changed or removed.
   public static void dropEnded(Turn turn) {

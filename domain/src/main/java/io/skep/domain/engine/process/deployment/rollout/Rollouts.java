@@ -54,6 +54,9 @@ public final class Rollouts {
   /// The qualified IDs of the withheld processes, by deployment key.
   private final Map<Long, Set<String>> withheldProcesses = new HashMap<>();
 
+  /// By deployment key, whether its rollout is stopped. Has no entry without a rollout.
+  private final Map<Long, Boolean> isStopped = new HashMap<>();
+
   /// A cache that only the engine's thread uses.
   private final Map<String, Expression> conditions = new HashMap<>();
 
@@ -77,6 +80,7 @@ public final class Rollouts {
             List.copyOf(new TreeMap<>(policies).values()));
     stored.processes.forEach(this::index);
     for (Release each : stored.releases) {
+      if (each.rollout() != null) isStopped.put(each.deploymentKey(), each.isStopped());
       Rollout rollout = each.running();
       if (rollout != null) runningById.put(rollout.id(), rollout);
     }
@@ -119,6 +123,8 @@ public final class Rollouts {
       withheldProcesses
           .computeIfAbsent(version.deploymentKey(), _ -> new HashSet<>())
           .add(process.name());
+      if (process.rollout() instanceof Rollout own && own.version() == version.version())
+        isStopped.merge(version.deploymentKey(), !own.isRunning(), Boolean::logicalOr);
     }
     Rollout rollout = process.running();
     if (rollout == null) return;
@@ -150,6 +156,29 @@ public final class Rollouts {
   /// The entry of a deployment; `null` if it is not handled as a release.
   public @Nullable Release release(long deploymentKey) {
     return releases.get(deploymentKey);
+  }
+
+  /// Whether a plain deployment must not release the withheld versions of a deployment, because it
+  /// is a release, or the guard has stopped it and no rollback has confirmed that.
+  public boolean protects(long deploymentKey) {
+    return releases.containsKey(deploymentKey) || isStopped.getOrDefault(deploymentKey, false);
+  }
+
+  /// Whether a deployment or one of its processes has a rollout, running or stopped.
+  public boolean hasRollout(long deploymentKey) {
+    return isStopped.containsKey(deploymentKey);
+  }
+
+  /// Whether a deployment is a release, or something of it is withheld.
+  public boolean mentions(long deploymentKey) {
+    return releases.containsKey(deploymentKey) || withholdsPartOf(deploymentKey);
+  }
+
+  /// Whether a process has a withheld version or a rollout.
+  ///
+  /// @param name the process ID, qualified with its tenant
+  public boolean has(String name) {
+    return byName.containsKey(name);
   }
 
   /// Sorted by the qualified IDs of their processes.

@@ -3,7 +3,11 @@ package io.skep.domain.engine.process.deployment.rollout;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.condition.Conditions;
 import io.skep.domain.engine.process.deployment.ProcessDefinition;
+import io.skep.domain.engine.process.element.ElementInstance;
+import io.skep.domain.engine.process.variable.Variables;
 import io.skep.domain.json.JsonObject;
+import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Decides whether a new instance of the latest version goes to the candidate of a rollout.
@@ -28,21 +32,50 @@ public final class VersionChoice {
     Rollouts rollouts = Rollouts.of(turn.state());
     Rollout rollout = rollouts.runningFor(current.key());
     if (rollout == null || rollout.defaultKey() != current.key()) return null;
-    if (RolloutCounts.of(turn.state()).isStoppedHere(rollout.id())) return null;
-    long position =
-        businessId.isEmpty() ? nextInTurn(rollout, turn) : hash(businessId, rollout.candidateKey());
-    if (Math.unsignedMultiplyHigh(position, Rollout.ALL) >= rollout.share()) return null;
     ProcessDefinition candidate = turn.state().processes().get(rollout.candidateKey());
-    if (candidate != null
-        && !rollout.condition().isEmpty()
-        && !Conditions.isTrue(
+    return candidate != null && selects(rollout, candidate, businessId, () -> variables, turn)
+        ? candidate
+        : null;
+  }
+
+  /// Whether the rollout of a release selects a running instance of another process. Its condition
+  /// reads the variables that the instance has now. Appends no event.
+  public static boolean selects(Rollout rollout, ElementInstance root, Turn turn) {
+    String businessId = turn.state().elements().detailed().of(root.key()).businessId();
+    return selects(
+        rollout,
+        root.definition(),
+        businessId,
+        () -> Variables.local(root.key(), List.of(), turn),
+        turn);
+  }
+
+  /// @param definition whose rules and tenant apply to the condition
+  private static boolean selects(
+      Rollout rollout,
+      ProcessDefinition definition,
+      String businessId,
+      Supplier<JsonObject> variables,
+      Turn turn) {
+    Rollouts rollouts = Rollouts.of(turn.state());
+    if (RolloutCounts.of(turn.state()).isStoppedHere(rollout, rollouts)) return false;
+    // All rollouts of a release give a business ID the same answer.
+    Rollout seed =
+        rollouts.release(rollout.deploymentKey()) instanceof Release release
+                && release.rollout() instanceof Rollout whole
+            ? whole
+            : rollout;
+    long position =
+        businessId.isEmpty() ? nextInTurn(rollout, turn) : hash(businessId, seed.candidateKey());
+    if (Math.unsignedMultiplyHigh(position, Rollout.ALL) >= rollout.share()) return false;
+    return rollout.condition().isEmpty()
+        || Conditions.isTrue(
             turn.evaluator()
                 .evaluateForStart(
                     rollouts.conditionOf(rollout, turn.reader()),
-                    variables,
-                    candidate,
-                    businessId))) return null;
-    return candidate;
+                    variables.get(),
+                    definition,
+                    businessId));
   }
 
   private static long nextInTurn(Rollout rollout, Turn turn) {

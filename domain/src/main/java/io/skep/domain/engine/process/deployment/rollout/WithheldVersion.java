@@ -7,5 +7,17 @@ package io.skep.domain.engine.process.deployment.rollout;
 /// @param wasReleased whether it has ever been the default
 /// @param isRolledBack whether a rollback has taken it out of use, as the default or as a
 ///   candidate, and no rollout has resumed it. A command must then name it
+/// @param isOutdated whether the default version's file was staged after it. A command must then
+///   name it too
 public record WithheldVersion(
-    int version, long deploymentKey, boolean wasReleased, boolean isRolledBack) {}
+    int version,
+    long deploymentKey,
+    boolean wasReleased,
+    boolean isRolledBack,
+    boolean isOutdated) {
+
+  /// A copy that is outdated, or is not.
+  public WithheldVersion outdated(boolean outdated) {
+    return new WithheldVersion(version, deploymentKey, wasReleased, isRolledBack, outdated);
+  }
+}

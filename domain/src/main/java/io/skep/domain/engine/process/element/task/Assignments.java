@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.deployment.DeployedResource;
+import io.skep.domain.engine.process.deployment.ReleaseBindings;
 import io.skep.domain.engine.process.deployment.ResourceKind;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.lifecycle.Extraction;
@@ -120,7 +121,7 @@ final class Assignments {
     String id = text(form.reference());
     if (id == null) return -1;
     DeployedResource found =
-        turn.state().resources().bound(ResourceKind.FORM, id, form.binding(), self.definition());
+        ReleaseBindings.resource(ResourceKind.FORM, id, form.binding(), self, turn);
     if (found != null) return found.key();
     stopped = true;
     Incidents.raise(

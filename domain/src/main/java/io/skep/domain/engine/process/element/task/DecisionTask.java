@@ -6,6 +6,7 @@ import io.skep.domain.engine.process.decision.DecisionResult;
 import io.skep.domain.engine.process.decision.Decisions;
 import io.skep.domain.engine.process.deployment.Binding;
 import io.skep.domain.engine.process.deployment.DecisionDefinition;
+import io.skep.domain.engine.process.deployment.ReleaseBindings;
 import io.skep.domain.engine.process.element.ElementCommand.CompleteElement;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.event.Subscriptions;
@@ -41,8 +42,7 @@ public record DecisionTask(
       if (tag == null) return;
       bound = Binding.taggedWith(tag);
     }
-    DecisionDefinition decision =
-        turn.state().resources().boundDecision(id, bound, self.definition());
+    DecisionDefinition decision = ReleaseBindings.decision(id, bound, self, turn);
     if (decision == null) {
       Incidents.raise(
           self,

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.deployment.DeployedResource;
+import io.skep.domain.engine.process.deployment.ReleaseBindings;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.lifecycle.Extraction;
 import io.skep.domain.engine.process.incident.IncidentType;
@@ -50,7 +51,7 @@ final class LinkedFiles {
     String id = Extraction.text(self, linked.id(), turn);
     if (id == null) return null;
     DeployedResource found =
-        turn.state().resources().bound(linked.kind(), id, linked.binding(), self.definition());
+        ReleaseBindings.resource(linked.kind(), id, linked.binding(), self, turn);
     if (found == null)
       Incidents.raise(
           self,

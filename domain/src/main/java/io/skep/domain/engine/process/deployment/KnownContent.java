@@ -1,0 +1,272 @@
+package io.skep.domain.engine.process.deployment;
+
+import io.skep.domain.engine.State;
+import io.skep.domain.engine.Tenants;
+import io.skep.domain.engine.process.deployment.DeploymentFiles.NewProcess;
+import io.skep.domain.engine.process.deployment.DeploymentFiles.NewResource;
+import io.skep.domain.engine.process.deployment.Versions.Version;
+import io.skep.domain.engine.process.deployment.rollout.Release;
+import io.skep.domain.engine.process.deployment.rollout.ReleaseMember;
+import io.skep.domain.engine.process.deployment.rollout.ReleaseNotice;
+import io.skep.domain.engine.process.deployment.rollout.ReleaseNotice.Kind;
+import io.skep.domain.engine.process.deployment.rollout.ReleaseState;
+import io.skep.domain.engine.process.deployment.rollout.Rollouts;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/// Compares the files of a deployment with the default versions and with protected releases. The
+/// engine cannot tell a restarting application from a deliberate deployment, so the content
+/// decides.
+@NullMarked
+final class KnownContent {
+  private final Rollouts rollouts;
+  private final State state;
+
+  /// The processes, then the other files.
+  private final List<File> files = new ArrayList<>();
+
+  /// The first process that has a staging policy and a default version; `null` if none has.
+  private final @Nullable String policyOf;
+
+  /// One process or other file of the deployment.
+  ///
+  /// @param hasContent whether a version has its bytes and its rules
+  /// @param bindsDeployment whether it is a process with the binding type `deployment`
+  private record File(
+      VersionLine line, String name, Predicate<Version> hasContent, boolean bindsDeployment) {
+    boolean isIn(@Nullable Version version) {
+      return version != null && hasContent.test(version);
+    }
+  }
+
+  /// What to do with the files.
+  ///
+  /// @param keys of the existing versions to return, in the order of the files; empty to create new
+  ///   ones
+  /// @param notice `null` if the files equal the defaults. If new versions are created, they are
+  ///   staged as a release
+  record Decision(List<Long> keys, @Nullable ReleaseNotice notice) {}
+
+  KnownContent(DeploymentFiles deployment, Versioning versioning) {
+    state = versioning.turn().state();
+    rollouts = Rollouts.of(state);
+    String tenantId = versioning.tenantId();
+    String withPolicy = null;
+    for (NewProcess process : deployment.processes()) {
+      String id = process.model().bpmnProcessId();
+      var line = new VersionLine(null, Tenants.qualify(id, tenantId), rollouts, state);
+      files.add(
+          new File(
+              line,
+              process.file().name(),
+              each -> versioning.hasContent(process, state.processes().deployed(each.key())),
+              !DeploymentBindings.of(process.model()).isEmpty()));
+      if (withPolicy == null && rollouts.hasPolicy(id, tenantId) && line.current() != null)
+        withPolicy = id;
+    }
+    for (NewResource resource : deployment.resources())
+      files.add(
+          new File(
+              new VersionLine(
+                  resource.kind(), Tenants.qualify(resource.id(), tenantId), rollouts, state),
+              resource.file().name(),
+              each -> versioning.hasContent(resource, state.resources().get(each.key())),
+              false));
+    policyOf = withPolicy;
+  }
+
+  /// Decides a deployment.
+  ///
+  /// @param deploymentKey that new versions get
+  /// @return `null` if no release, policy or withheld version has a say in it
+  @Nullable Decision decide(DeploymentCommand.DeployResources command, long deploymentKey) {
+    boolean isProtected =
+        command.isRelease()
+            || policyOf != null
+            || files.stream().anyMatch(file -> file.line.newest(this::isOfProtected) != null);
+    if (!isProtected && files.stream().noneMatch(this::hasWithheld)) return null;
+    // An application may name a file differently than the pipeline that has staged it.
+    if (equalsDefaults(!isProtected))
+      return new Decision(keysOf(file -> file.line.current()), null);
+    if (command.isRelease()) return staged(Kind.STAGED, deploymentKey, "");
+    if (command.isStaged() || !isProtected) return null;
+    return protect(deploymentKey);
+  }
+
+  private boolean isOfProtected(Version version) {
+    return rollouts.protects(version.deploymentKey());
+  }
+
+  private boolean hasWithheld(File file) {
+    return (file.line.kind() == null && rollouts.has(file.line.name()))
+        || file.line.newest(each -> rollouts.withholdsPartOf(each.deploymentKey())) != null;
+  }
+
+  /// Whether new instances already use exactly these files, however they refer to them.
+  private boolean equalsDefaults(boolean comparesNames) {
+    for (File file : files) {
+      Version current = defaultOf(file);
+      if (current == null || !file.isIn(current)) return false;
+      if (comparesNames && !file.line.file(current.key()).name().equals(file.name)) return false;
+      if (file.line.kind() != null && !isUsedByAll(file, current)) return false;
+      if (file.bindsDeployment && !agreesWith(current.deploymentKey())) return false;
+    }
+    return true;
+  }
+
+  /// A file whose only version was rolled back is still in use.
+  private @Nullable Version defaultOf(File file) {
+    Version current = file.line.current();
+    if (current != null || file.line.kind() == null) return current;
+    return file.line.newest(each -> !rollouts.isStaged(each.deploymentKey()));
+  }
+
+  /// A process that was rolled back alone uses the earlier versions of its files.
+  private boolean isUsedByAll(File file, Version current) {
+    if (!state.resources().hasNewestDecisions(state.resources().get(current.key()), false))
+      return false;
+    if (!rollouts.withholdsPartOf(current.deploymentKey())) return true;
+    Version earlier = file.line.newest(each -> !rollouts.withholdsPartOf(each.deploymentKey()));
+    return earlier == null || file.isIn(earlier);
+  }
+
+  /// Whether a deployment has no other content for any of the files.
+  private boolean agreesWith(long deploymentKey) {
+    if (deploymentKey == 0) return false;
+    for (File file : files) {
+      Version version = file.line.of(deploymentKey);
+      if (version != null && !file.isIn(version)) return false;
+    }
+    return true;
+  }
+
+  private @Nullable Decision protect(long deploymentKey) {
+    var known = new ArrayList<Version>();
+    Version first = null;
+    File withheld = null;
+    Version withheldAs = null;
+    for (File file : files) {
+      Version version = defaultOf(file);
+      if (!file.isIn(version)) {
+        version = file.line.newest(each -> isGuarded(file.line, each) && file.isIn(each));
+        if (version != null && withheld == null && file.line.isWithheld(version)) {
+          withheld = file;
+          withheldAs = version;
+        } else if (version != null && first == null) first = file.line.current();
+      }
+      if (version != null) known.add(version);
+    }
+    if (known.size() == files.size() && withheldAs != null) return ignored(withheldAs, known);
+    if (known.size() == files.size() && first != null) return ignoredAsReplaced(first, known);
+    if (withheld != null && withheldAs != null)
+      return staged(
+          Kind.STAGED_INSTEAD,
+          deploymentKey,
+          "'%s' belongs to release %d, which %s"
+              .formatted(
+                  withheld.name,
+                  withheldAs.deploymentKey(),
+                  phrase(stateOf(withheldAs.deploymentKey()))));
+    if (policyOf == null) return null;
+    return staged(
+        Kind.STAGED_INSTEAD,
+        deploymentKey,
+        "process '%s' has a staging policy".formatted(policyOf));
+  }
+
+  /// Whether a version is withheld by a protected release, or a promotion has just replaced it.
+  private boolean isGuarded(VersionLine line, Version version) {
+    if (line.isWithheld(version)) return isOfProtected(version);
+    Version current = line.current();
+    return current != null
+        && rollouts.release(current.deploymentKey()) != null
+        && version.equals(line.currentWithout(current));
+  }
+
+  private Decision ignored(Version withheld, List<Version> known) {
+    long key = withheld.deploymentKey();
+    ReleaseState now = stateOf(key);
+    boolean isOfOne = files.stream().allMatch(file -> file.isIn(file.line.of(key)));
+    boolean isSuperseded =
+        ReleaseMembers.of(key, state).stream().anyMatch(ReleaseMember::isSuperseded);
+    String override =
+        isSuperseded
+            ? "stage them with 'skep release stage', and promote that release"
+            : now == ReleaseState.STOPPED_BY_GUARD
+                ? "run 'skep release rollback %d' to confirm the stop, and then 'skep release promote %d'"
+                    .formatted(key, key)
+                : "run 'skep release promote %d'".formatted(key);
+    String message =
+        "The deployment has changed nothing, because it has the files of release %d, which %s. To make them the default, %s."
+            .formatted(key, phrase(now), override);
+    return new Decision(
+        isOfOne ? keysOf(file -> file.line.of(key)) : known.stream().map(Version::key).toList(),
+        new ReleaseNotice(Kind.IGNORED, key, "", message));
+  }
+
+  private Decision ignoredAsReplaced(Version promoted, List<Version> known) {
+    long key = promoted.deploymentKey();
+    String message =
+        "The deployment has changed nothing, because it has the files that release %d has replaced. To return to them, run 'skep release rollback %d'."
+            .formatted(key, key);
+    return new Decision(
+        known.stream().map(Version::key).toList(),
+        new ReleaseNotice(Kind.IGNORED, key, "", message));
+  }
+
+  /// Reuses a withheld deployment that has exactly these files and can still be released.
+  ///
+  /// @param reason why a plain deployment is staged
+  private Decision staged(Kind kind, long newKey, String reason) {
+    File first = files.getFirst();
+    Version same = first.line.newest(each -> isReusable(each.deploymentKey()));
+    long key = same == null ? newKey : same.deploymentKey();
+    String message =
+        kind == Kind.STAGED
+            ? "The files are release %d.".formatted(key)
+            : "The deployment was staged as release %d, and gets no instances yet, because %s. To make it the default, run 'skep release promote %d'."
+                .formatted(key, reason, key);
+    return new Decision(
+        same == null ? List.of() : keysOf(file -> file.line.of(key)),
+        new ReleaseNotice(kind, key, "", message));
+  }
+
+  private boolean isReusable(long key) {
+    if (!rollouts.hidesFilesOf(key, null)) return false;
+    if (!files.stream().allMatch(file -> file.isIn(file.line.of(key)))) return false;
+    List<ReleaseMember> members = ReleaseMembers.of(key, state);
+    Release release = rollouts.release(key);
+    return members.size() == files.size()
+        && (release == null || release.size() == members.size())
+        && members.stream().noneMatch(ReleaseMember::isSuperseded);
+  }
+
+  private List<Long> keysOf(Function<File, @Nullable Version> versionOf) {
+    var keys = new ArrayList<Long>();
+    for (File file : files) {
+      Version version = versionOf.apply(file);
+      keys.add(Objects.requireNonNull(version == null ? defaultOf(file) : version).key());
+    }
+    return keys;
+  }
+
+  private ReleaseState stateOf(long key) {
+    return ReleaseState.of(key, ReleaseMembers.of(key, state), rollouts);
+  }
+
+  private static String phrase(ReleaseState state) {
+    return switch (state) {
+      case STAGED -> "is staged";
+      case ROLLING_OUT -> "is being rolled out";
+      case STOPPED_BY_GUARD -> "the guard has stopped";
+      case ROLLED_BACK -> "was rolled back";
+      case PARTLY_RELEASED, RELEASED -> "was rolled back in part";
+      case SUPERSEDED -> "was staged and then superseded";
+    };
+  }
+}
