@@ -20,7 +20,7 @@ export function InstanceNotes({ instance, nameOf }: { instance: ProcessInstance;
   const all = useNotes(processInstanceKey, 'notes', { processInstanceKey });
   // The head of a canceled instance shows the reason.
   const notes = all?.filter((note) => !endDate || note.type !== 'CANCELLATION');
-  if (!notes || (endDate && !notes.length)) return null;
+  if (!notes) return null;
 
   function subject({ type, elementId }: Note) {
     if (type === 'CANCELLATION') return 'Reason for the cancellation';
@@ -32,7 +32,7 @@ export function InstanceNotes({ instance, nameOf }: { instance: ProcessInstance;
       <Notes
         key={processInstanceKey}
         notes={notes}
-        changes={endDate ? undefined : changesOf(processInstanceKey, processDefinitionId)}
+        changes={changesOf(processInstanceKey, processDefinitionId)}
         subject={subject}
       />
     </Section>

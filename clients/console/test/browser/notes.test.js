@@ -68,9 +68,12 @@ test('should keep the notes of an instance and its incident, and show why it was
   await dialog.getByLabel('Reason (optional)').fill('The customer ordered twice');
   await press(dialog, 'Cancel instance');
   await page.locator('.facts').getByText('The customer ordered twice').waitFor();
-  await card.getByRole('button').first().waitFor({ state: 'detached' });
-  assert.equal(await card.getByRole('listitem').count(), 1);
-  assert.deepEqual(await texts(key), [MARKUP, 'The customer ordered twice']);
+  await press(card, 'Add note');
+  await card.getByLabel('New note').fill('Refunded');
+  await press(card, 'Save note');
+  await card.getByRole('listitem').getByText('Refunded').waitFor();
+  assert.equal(await card.getByRole('listitem').count(), 2);
+  assert.deepEqual(await texts(key), [MARKUP, 'The customer ordered twice', 'Refunded']);
   await expectAccessible(page);
   await screenshots(page, 'notes-canceled');
 });

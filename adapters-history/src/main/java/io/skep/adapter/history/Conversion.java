@@ -24,6 +24,7 @@ import io.skep.domain.view.field.TypedField;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -210,6 +211,30 @@ final class Conversion {
     boolean isLeft = isDone[0] && !inSegment.isFresh();
     if (isDone[0]) inSegment = new Progression(0);
     segments.catalog().converted(segment, List.copyOf(converted), isDone[0] && !isLeft);
+  }
+
+  /// Moves the family of an instance out of a segment of rows, ahead of its turn and within the
+  /// open transaction.
+  ///
+  /// @return whether such a segment had the instance
+  boolean moveToRuns(long instanceKey) throws SQLException {
+    for (Segment segment : segments.ofRows()) {
+      var family = new ArrayList<Long>();
+      if (!segments.ranges(segment).within(Entity.PROCESS_INSTANCE, List.of(instanceKey)).isEmpty())
+        segments.readRows(
+            segment,
+            rows -> {
+              Item instance = rows.find(Entity.PROCESS_INSTANCE, instanceKey);
+              if (instance == null) return;
+              family.addAll(rows.family(ExpiredInstances.deciding(instance, rows).id()));
+              for (long key : family) move(rows, key);
+            });
+      if (family.isEmpty()) continue;
+      segments.catalog().converted(segment, family, false);
+      restart();
+      return true;
+    }
+    return false;
   }
 
   private void move(RowTables rows, long instanceKey) {

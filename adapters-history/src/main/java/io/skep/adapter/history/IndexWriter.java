@@ -221,9 +221,9 @@ final class IndexWriter implements AutoCloseable {
     }
     if (survey == null && seen > surveyedUpTo) indexer.surveying(false);
     areRunsShared |= Feature.HISTORY_RUNS.isIn(turn.logicVersion());
-    // Items are deleted at the end of a transaction, which must not affect newly adopted ones.
-    if (batch.isDropping()
-        && turn.events().stream().anyMatch(HistoryEvent.HistoryAdopted.class::isInstance))
+    // Items are deleted at the end of a transaction, which must not affect newly adopted ones,
+    // or leave a note without its instance.
+    if (batch.isDropping() && turn.events().stream().anyMatch(IndexWriter::addsToEnded))
       write(false);
     if (packsBefore(turn)) pack(turn);
     store.runs().setTime(turn.timeMs());
@@ -242,6 +242,11 @@ final class IndexWriter implements AutoCloseable {
     // Tests set the clock back.
     lastMs = Math.max(lastMs, turn.timeMs());
     if (batch.closings().size() > closings && packer.isEnabled()) pack(turn);
+  }
+
+  private static boolean addsToEnded(Event event) {
+    return event instanceof HistoryEvent.HistoryAdopted
+        || event instanceof HistoryEvent.EndedNoteChanged;
   }
 
   private void pack(Turn turn) throws SQLException {

@@ -1,5 +1,7 @@
 package io.skep.adapter.history;
 
+import static java.util.Objects.requireNonNull;
+
 import io.skep.adapter.history.retention.DrainingDefinitions;
 import io.skep.adapter.history.retention.EndedMessages;
 import io.skep.adapter.history.retention.InheritedHistory;
@@ -15,6 +17,7 @@ import io.skep.adapter.history.store.Progress;
 import io.skep.adapter.history.store.Row;
 import io.skep.adapter.history.store.Schema;
 import io.skep.adapter.history.store.Snapshot;
+import io.skep.adapter.history.store.pack.BlockRemovals;
 import io.skep.adapter.history.store.pack.BlockTable;
 import io.skep.adapter.history.store.pack.Blocks;
 import io.skep.adapter.history.store.pack.Packer;
@@ -27,12 +30,14 @@ import io.skep.adapter.history.store.segment.SegmentWriter;
 import io.skep.adapter.history.store.segment.Segments;
 import io.skep.adapter.history.store.value.BufferedValues;
 import io.skep.domain.engine.Event;
+import io.skep.domain.engine.admin.history.HistoryEvent;
 import io.skep.domain.engine.process.variable.VariableEvent.Assignment;
 import io.skep.domain.engine.process.variable.VariableEvent.ItemUpdated;
 import io.skep.domain.view.Entity;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 
 /// Stores the rows of a [Batch]: first in memory, where searches find them, and later in the files,
 /// in one transaction with their position. Only the writer thread uses it.
@@ -152,9 +157,31 @@ final class StoreWriter implements AutoCloseable {
   /// rows. They are stored early, but no reader sees a partial turn.
   void added(Event event) throws SQLException {
     packer.note(event);
+    if (event instanceof HistoryEvent.EndedNoteChanged note) place(note);
     if (event instanceof Assignment set && !(event instanceof ItemUpdated))
       textBytes += bufferedValues.add(set, batch);
     if (isFull()) seal();
+  }
+
+  /// Takes a changed note from the batch to where its instance is, because searches, retention and
+  /// the archive expect a family in one place. Drops it if the files do not have the instance.
+  private void place(HistoryEvent.EndedNoteChanged change) throws SQLException {
+    long instance = change.instance().key();
+    if (batch.get(Entity.PROCESS_INSTANCE, instance) != null
+        || store.items().find(Entity.PROCESS_INSTANCE, instance) != null) return;
+    Row note = requireNonNull(batch.get(Entity.NOTE, change.key()));
+    Row added = change.added() == null ? null : Row.of(note.table(), note.id()).apply(note);
+    batch.discard(List.of(note));
+    begin();
+    if (conversion.moveToRuns(instance)) {
+      if (added == null) batch.erase(Entity.NOTE, change.key());
+      else batch.begin(Entity.NOTE, change.key()).apply(added);
+      return;
+    }
+    packer.write();
+    var blocks = new BlockRemovals(segments);
+    if (added == null) blocks.deleteItem(instance, Entity.NOTE, change.key());
+    else blocks.addItem(added, published.timeMs());
   }
 
   private boolean isFull() {

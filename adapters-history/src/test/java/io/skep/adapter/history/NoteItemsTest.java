@@ -3,6 +3,10 @@ package io.skep.adapter.history;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.skep.domain.engine.Answer;
+import io.skep.domain.engine.admin.history.EndedNoteCommand;
+import io.skep.domain.engine.admin.history.EndedNoteCommand.AddEndedNote;
+import io.skep.domain.engine.admin.history.EndedNoteCommand.DeleteEndedNote;
+import io.skep.domain.engine.admin.history.EndedNoteCommand.EndedInstance;
 import io.skep.domain.engine.operation.batch.BatchType;
 import io.skep.domain.engine.process.instance.InstanceCommand.CancelProcessInstance;
 import io.skep.domain.engine.process.instance.note.NoteCommand.AddInstanceNote;
@@ -20,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Notes stay with their instance in rows, blocks and segments, and go with it.
@@ -81,6 +86,83 @@ class NoteItemsTest {
         List.of("PROCESS_INSTANCE Called Ada"),
         notes(NoteFields.TEXT.compare(Operator.LIKE, "*Ada*")));
     fixture.assertSameItems(fixture.history());
+  }
+
+  /// Where an ended instance can be.
+  enum Storage {
+    BATCH,
+    RUNS,
+    BLOCK,
+    SEGMENT
+  }
+
+  private long change(EndedNoteCommand command) {
+    return ((Answer.Done) fixture.engine.process(command).answer()).key();
+  }
+
+  private EndedInstance endedIn(Storage storage) {
+    long key = canceled("Duplicate");
+    switch (storage) {
+      case BATCH -> {}
+      case RUNS -> assertEquals(1, notes(NoteFields.PROCESS_INSTANCE_KEY.equalTo(key)).size());
+      case BLOCK -> fixture.pack();
+      case SEGMENT -> {
+        fixture.closeSegment();
+        fixture.settle();
+      }
+    }
+    return new EndedInstance(key, 1, "<default>", "order");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void shouldChangeTheNotesOfAnEndedInstance(Storage storage) throws Exception {
+    // given
+    EndedInstance instance = endedIn(storage);
+    List<String> expected = List.of("CANCELLATION Duplicate", "PROCESS_INSTANCE Refunded");
+
+    // when
+    long mistake = change(new AddEndedNote(instance, "Wrong customer", "ada"));
+    long kept = change(new AddEndedNote(instance, "Refunded", "ada"));
+
+    // then
+    assertEquals(3, notes(NoteFields.TENANT_ID.equalTo("<default>")).size());
+    assertEquals(1, notes(NoteFields.TEXT.equalTo("Refunded")).size());
+    assertEquals(1, notes(NoteFields.NOTE_KEY.equalTo(kept)).size());
+
+    // when
+    change(new DeleteEndedNote(instance, mistake));
+
+    // then
+    assertEquals(expected, notes(NoteFields.PROCESS_INSTANCE_KEY.equalTo(instance.key())));
+    fixture.assertSameItems(fixture.history());
+    fixture.closeSegment();
+    fixture.settle();
+    fixture.restart();
+    assertEquals(expected, notes(Condition.ALWAYS));
+    assertEquals(1, notes(NoteFields.NOTE_KEY.equalTo(kept)).size());
+    assertEquals(0, SegmentedFixture.unpacked(fixture.history().database(1), Entity.NOTE));
+    fixture.assertSameItems(fixture.history());
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void shouldRemoveALaterNoteWithItsInstanceAndKeepNoneAfterwards(Storage storage) {
+    // given
+    EndedInstance expiring = endedIn(storage);
+    EndedInstance deleted = endedIn(storage);
+    change(new AddEndedNote(expiring, "Expires", ""));
+    change(new AddEndedNote(deleted, "Is deleted", ""));
+    fixture.complete("stays");
+
+    // when
+    fixture.inBatch(BatchType.DELETE_PROCESS_INSTANCE, deleted.key());
+    change(new AddEndedNote(deleted, "Too late", ""));
+    fixture.expire();
+    change(new AddEndedNote(expiring, "Too late", ""));
+
+    // then
+    assertEquals(List.of(), notes(Condition.ALWAYS));
   }
 
   @Test

@@ -10,9 +10,12 @@ import io.skep.adapter.history.store.Database;
 import io.skep.adapter.history.store.Progress;
 import io.skep.adapter.history.store.rows.EarlierRelease;
 import io.skep.adapter.history.store.segment.Segment;
+import io.skep.domain.engine.admin.history.EndedNoteCommand.AddEndedNote;
+import io.skep.domain.engine.admin.history.EndedNoteCommand.EndedInstance;
 import io.skep.domain.engine.admin.history.Expiry;
 import io.skep.domain.engine.admin.history.HistoryCommand;
 import io.skep.domain.engine.operation.batch.BatchType;
+import io.skep.domain.search.Search;
 import io.skep.domain.view.Entity;
 import io.skep.harness.Await;
 import io.skep.harness.FileText;
@@ -98,6 +101,29 @@ class SegmentConversionTest {
   private LocalHistory open(Path folder) {
     return fixture.resumed(
         new LocalHistory(settings(folder), new SystemTime(), DescribedFiles.READER));
+  }
+
+  @Test
+  void shouldAddANoteToAnInstanceThatIsNotConvertedYet() throws Exception {
+    // given
+    long key = writeFilesOfEarlierRelease().get(1);
+    fixture.upgrade();
+
+    // when
+    fixture.engine.process(
+        new AddEndedNote(new EndedInstance(key, 1, "<default>", "order"), "Refunded", "ada"));
+
+    // then
+    LocalHistory history = open(directory.resolve("killed"));
+    try {
+      Search notes = SegmentedFixture.all(Entity.NOTE);
+      assertEquals(1, SegmentedFixture.search(history, fixture.position(), notes).hits().size());
+      fixture.assertSameItems(history);
+      fixture.settle(history);
+      fixture.assertSameItems(history);
+    } finally {
+      history.stop();
+    }
   }
 
   @Test

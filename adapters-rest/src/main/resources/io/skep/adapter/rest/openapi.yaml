@@ -647,8 +647,8 @@ paths:
     post:
       tags: [instances]
       operationId: addProcessInstanceNote
-      summary: Add a note to a running process instance
-      description: Skep extension. An instance takes 100 notes, including those of its incidents and tasks; the next gets 409. An ended instance gets 404.
+      summary: Add a note to a process instance
+      description: Skep extension. An instance takes 100 notes, including those of its incidents and tasks; the next gets 409. So does an instance that has been archived to PostgreSQL.
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/AddNoteRequest'}}}}
       responses:
         '200': {description: The note was added., content: {application/json: {schema: {$ref: '#/components/schemas/AddedNote'}}}}
@@ -663,11 +663,12 @@ paths:
     delete:
       tags: [instances]
       operationId: deleteProcessInstanceNote
-      summary: Delete any note of a running process instance, or of its incidents and tasks
-      description: Skep extension. The notes of an ended instance are removed only with the instance.
+      summary: Delete any note of a process instance, or of its incidents and tasks
+      description: Skep extension. The notes of an instance that has been archived to PostgreSQL are removed only with the instance; the request gets 409.
       responses:
         '204': {description: The request succeeded.}
         '404': {$ref: '#/components/responses/Unknown'}
+        '409': {$ref: '#/components/responses/OtherState'}
         default: {$ref: '#/components/responses/Problem'}
   /v2/incidents/{incidentKey}/notes:
     parameters:

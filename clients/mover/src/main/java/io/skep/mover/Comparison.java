@@ -65,6 +65,7 @@ final class Comparison {
                   instant(timer.get("dueAt"))));
       for (JsonNode message : node.path("messages"))
         add(facts, "the correlation key of " + of, message.path("correlationKey"));
+      for (JsonNode note : node.path("userNotes")) add(facts, "a note of " + of, note.path("text"));
       add(facts, "the retries of the job of " + of, node.path("job").path("retries"));
       add(facts, "the assignee of " + of, node.path("userTask").path("assignee"));
     }

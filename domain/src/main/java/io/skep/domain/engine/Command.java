@@ -12,6 +12,7 @@ import io.skep.domain.engine.admin.envelope.Envelope;
 import io.skep.domain.engine.admin.envelope.Envelopes;
 import io.skep.domain.engine.admin.erasure.ErasureCommand;
 import io.skep.domain.engine.admin.export.ExportCommand;
+import io.skep.domain.engine.admin.history.EndedNoteCommand;
 import io.skep.domain.engine.admin.history.HistoryCommand;
 import io.skep.domain.engine.admin.idempotency.IdempotencyCommand;
 import io.skep.domain.engine.admin.purge.PurgeCommand;
@@ -87,6 +88,7 @@ public sealed interface Command extends PartitionRequest
         VariableCommand,
         IncidentCommand,
         NoteCommand,
+        EndedNoteCommand,
         MessageCommand,
         CorrelationCommand,
         CatchUpCommand,

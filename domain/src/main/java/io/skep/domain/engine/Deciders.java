@@ -17,6 +17,7 @@ import io.skep.domain.engine.admin.envelope.Envelope;
 import io.skep.domain.engine.admin.erasure.ErasureCommand;
 import io.skep.domain.engine.admin.erasure.Erasures;
 import io.skep.domain.engine.admin.export.ExportCommand;
+import io.skep.domain.engine.admin.history.EndedNoteCommand;
 import io.skep.domain.engine.admin.history.HistoryCommand;
 import io.skep.domain.engine.admin.idempotency.IdempotencyCommand;
 import io.skep.domain.engine.admin.idempotency.IdempotencyKeys;
@@ -159,6 +160,7 @@ final class Deciders {
       case QueueCommand c -> StepQueues.process(c, turn);
       case IncidentCommand c -> Incidents.process(c, turn);
       case NoteCommand c -> Notes.process(c, turn);
+      case EndedNoteCommand c -> EndedNoteCommand.process(c, turn);
       case MessageCommand c -> Messages.process(c, turn);
       case CorrelationCommand c -> Correlations.process(c, turn);
       case CatchUpCommand c -> CatchUps.process(c, turn);

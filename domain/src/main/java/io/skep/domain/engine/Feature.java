@@ -571,6 +571,12 @@ public enum Feature {
 
   /// A rollout is rejected if its condition can never be `true`.
   CHECKED_ROLLOUT_CONDITIONS(18),
+
+  /// An ended instance takes notes.
+  NOTES_AFTER_THE_END(18),
+
+  /// An import installs the notes of an instance.
+  IMPORTED_NOTES(18),
   ;
 
   /// What decides whether a feature applies.

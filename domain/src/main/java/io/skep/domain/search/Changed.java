@@ -93,6 +93,8 @@ public record Changed(Entity entity, long processInstanceKey, @Nullable String t
       // The people who work on a task follow its notes, and may not be able to read the instance.
       case NoteEvent e ->
           in(e.note().kind() == Note.Kind.TASK ? Entity.USER_TASK : Entity.NOTE, e.instance());
+      case HistoryEvent.EndedNoteChanged(_, var instance, _) ->
+          new Changed(Entity.NOTE, instance.key(), instance.tenantId());
       case BatchEvent _ -> new Changed(Entity.BATCH_OPERATION, 0, null);
       // These come with an event of the same turn that is handled above.
       case ElementEvent.FlowTaken _,

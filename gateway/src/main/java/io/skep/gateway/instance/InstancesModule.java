@@ -2,6 +2,7 @@ package io.skep.gateway.instance;
 
 import dagger.Binds;
 import dagger.Module;
+import io.skep.port.in.InstanceNotes;
 import io.skep.port.in.Restarts;
 import io.skep.port.in.query.DelegateWaits;
 import io.skep.port.in.query.InstanceTrees;
@@ -25,4 +26,7 @@ public interface InstancesModule {
 
   @Binds
   MessageDiagnoses messageDiagnoses(MessageDiagnosesUseCase useCase);
+
+  @Binds
+  InstanceNotes instanceNotes(InstanceNotesUseCase useCase);
 }

@@ -132,25 +132,82 @@ class NoteRoutesTest {
     assertEquals(
         List.of("INCIDENT admin: Secret cause", "CANCELLATION admin: Secret reason"),
         notesOf(instance));
-    for (Answer late :
-        List.of(
-            admin.post(path + "/notes", "{'text':'Late'}"),
-            admin.delete(path + "/notes/" + note))) {
-      assertEquals(404, late.status());
-      assertTrue(late.body().contains("notes of an ended instance cannot be changed"), late::body);
-    }
+    add(admin, path, "Secret refund");
+    assertEquals(204, admin.delete(path + "/notes/" + note).status());
+    assertEquals(
+        List.of("CANCELLATION admin: Secret reason", "PROCESS_INSTANCE admin: Secret refund"),
+        notesOf(instance));
     Answer audit =
         admin.search(
             "audit-logs",
             "{'processInstanceKey':'%s','entityDescription':{'$exists':true}}".formatted(instance));
     assertEquals(
-        List.of("note added", "note added", "note deleted", "with a reason"),
+        List.of(
+            "note added",
+            "note added",
+            "note deleted",
+            "with a reason",
+            "note added",
+            "note deleted"),
         audit.json().findValuesAsText("entityDescription").stream()
             .filter(text -> text.matches("note.*|with a.*"))
             .toList());
     assertFalse(audit.body().contains("Secret"), audit::body);
     Api stranger = broker.as(new Caller("eve", Set.of(Role.ADMINISTER), List.of("other")));
     assertEquals(List.of(), stranger.search("notes", "{}").items());
+  }
+
+  private static String ended() {
+    String instance = inputs.start("ask", "{}");
+    assertEquals(204, admin.post("process-instances/" + instance + "/cancellation", "{}").status());
+    return instance;
+  }
+
+  private static Api allowed(String name, String permission) {
+    return broker.as(new DrawnPermissions(name, List.of(), Set.of(permission)).caller());
+  }
+
+  @Test
+  void shouldGuardTheNotesOfAnEndedInstance() {
+    // given
+    String instance = ended();
+    String path = "process-instances/" + instance;
+    String other = ended();
+    String foreign = add(admin, "process-instances/" + other, "Of another instance");
+    Api stranger = broker.as(new Caller("eve", Set.of(Role.ADMINISTER), List.of("other")));
+
+    // when
+    String note = add(allowed("ola", "PROCESS_DEFINITION UPDATE_PROCESS_INSTANCE ask"), path, "Ok");
+
+    // then
+    Api ofOthers = allowed("per", "PROCESS_DEFINITION UPDATE_PROCESS_INSTANCE work");
+    assertEquals(403, ofOthers.post(path + "/notes", "{'text':'No'}").status());
+    assertEquals(403, ofOthers.delete(path + "/notes/" + note).status());
+    assertEquals(404, stranger.post(path + "/notes", "{'text':'No'}").status());
+    assertEquals(404, stranger.delete(path + "/notes/" + note).status());
+    assertEquals(404, admin.delete(path + "/notes/" + foreign).status());
+    assertEquals(404, admin.post("process-instances/7/notes", "{'text':'No'}").status());
+    assertEquals(List.of("PROCESS_INSTANCE ola: Ok"), notesOf(instance));
+    assertEquals(1, notesOf(other).size());
+  }
+
+  @Test
+  void shouldLimitAndEraseTheNotesOfAnEndedInstance() {
+    // given
+    String instance = ended();
+    String path = "process-instances/" + instance;
+    assertEquals(
+        add(admin.withKey("late"), path, "Alan Turing called"),
+        add(admin.withKey("late"), path, "Alan Turing called"));
+    for (int i = 1; i < 100; i++) assertFalse(add(admin, path, "Note " + i).isEmpty());
+    assertEquals(409, admin.post(path + "/notes", "{'text':'One more'}").status());
+
+    // when
+    JsonNode receipt = admin.post("process-instances/erasure", "{'values':['Alan Turing']}").json();
+
+    // then
+    assertEquals(1, receipt.path("erasedInstances").asInt());
+    PersonalDataInputs.PATIENTLY.until("the deletion", () -> notesOf(instance).isEmpty());
   }
 
   @Test

@@ -52,6 +52,8 @@ record AuditItems(Batch batch) {
       case Context.OfSetting(String tenantId, String processId) -> {
         row.set(AuditLogFields.TENANT_ID, tenantId);
         if (!processId.isEmpty()) row.set(AuditLogFields.PROCESS_DEFINITION_ID, processId);
+        if (act.subject() == Subject.PROCESS_INSTANCE && act.key() > 0)
+          row.set(AuditLogFields.PROCESS_INSTANCE_KEY, act.key());
       }
       case Context.OfResource(DeployedResource resource) -> setResource(row, resource);
       case Context.OfDecision(

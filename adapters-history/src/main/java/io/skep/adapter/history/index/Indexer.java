@@ -227,6 +227,7 @@ public final class Indexer {
       }
       case TaskDraftSaved e -> taskEntries.apply(e);
       case NoteEvent e -> notes.apply(e);
+      case HistoryEvent.EndedNoteChanged e -> notes.apply(e);
       case ProcessSubscriptionEvent e -> subscriptions.apply(e, timeMs, number);
       case MessageEvent e -> {
         subscriptions.apply(e, timeMs, number);

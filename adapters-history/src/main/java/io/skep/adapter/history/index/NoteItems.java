@@ -2,6 +2,7 @@ package io.skep.adapter.history.index;
 
 import io.skep.adapter.history.store.Batch;
 import io.skep.adapter.history.store.Row;
+import io.skep.domain.engine.admin.history.HistoryEvent;
 import io.skep.domain.engine.process.instance.note.Note;
 import io.skep.domain.engine.process.instance.note.NoteEvent;
 import io.skep.domain.view.Entity;
@@ -18,6 +19,13 @@ record NoteItems(Batch batch) {
     }
   }
 
+  /// The writer then takes the change to where the instance is.
+  void apply(HistoryEvent.EndedNoteChanged event) {
+    Note added = event.added();
+    if (added == null) batch.erase(Entity.NOTE, event.key());
+    else add(event.instance().key(), added);
+  }
+
   private void add(long instanceKey, Note note) {
     Row row =
         batch
@@ -27,11 +35,13 @@ record NoteItems(Batch batch) {
             .set(NoteFields.AUTHOR, note.author().isEmpty() ? null : note.author())
             .set(NoteFields.CREATION_TIME, note.createdAtMs())
             .set(NoteFields.PROCESS_INSTANCE_KEY, instanceKey);
+    // An imported note of a former incident or task has only the element's ID.
+    if (!note.elementId().isEmpty()) row.set(NoteFields.ELEMENT_ID, note.elementId());
+    if (note.elementInstanceKey() != 0)
+      row.set(NoteFields.ELEMENT_INSTANCE_KEY, note.elementInstanceKey());
     if (note.targetKey() == 0) return;
     row.set(
-            note.kind() == Note.Kind.TASK ? NoteFields.USER_TASK_KEY : NoteFields.INCIDENT_KEY,
-            note.targetKey())
-        .set(NoteFields.ELEMENT_INSTANCE_KEY, note.elementInstanceKey())
-        .set(NoteFields.ELEMENT_ID, note.elementId());
+        note.kind() == Note.Kind.TASK ? NoteFields.USER_TASK_KEY : NoteFields.INCIDENT_KEY,
+        note.targetKey());
   }
 }

@@ -5,8 +5,10 @@ import io.skep.adapter.rest.http.Handler;
 import io.skep.adapter.rest.http.JsonBody;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
+import io.skep.adapter.rest.search.ReadCall;
 import io.skep.domain.engine.Answer.Done;
 import io.skep.domain.engine.Command;
+import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.process.instance.note.NoteCommand.AddIncidentNote;
 import io.skep.domain.engine.process.instance.note.NoteCommand.AddInstanceNote;
 import io.skep.domain.engine.process.instance.note.NoteCommand.AddTaskNote;
@@ -16,8 +18,11 @@ import io.skep.domain.limit.Limit;
 import io.skep.http.JsonWriter;
 import io.skep.http.Response;
 import io.skep.port.in.CommandGateway;
+import io.skep.port.in.InstanceNotes;
 import io.skep.port.in.access.Operation;
+import io.skep.port.out.Reply;
 import jakarta.inject.Inject;
+import java.util.concurrent.CompletionStage;
 
 /// Routes that add and delete the notes of process instances, incidents and tasks.
 public final class NoteRoutes implements RouteTable.Source {
@@ -28,10 +33,12 @@ public final class NoteRoutes implements RouteTable.Source {
   private static final String OF_TASK = "/v2/tasks/{key}/notes";
 
   private final CommandGateway commands;
+  private final InstanceNotes notes;
 
   @Inject
-  NoteRoutes(CommandGateway commands) {
+  NoteRoutes(CommandGateway commands, InstanceNotes notes) {
     this.commands = commands;
+    this.notes = notes;
   }
 
   private interface Addition {
@@ -42,13 +49,9 @@ public final class NoteRoutes implements RouteTable.Source {
   public void addTo(RouteTable table) {
     table
         .requiring(Operation.REPAIR_INSTANCE)
-        .post(OF_INSTANCE, adding(AddInstanceNote::new))
+        .post(OF_INSTANCE, ReadCall.of(this::addToInstance))
         .post("/v2/incidents/{key}/notes", adding(AddIncidentNote::new))
-        .delete(
-            OF_INSTANCE + "/{noteKey}",
-            CommandCall.done(
-                commands,
-                request -> new DeleteInstanceNote(request.key("key"), request.key("noteKey"))))
+        .delete(OF_INSTANCE + "/{noteKey}", ReadCall.of(this::deleteFromInstance))
         .requiring(Operation.COMPLETE_TASK)
         .post(OF_TASK, adding(AddTaskNote::new))
         .delete(
@@ -58,14 +61,51 @@ public final class NoteRoutes implements RouteTable.Source {
                 request -> new DeleteTaskNote(request.key("key"), request.key("noteKey"))));
   }
 
+  private CompletionStage<Response> addToInstance(Request request) {
+    var command = new AddInstanceNote(request.key("key"), text(request), author(request));
+    admit(command, request);
+    return notes
+        .add(command, request.tenants(), each -> CommandCall.inCallersName(each, request, commands))
+        .thenApply(reply -> added(doneIn(reply, command)));
+  }
+
+  private CompletionStage<Response> deleteFromInstance(Request request) {
+    var command = new DeleteInstanceNote(request.key("key"), request.key("noteKey"));
+    admit(command, request);
+    return notes
+        .delete(
+            command, request.tenants(), each -> CommandCall.inCallersName(each, request, commands))
+        .thenApply(reply -> doneIn(reply, command))
+        .thenApply(_ -> Response.done());
+  }
+
+  private static void admit(Command command, Request request) {
+    request.body().refuseRest();
+    request.rate().count(command);
+  }
+
+  private static Done doneIn(Reply reply, Command command) {
+    return switch (reply) {
+      case Reply.Answered(Rejection rejection) -> throw Problems.of(rejection, command);
+      case Reply.Answered(var answer) -> (Done) answer;
+      case Reply.Refused refused -> throw Problems.of(refused);
+    };
+  }
+
+  private static Response added(Done done) {
+    return Response.json(new JsonWriter().open().key("noteKey", done.key()).close());
+  }
+
+  private static String text(Request request) {
+    return limited(request.body().neededText("text"));
+  }
+
   private Handler adding(Addition addition) {
     return CommandCall.of(
         commands,
-        request ->
-            addition.of(
-                request.key("key"), limited(request.body().neededText("text")), author(request)),
+        request -> addition.of(request.key("key"), text(request), author(request)),
         Done.class,
-        done -> Response.json(new JsonWriter().open().key("noteKey", done.key()).close()));
+        NoteRoutes::added);
   }
 
   private static String author(Request request) {

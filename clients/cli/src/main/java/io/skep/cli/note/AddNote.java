@@ -10,7 +10,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = "add-note",
-    description = "Adds a note to a running instance, an unresolved incident or an open user task.")
+    description = "Adds a note to an instance, an unresolved incident or an open user task.")
 public final class AddNote implements Runnable {
   @Parameters(index = "0", paramLabel = "KEY", description = NoteOwner.KEY)
   private long key;

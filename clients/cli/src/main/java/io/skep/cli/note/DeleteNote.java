@@ -9,7 +9,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "delete-note",
     description = {
-      "Deletes a note of a running instance.",
+      "Deletes a note of an instance.",
       "With the key of a user task, you can delete only your own notes."
     })
 public final class DeleteNote implements Runnable {

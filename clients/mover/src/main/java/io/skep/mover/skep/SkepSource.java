@@ -115,7 +115,9 @@ public final class SkepSource implements Source {
     if (instance == null) return null;
     var notes = new Notes();
     InstanceTree tree = InstanceTree.of(instance);
-    long left = countNotes(tree);
+    // Release 0.5 has notes, but does not export them.
+    boolean areExported = tree.members().stream().anyMatch(each -> each.node().has("userNotes"));
+    long left = areExported ? 0 : countNotes(tree);
     if (left != 0) notes.lost("", "Notes stay at the source: it has " + (left < 0 ? "many" : left));
     for (InstanceTree.Part part : tree.parts())
       if (part.hasActivatedJob())

@@ -78,6 +78,7 @@ public record InstanceTree(List<Part> parts) {
       counts.merge("incidents", node.path("job").hasNonNull("incident") ? 1 : 0, Integer::sum);
       for (String list : List.of("messages", "signals", "conditions"))
         counts.merge("subscriptions", node.path(list).size(), Integer::sum);
+      counts.merge("notes", node.path("userNotes").size(), Integer::sum);
       counts.merge("compensations", node.path("compensable").size(), Integer::sum);
     }
     counts.values().removeIf(count -> count == 0);

@@ -387,24 +387,38 @@ class MoveBetweenSkepsTest {
   }
 
   @Test
-  void shouldSayThatNotesStayAtTheSource() {
+  void shouldCarryTheNotesOfInstancesAndIncidents() {
     // given
     old.deploy(caller("noted", "noted-called", "latest"), task("noted-called", "t"));
     String key = old.start("noted");
-    String called =
-        old.find(
-                "process-instances", "{'processDefinitionId':'noted-called'}", "processInstanceKey")
-            .getFirst();
-    for (String owner : List.of(key, called))
-      old.post("/process-instances/" + owner + "/notes", "{'text':'Call first'}");
-    String loss = "Notes stay at the source: it has 2";
+    String ofCalled = "{'processDefinitionId':'noted-called'}";
+    String job = old.find("jobs", ofCalled, "jobKey").getFirst();
+    old.post("/process-instances/" + key + "/notes", "{'text':'Call first'}");
+    for (String text : List.of("Resolved", "Open")) {
+      old.post("/jobs/" + job + "/failure", "{'retries':0}");
+      String incident =
+          old.find("incidents", "{'jobKey':'%s','state':'ACTIVE'}".formatted(job), "incidentKey")
+              .getFirst();
+      old.post("/incidents/" + incident + "/notes", "{'text':'%s'}".formatted(text));
+      if (text.equals("Open")) break;
+      old.post("/incidents/" + incident + "/resolution", "{'withCurrentInputs':true}");
+    }
 
-    // when, then
-    type("export %s -o %s --address %s"
-            .formatted(key, directory.resolve("noted.jsonl"), old.address))
-        .expect(0, "Instance " + key + ": " + loss);
-    move("--process noted --strict").expect(1, "1 refused");
-    move("--process noted").expect(0, loss, "1 moved, 1 with losses");
+    // when
+    move("--process noted --strict").expect(0, "1 moved");
+
+    // then
+    for (String text : List.of("Call first", "Resolved", "Open")) {
+      String filter = "{'text':'%s'}".formatted(text);
+      for (String field : List.of("type", "author", "creationTime", "elementId"))
+        assertEquals(old.find("notes", filter, field), here.find("notes", filter, field));
+    }
+    assertEquals(
+        here.find("incidents", ofCalled, "incidentKey"),
+        here.find("notes", "{'text':'Open'}", "incidentKey"));
+    assertEquals(
+        here.find("process-instances", ofCalled, "processInstanceKey"),
+        here.find("notes", "{'text':'Resolved'}", "processInstanceKey"));
   }
 
   @Test

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Deletes the packed items that the log deletes or expires, within the open transaction. A block
 /// is written again without them. If it is in a segment, the new block goes into the live file
-/// until [SegmentWriter] replaces the segment.
+/// until [SegmentWriter] replaces the segment. A note of an ended instance is added the same way.
 public record BlockRemovals(Segments segments) {
   public void delete(List<Removal> removals) throws SQLException {
     var blocks = new Blocks(segments, List.of());
@@ -40,6 +40,35 @@ public record BlockRemovals(Segments segments) {
     for (Segment segment : segments.catalog().all())
       if (segment.isPacked() && mayStillHave(segment, removals))
         segments.catalog().markStale(segment);
+  }
+
+  /// Deletes one item of a packed instance.
+  public void deleteItem(long instanceKey, Entity entity, long id) throws SQLException {
+    withBlockOf(
+        instanceKey,
+        (block, content, _) ->
+            delete(block, content, row -> row.table().entity() == entity && row.id() == id));
+  }
+
+  /// Adds an item to the block of its instance, if there is one. A segment's file is replaced about
+  /// a day later, so that a series of additions copies it once.
+  ///
+  /// @param atMs epoch milliseconds
+  public void addItem(Row item, long atMs) throws SQLException {
+    withBlockOf(
+        item.instanceKey(),
+        (block, content, _) -> {
+          var encoder = new BlockEncoder();
+          content.rows().forEach(encoder::add);
+          encoder.add(item);
+          replace(block, encoder.encode());
+          if (block.position().segment() != 0)
+            segments.catalog().hiddenAt(block.position().segment(), atMs);
+        });
+  }
+
+  private void withBlockOf(long instanceKey, Blocks.Finder change) throws SQLException {
+    new Blocks(segments, List.of()).find(Entity.PROCESS_INSTANCE, List.of(instanceKey), change);
   }
 
   private boolean mayStillHave(Segment segment, List<Removal> removals) throws SQLException {

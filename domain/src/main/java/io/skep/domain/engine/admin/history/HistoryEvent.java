@@ -1,9 +1,11 @@
 package io.skep.domain.engine.admin.history;
 
 import io.skep.domain.engine.Event;
+import io.skep.domain.engine.process.instance.note.Note;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
-/// Events that maintain the history, as opposed to events of processes. Keys are always -1.
+/// Events that maintain the history, as opposed to events of processes. Keys are -1 unless stated.
 public sealed interface HistoryEvent extends Event {
   /// The rows that an [Expiry] selects are dropped.
   record HistoryExpired(long key, Expiry expiry) implements HistoryEvent {}
@@ -17,4 +19,11 @@ public sealed interface HistoryEvent extends Event {
 
   /// An erasure deletes these messages.
   record MessagesErased(long key, List<Long> messageKeys) implements HistoryEvent {}
+
+  /// A note is added to an ended instance, or deleted from it.
+  ///
+  /// @param key of the note
+  /// @param added `null` for a deletion
+  record EndedNoteChanged(long key, EndedNoteCommand.EndedInstance instance, @Nullable Note added)
+      implements HistoryEvent {}
 }

@@ -152,6 +152,7 @@ final class Installation {
     if (!starter.isEmpty()) turn.append(new ElementEvent.StarterNamed(key, starter));
     turn.append(new ElementEvent.SourceNamed(key, id.source(), given.get("id").id()));
     elements.fill(imported, null);
+    NoteTransfer.install(imported, this);
     checkSize(imported);
     return imported;
   }

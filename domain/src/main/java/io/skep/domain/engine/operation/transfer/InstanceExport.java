@@ -129,6 +129,7 @@ public final class InstanceExport {
         .flag("suspended", root.isSuspended());
     element(root, out, depth);
     steps.stopped(root, out);
+    NoteTransfer.export(root, out);
     return out;
   }
 

@@ -45,6 +45,9 @@ import io.skep.domain.engine.admin.envelope.AttributedCommand;
 import io.skep.domain.engine.admin.envelope.PermittedCommand;
 import io.skep.domain.engine.admin.envelope.ReferencedCommand;
 import io.skep.domain.engine.admin.envelope.RestrictedCommand;
+import io.skep.domain.engine.admin.history.EndedNoteCommand.AddEndedNote;
+import io.skep.domain.engine.admin.history.EndedNoteCommand.DeleteEndedNote;
+import io.skep.domain.engine.admin.history.EndedNoteCommand.EndedInstance;
 import io.skep.domain.engine.operation.batch.BatchCommand.ChangeBatch;
 import io.skep.domain.engine.operation.batch.BatchCommand.ContinueBatches;
 import io.skep.domain.engine.operation.batch.BatchCommand.CreateBatch;
@@ -223,6 +226,8 @@ class CommandPermissionsTest {
             new NoteCommand.AddInstanceNote(instance, "Checked", ""),
             new NoteCommand.AddIncidentNote(incident, "Checked", ""),
             new NoteCommand.DeleteInstanceNote(instance, 1),
+            new AddEndedNote(new EndedInstance(7, 1, "<default>", "order"), "Checked", ""),
+            new DeleteEndedNote(new EndedInstance(7, 1, "<default>", "order"), 1),
             migrate,
             new DryRun(migrate),
             new CreateBatch(1, 0, batch, List.of())))

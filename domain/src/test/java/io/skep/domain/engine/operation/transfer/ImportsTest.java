@@ -25,6 +25,7 @@ import io.skep.domain.engine.operation.transfer.ImportCommand.ImportInstance;
 import io.skep.domain.engine.operation.transfer.ImportOptions.Suspension;
 import io.skep.domain.engine.process.element.PartKind;
 import io.skep.domain.engine.process.instance.SuspensionCommand.ResumeProcessInstance;
+import io.skep.domain.engine.process.instance.note.Note;
 import io.skep.domain.engine.process.job.JobKind;
 import io.skep.domain.engine.process.timer.Timer;
 import io.skep.domain.expression.FakeExpression;
@@ -302,5 +303,43 @@ class ImportsTest {
 
   private Answer run(ImportInstance command, Grants grants) {
     return partition.process(PermittedCommand.of(command, grants)).answer();
+  }
+
+  @Test
+  void shouldGiveANoteTheNewKeysOfItsTask() {
+    // given
+    partition.deploy(order().task("work"));
+
+    // when
+    long key =
+        target.install(
+            "1",
+            "'children':[{'id':'e','elementId':'work','job':{'id':'j'}}],'userNotes':[{'text':'Hi'},"
+                + "{'type':'USER_TASK','text':'Called','author':'ada','createdAt':5,"
+                + "'elementId':'work','elementInstanceId':'e','targetId':'j'}]");
+
+    // then
+    var work = partition.element("work");
+    List<Note> notes = partition.state().elements().get(key).notes();
+    assertEquals(Note.Kind.INSTANCE, notes.getFirst().kind());
+    long job = work.parts(PartKind.JOB)[0];
+    assertEquals(
+        new Note(
+            notes.getLast().key(), Note.Kind.TASK, "Called", "ada", 5, job, work.key(), "work"),
+        notes.getLast());
+  }
+
+  @Test
+  void shouldRejectNotesBeyondTheLimits() {
+    partition.deploy(order().task("work"));
+    String instance = "'children':[{'elementId':'work'}],'userNotes':[%s]";
+
+    for (String text : List.of(" ", "x".repeat(2_001)))
+      assertEquals(
+          List.of("$.userNotes[0].text"),
+          Target.paths(target.send("1", instance.formatted("{'text':'" + text + "'}")).faults()));
+    String many = "{'text':'a'},".repeat(101) + "{'text':'a'}";
+    assertEquals(
+        List.of("$.userNotes"), Target.paths(target.send("1", instance.formatted(many)).faults()));
   }
 }

@@ -4,6 +4,7 @@ import static io.skep.domain.engine.Rejection.Reason.INVALID_STATE;
 import static io.skep.domain.engine.Rejection.Reason.NOT_FOUND;
 
 import io.skep.domain.engine.Answer;
+import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.Part;
@@ -60,10 +61,7 @@ public final class Notes {
       String author,
       Turn turn) {
     if (instance.notes().size() >= MAX_NOTES) {
-      turn.reject(
-          INVALID_STATE,
-          "Expected at most %d notes in process instance '%d', including those of its incidents and tasks, but there would be more. Delete a note first"
-              .formatted(MAX_NOTES, instance.key()));
+      turn.reject(tooMany(instance.key()));
       return;
     }
     turn.answer(new Answer.Done(append(instance, kind, target, text, author, turn)));
@@ -76,26 +74,33 @@ public final class Notes {
       String text,
       String author,
       Turn turn) {
-    String sender = turn.sender().username();
-    var note =
-        new Note(
-            turn.nextKey(),
-            kind,
-            text,
-            sender.isEmpty() ? author : sender,
-            turn.machineMs(),
-            target == null ? 0 : target.key(),
-            target == null ? 0 : target.elementInstanceKey(),
-            target == null ? "" : target.place().element().id());
+    Note note = create(kind, target, text, author, turn);
     turn.append(new NoteAdded(instance.place(), note));
     return note.key();
+  }
+
+  /// A note by the turn's sender, with a new key.
+  ///
+  /// @param author counts only if the sender has no name
+  public static Note create(
+      Kind kind, @Nullable Part target, String text, String author, Turn turn) {
+    String sender = turn.sender().username();
+    return new Note(
+        turn.nextKey(),
+        kind,
+        text,
+        sender.isEmpty() ? author : sender,
+        turn.machineMs(),
+        target == null ? 0 : target.key(),
+        target == null ? 0 : target.elementInstanceKey(),
+        target == null ? "" : target.place().element().id());
   }
 
   private static void deleteOfInstance(long key, long noteKey, Turn turn) {
     ElementInstance instance = instanceOrReject(key, turn);
     if (instance == null) return;
     Note note = find(instance, noteKey);
-    if (note == null) rejectUnknown(noteKey, "process instance", key, turn);
+    if (note == null) turn.reject(unknown(noteKey, "process instance", key));
     else delete(instance, note, turn);
   }
 
@@ -109,7 +114,7 @@ public final class Notes {
     if (note == null
         || note.kind() != Kind.TASK
         || note.elementInstanceKey() != task.elementInstanceKey()) {
-      rejectUnknown(noteKey, "task", key, turn);
+      turn.reject(unknown(noteKey, "task", key));
     } else if (!sender.isEmpty() && !sender.equals(note.author())) {
       turn.reject(
           INVALID_STATE,
@@ -129,8 +134,23 @@ public final class Notes {
     return instance.notes().stream().filter(note -> note.key() == noteKey).findFirst().orElse(null);
   }
 
-  private static void rejectUnknown(long noteKey, String owner, long ownerKey, Turn turn) {
-    turn.reject(
+  /// The rejection of a note beyond [#MAX_NOTES].
+  public static Rejection tooMany(long instanceKey) {
+    return new Rejection(
+        INVALID_STATE,
+        "Expected at most %d notes in process instance '%d', including those of its incidents and tasks, but there would be more. Delete a note first"
+            .formatted(MAX_NOTES, instanceKey));
+  }
+
+  /// The rejection for an instance that does not exist, or belongs to another tenant.
+  public static Rejection noInstance(long key) {
+    return new Rejection(
+        NOT_FOUND, "Expected a process instance with key '%d', but there is none".formatted(key));
+  }
+
+  /// The rejection for a note that its `owner`, such as a task, does not have.
+  public static Rejection unknown(long noteKey, String owner, long ownerKey) {
+    return new Rejection(
         NOT_FOUND,
         "Expected a note with key '%d' in %s '%d', but there is none"
             .formatted(noteKey, owner, ownerKey));
@@ -143,10 +163,7 @@ public final class Notes {
   private static @Nullable ElementInstance instanceOrReject(long key, Turn turn) {
     ElementInstance instance = turn.sender().visible(turn.state().elements().get(key));
     if (instance != null && instance.scopeKey() == 0) return instance;
-    turn.reject(
-        NOT_FOUND,
-        "Expected a running process instance with key '%d', but there is none. The notes of an ended instance cannot be changed"
-            .formatted(key));
+    turn.reject(noInstance(key));
     return null;
   }
 
