@@ -11,12 +11,13 @@ import { Loading } from '../ui/Empty';
 import { Field } from '../ui/Field';
 import { VariablesField, variablesIn } from '../variables/VariablesField';
 import { type FormHandle, FormView } from './FormView';
+import { chooseVersion, targetOf } from './start-version';
 
 export interface StartProps {
   definition: ProcessDefinition;
   /** The schema of a start form that stands in the model, of which `hasStartForm` does not tell. */
   embedded?: string;
-  /** The default version is started by process ID unless it has a start form, so that a rollout applies. */
+  /** A rollout applies only to a start of the default version. */
   isDefault?: boolean;
   /** Not required if it is drawn by `show`. */
   onClose?: () => void;
@@ -29,21 +30,28 @@ export function StartInstance({ definition, embedded, isDefault, onClose }: Star
   const [businessId, setBusinessId] = useState('');
   const [tags, setTags] = useState('');
   const around = useRef<HTMLDivElement>(null);
-  const { data: form, error } = useLive(
-    async (signal) =>
-      hasStartForm ? get<Form | null>(`process-definitions/${processDefinitionKey}/form`, signal) : null,
+  const { data, error } = useLive(
+    async (signal) => {
+      // The server refuses the choice if the start form is not deployed. This version then starts with variables.
+      const version = isDefault ? await chooseVersion(definition, signal).catch(() => undefined) : undefined;
+      if (version) return { version, schema: version.form?.schema };
+      if (!hasStartForm) return { schema: embedded };
+      const form = await get<Form | null>(`process-definitions/${processDefinitionKey}/form`, signal);
+      return { schema: form?.schema, isMissing: !form };
+    },
     [processDefinitionKey],
     { concerns: () => false, quiet: true },
   );
-  // A version that is deployed meanwhile does not take away what was typed.
-  const schema = useRef(embedded);
-  schema.current ??= form?.schema;
+  // A version that is deployed or drawn meanwhile does not take away what was typed.
+  const first = useRef(data);
+  const shown = (first.current ??= data);
+  const version = shown?.version;
 
   async function start(dialog: HTMLFormElement) {
-    const variables = schema.current ? (await filled.current?.submit(tenantId))?.variables : variablesIn(dialog);
+    const variables = shown?.schema ? (await filled.current?.submit(tenantId))?.variables : variablesIn(dialog);
     if (!variables) return false;
     const { processInstanceKey } = await post<CreatedProcessInstance>('process-instances', {
-      ...(isDefault && !hasStartForm && !schema.current ? { processDefinitionId } : { processDefinitionKey }),
+      ...(version ? await targetOf(definition, version) : { processDefinitionKey }),
       tenantId,
       variables,
       businessId: businessId.trim() || undefined,
@@ -58,20 +66,23 @@ export function StartInstance({ definition, embedded, isDefault, onClose }: Star
       title={`Start ${definition.name || processDefinitionId}`}
       confirm="Start"
       done="Started"
-      disabled={lacks(CREATE_INSTANCE, processDefinitionId) ?? (hasStartForm && form === undefined)}
-      wide={hasStartForm || !!embedded}
+      disabled={lacks(CREATE_INSTANCE, processDefinitionId) ?? !shown}
+      wide={shown ? !!shown.schema : hasStartForm || !!embedded}
       onConfirm={start}
       onClose={onClose}
     >
+      {version && version.processDefinitionKey !== processDefinitionKey && (
+        <p>The rollout has chosen version {version.processDefinitionVersion}.</p>
+      )}
       <div ref={around}>
-        {schema.current ? (
+        {shown?.schema ? (
           <FormView
-            schema={schema.current}
+            schema={shown.schema}
             handle={filled}
             onSubmit={() => around.current?.closest('form')?.requestSubmit()}
           />
-        ) : !hasStartForm || form === null ? (
-          <VariablesField label={hasStartForm ? 'Variables (the start form is not deployed)' : 'Variables'} />
+        ) : shown ? (
+          <VariablesField label={shown.isMissing ? 'Variables (the start form is not deployed)' : 'Variables'} />
         ) : error ? (
           <p class="problem user-text">{explain(error)}</p>
         ) : (

@@ -1,11 +1,12 @@
 // Starting a process from the inbox: choosing it, and filling in its start form.
 import { useRef, useState } from 'preact/hooks';
 import { explain, get, post } from '../../api/client';
-import type { CreatedProcessInstance, StartableProcess, StartableProcesses, TaskForm } from '../../api/types';
+import type { CreatedProcessInstance, StartableProcess, StartableProcesses } from '../../api/types';
 import { useLive } from '../../app/live';
 import { CREATE_INSTANCE, READ_PROCESS } from '../../app/needs';
 import { may } from '../../app/user';
 import { type FormHandle, FormView } from '../../form/FormView';
+import { chooseVersion, targetOf } from '../../form/start-version';
 import { t } from '../../i18n/strings';
 import { Button } from '../../ui/Button';
 import { Dialog, show } from '../../ui/Dialog';
@@ -69,15 +70,12 @@ export function StartProcess({ onStarted }: { onStarted: (started: Started) => v
 }
 
 function StartForm({ process, onStarted }: { process: StartableProcess; onStarted: (started: Started) => void }) {
-  const { processDefinitionKey, processDefinitionId, tenantId } = process;
-  const { data, error } = useLive(
-    (signal) => get<TaskForm | null>(`startable-processes/${processDefinitionKey}/form`, signal),
-    [],
-    ONCE,
-  );
-  // A version that is deployed meanwhile does not take away what was typed.
-  const form = useRef(data);
-  if (form.current === undefined) form.current = data;
+  const { tenantId } = process;
+  const { data, error } = useLive((signal) => chooseVersion(process, signal), [], ONCE);
+  // A version that is deployed or drawn meanwhile does not take away what was typed.
+  const chosen = useRef(data);
+  const version = (chosen.current ??= data);
+  const form = version?.form;
   const filled = useRef<FormHandle>(null);
   const editor = useRef<VariablesHandle>(null);
   const around = useRef<HTMLDivElement>(null);
@@ -85,11 +83,10 @@ function StartForm({ process, onStarted }: { process: StartableProcess; onStarte
   const name = titleOf(process);
 
   async function start() {
-    const variables = form.current ? (await filled.current?.submit(tenantId))?.variables : editor.current?.read();
-    if (!variables) return false;
+    const variables = form ? (await filled.current?.submit(tenantId))?.variables : editor.current?.read();
+    if (!variables || !version) return false;
     const { processInstanceKey } = await post<CreatedProcessInstance>('process-instances', {
-      // A form belongs to its version. Without one, a rollout may choose the version.
-      ...(form.current ? { processDefinitionKey } : { processDefinitionId }),
+      ...(await targetOf(process, version)),
       tenantId,
       variables,
       businessId: businessId.trim() || undefined,
@@ -103,21 +100,21 @@ function StartForm({ process, onStarted }: { process: StartableProcess; onStarte
       title={t.start.named(name)}
       confirm={t.start.confirm}
       done={t.start.started(name)}
-      disabled={form.current === undefined}
+      disabled={!version}
       wide
       onConfirm={start}
     >
-      {form.current === undefined && <Unread error={error} />}
-      {form.current && (
+      {!version && <Unread error={error} />}
+      {form && (
         <div ref={around}>
           <FormView
-            schema={form.current.schema}
+            schema={form.schema}
             handle={filled}
             onSubmit={() => around.current?.closest('form')?.requestSubmit()}
           />
         </div>
       )}
-      {form.current === null && (
+      {version && !form && (
         <>
           <p>{t.start.noForm}</p>
           <VariablesEditor handle={editor} />

@@ -109,7 +109,7 @@ public final class EmbeddedBroker implements AutoCloseable {
   ///
   /// @return its key
   public long create(String processId, String variables) {
-    var command = new CreateProcessInstance(processId, -1, -1, json(variables), null, TENANT);
+    var command = new CreateProcessInstance(processId, -1, 0, json(variables), null, TENANT);
     return ((Answer.InstanceCreated) run(command)).processInstanceKey();
   }
 

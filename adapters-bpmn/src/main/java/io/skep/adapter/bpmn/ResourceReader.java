@@ -27,8 +27,10 @@ import io.skep.domain.expression.ModelReference;
 import io.skep.domain.expression.ProcessReader;
 import io.skep.domain.expression.RuleEffect;
 import io.skep.domain.expression.SourcePosition;
+import io.skep.domain.expression.StartForm;
 import io.skep.domain.expression.StaticText;
 import jakarta.inject.Inject;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -102,6 +104,14 @@ final class ResourceReader implements ProcessReader {
       case "bpmn", "xml", "dmn" -> PositionScan.of(file.content());
       default -> Map.of();
     };
+  }
+
+  @Override
+  public Optional<StartForm> startForm(Resource file, String bpmnProcessId) {
+    // Most files have no form. A file in UTF-16 has zero bytes, and cannot be searched in this way.
+    String text = new String(file.content(), StandardCharsets.ISO_8859_1);
+    if (!text.contains("formDefinition") && text.indexOf(0) < 0) return Optional.empty();
+    return describe(file.content()).startForm(bpmnProcessId);
   }
 
   @Override

@@ -83,6 +83,9 @@ final class CommandVocabulary {
     else if (command instanceof ModifyProcessInstance c)
       InstructionRecordMapper.modification(c, to);
     else if (command instanceof MigrateProcessInstance c) InstructionRecordMapper.migration(c, to);
+    // The protocol has no field for a second result. The event has the variables that were used.
+    else if (command instanceof CreateProcessInstance c && c.webhook() != null)
+      value(c.mapped(null), kind, to);
     else if (command instanceof CreateProcessInstance c && !c.isPlain()) {
       write(c.storedShape(), kind, to);
       List<String> lastIds = c.details() == null ? List.of() : c.details().lastElementIds();

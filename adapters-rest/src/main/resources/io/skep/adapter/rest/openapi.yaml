@@ -1476,6 +1476,17 @@ paths:
         '200': {description: The form., content: {application/json: {schema: {$ref: '#/components/schemas/TaskForm'}}}}
         '204': {description: The process has no start form.}
         default: {$ref: '#/components/responses/Problem'}
+  /v2/startable-processes/{key}/version:
+    parameters:
+      - {name: key, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
+    get:
+      tags: [search]
+      operationId: versionOfStartableProcess
+      summary: Choose the version that a user starts, and get its start form
+      description: For the default version of a rollout whose candidate has another start form, each call draws a version by the share. A caller without the role work also needs READ_PROCESS_DEFINITION.
+      responses:
+        '200': {description: The version and its form., content: {application/json: {schema: {$ref: '#/components/schemas/StartableVersion'}}}}
+        default: {$ref: '#/components/responses/Problem'}
   /v2/tasks/{key}/effective-variables/search:
     parameters:
       - {name: key, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
@@ -6607,6 +6618,14 @@ components:
       required: [items]
       properties:
         items: {type: array, items: {$ref: '#/components/schemas/StartableProcess'}}
+    StartableVersion:
+      type: object
+      required: [processDefinitionKey, processDefinitionVersion, startById]
+      properties:
+        processDefinitionKey: {$ref: '#/components/schemas/Key'}
+        processDefinitionVersion: {type: integer}
+        startById: {type: boolean, description: 'If true, create the instance by processDefinitionId, so that a rollout decides after the submission. Otherwise, create it by this key.'}
+        form: {$ref: '#/components/schemas/TaskForm', description: Absent if the version has no start form}
     TaskForm:
       type: object
       required: [formKey, formId, version, tenantId, schema]

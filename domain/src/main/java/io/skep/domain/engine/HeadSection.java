@@ -12,6 +12,7 @@ import io.skep.domain.engine.kernel.outbox.PartialMessages;
 import io.skep.domain.engine.kernel.setting.ClusterSetting;
 import io.skep.domain.engine.operation.batch.BatchTable;
 import io.skep.domain.engine.process.deployment.rollout.GuardTable;
+import io.skep.domain.engine.process.deployment.rollout.MappingFallbacks;
 import io.skep.domain.engine.process.deployment.rollout.RolloutCounts;
 import io.skep.domain.engine.process.queue.Holds;
 import io.skep.domain.engine.process.variable.SignalDigests;
@@ -149,6 +150,7 @@ record HeadSection(
                 GuardTable::write,
                 (s, in) -> s.guards().read(in))
             .onlyIf(s -> !s.guards().isEmpty()),
+        ofSetting(MappingFallbacks.SETTING),
         ofSetting(Holds.SETTING),
         ofSetting(PartialMessages.SETTING));
   }

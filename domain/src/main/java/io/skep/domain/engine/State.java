@@ -56,6 +56,7 @@ import io.skep.domain.engine.process.deployment.ResourceTable;
 import io.skep.domain.engine.process.deployment.StartSubscriptionTable;
 import io.skep.domain.engine.process.deployment.rollout.GuardEvent;
 import io.skep.domain.engine.process.deployment.rollout.GuardTable;
+import io.skep.domain.engine.process.deployment.rollout.MappingFallbacks;
 import io.skep.domain.engine.process.deployment.rollout.RolloutCounts;
 import io.skep.domain.engine.process.element.ElementEvent;
 import io.skep.domain.engine.process.element.ElementInstanceTable;
@@ -387,7 +388,12 @@ public final class State {
     mailboxes.goOnFrom(before, new PurgeCommand.SkipMessage());
     for (var sent : event.dropped()) mailboxes.drop(sent.partitionId(), sent.number());
     settings.purge(ClusterSettings.ALL);
-    settings.purge(List.of(RolloutCounts.SETTING, Holds.SETTING, PartialMessages.SETTING));
+    settings.purge(
+        List.of(
+            RolloutCounts.SETTING,
+            MappingFallbacks.SETTING,
+            Holds.SETTING,
+            PartialMessages.SETTING));
     directory.purged();
     journal.begin();
   }

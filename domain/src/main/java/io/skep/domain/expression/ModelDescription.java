@@ -144,6 +144,19 @@ public record ModelDescription(
     return Optional.ofNullable(forms.keys().get(elementId));
   }
 
+  /// Finds the start form of a process. A linked form counts before an embedded one.
+  public Optional<StartForm> startForm(String processId) {
+    String linked = forms.startFormIds().get(processId);
+    if (linked != null) return Optional.of(new StartForm(linked, ""));
+    String prefix = "camunda-forms:bpmn:";
+    return startEvents(processId).stream()
+        .flatMap(event -> formKey(event).stream())
+        .filter(key -> key.startsWith(prefix))
+        .map(key -> key.substring(prefix.length()))
+        .flatMap(id -> embeddedForm(id).map(schema -> new StartForm(id, schema)).stream())
+        .findFirst();
+  }
+
   /// Finds the schema in the `zeebe:userTaskForm` with this ID.
   public Optional<String> embeddedForm(String formId) {
     return Optional.ofNullable(forms.embedded().get(formId));

@@ -48,6 +48,11 @@ public interface ProcessReader {
     return Optional.empty();
   }
 
+  /// Finds the start form of a deployed process at a fraction of the cost of [#read].
+  default Optional<StartForm> startForm(Resource file, String bpmnProcessId) {
+    return Optional.empty();
+  }
+
   /// Finds the references of a file's executable processes, in document order. The engine does not
   /// use them.
   ///

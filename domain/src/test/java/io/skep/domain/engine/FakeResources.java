@@ -7,10 +7,12 @@ import io.skep.domain.engine.process.element.model.ProcessModel;
 import io.skep.domain.expression.Expression;
 import io.skep.domain.expression.FakeExpression;
 import io.skep.domain.expression.ProcessReader;
+import io.skep.domain.expression.StartForm;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// Files that hold models: their content is a number by which the models are found.
 public final class FakeResources implements ProcessReader {
@@ -47,6 +49,13 @@ public final class FakeResources implements ProcessReader {
   /// A file that nobody can read.
   public static Resource unreadable(String name) {
     return new Resource(name, "gibberish".getBytes(UTF_8));
+  }
+
+  /// A file whose content is `form ID ...` has that linked start form.
+  @Override
+  public Optional<StartForm> startForm(Resource file, String bpmnProcessId) {
+    String[] words = new String(file.content(), UTF_8).split(" ", -1);
+    return words[0].equals("form") ? Optional.of(new StartForm(words[1], "")) : Optional.empty();
   }
 
   /// `=steps N` takes that many steps, and gives N. `=variable NAME` gives that variable.

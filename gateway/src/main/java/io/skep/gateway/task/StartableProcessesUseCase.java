@@ -8,7 +8,6 @@ import static io.skep.domain.view.ProcessDefinitionFields.STATE;
 import static io.skep.domain.view.ProcessDefinitionFields.TENANT_ID;
 import static io.skep.domain.view.ProcessDefinitionFields.VERSION;
 import static io.skep.domain.view.ProcessDefinitionFields.XML;
-import static io.skep.gateway.task.TasksUseCase.EMBEDDED_FORM;
 import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
@@ -17,6 +16,7 @@ import io.skep.domain.access.Permit;
 import io.skep.domain.access.ResourceType;
 import io.skep.domain.access.caller.Caller;
 import io.skep.domain.engine.Rejection;
+import io.skep.domain.engine.process.deployment.rollout.Rollout;
 import io.skep.domain.expression.ModelDescription;
 import io.skep.domain.expression.ProcessReader;
 import io.skep.domain.search.Page;
@@ -36,13 +36,16 @@ import io.skep.port.in.query.ReadForbiddenException;
 import io.skep.port.in.query.Scan;
 import io.skep.port.in.query.StartableProcesses;
 import io.skep.port.in.query.Tasks;
+import io.skep.port.in.rollout.ProcessRollouts;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ThreadLocalRandom;
 
-/// Narrows the definitions in the caller's scope to those that the caller may start.
+/// Narrows the definitions in the caller's scope to those that the caller may start, and chooses
+/// whose start form a user gets.
 final class StartableProcessesUseCase implements StartableProcesses {
   private static final Permit START =
       new Permit(ResourceType.PROCESS_DEFINITION, PermissionType.CREATE_PROCESS_INSTANCE);
@@ -50,9 +53,12 @@ final class StartableProcessesUseCase implements StartableProcesses {
   private final Queries queries;
   private final ProcessReader reader;
   private final DefinitionFiles files;
+  private final ProcessRollouts rollouts;
 
   @Inject
-  StartableProcessesUseCase(Queries queries, DefinitionFiles files, ProcessReader reader) {
+  StartableProcessesUseCase(
+      Queries queries, DefinitionFiles files, ProcessReader reader, ProcessRollouts rollouts) {
+    this.rollouts = rollouts;
     this.reader = reader;
     this.queries = queries;
     this.files = files;
@@ -94,20 +100,88 @@ final class StartableProcessesUseCase implements StartableProcesses {
   @Override
   public CompletionStage<Optional<Tasks.Form>> form(
       Caller caller, TenantScope scope, long processDefinitionKey) {
-    return queries
-        .one(toRead(caller, scope), Entity.PROCESS_DEFINITION, processDefinitionKey)
+    return startable(caller, scope, processDefinitionKey)
+        .thenCompose(process -> formOf(process, toRead(caller, scope)));
+  }
+
+  @Override
+  public CompletionStage<Choice> choose(
+      Caller caller, TenantScope scope, long processDefinitionKey) {
+    TenantScope readable = toRead(caller, scope);
+    return startable(caller, scope, processDefinitionKey)
         .thenCompose(
+            process ->
+                formOf(process, readable).thenCompose(form -> choose(process, form, readable)));
+  }
+
+  private CompletionStage<Choice> choose(
+      Hit process, Optional<Tasks.Form> form, TenantScope scope) {
+    boolean isDefault = Boolean.TRUE.equals(IS_LATEST_VERSION.of(process));
+    // A form belongs to its version. Without one, it does not matter which version starts.
+    Choice own = choice(process, isDefault && form.isEmpty(), form);
+    String tenantId = requireNonNull(TENANT_ID.of(process));
+    return rollouts
+        .status(scope, tenantId, requireNonNull(PROCESS_DEFINITION_ID.of(process)))
+        .thenCompose(
+            status -> {
+              Rollout rollout = status.rollout();
+              return rollout != null && rollout.isRunning() && rollout.defaultKey() == process.id()
+                  ? among(rollout, choice(process, false, form), scope)
+                  : completedFuture(own);
+            })
+        // The given version can also start while partition 1 has no leader, or while the
+        // candidate's form is not deployed. The rollout's status warns of the latter.
+        .exceptionally(_ -> choice(process, false, form));
+  }
+
+  /// @param current the default version, started by its key
+  private CompletionStage<Choice> among(Rollout rollout, Choice current, TenantScope scope) {
+    return queries
+        .one(scope, Entity.PROCESS_DEFINITION, rollout.candidateKey())
+        .thenCompose(
+            candidate ->
+                hasNoneStartEvent(candidate)
+                    ? formOf(candidate, scope)
+                        .thenApply(
+                            form -> between(current, choice(candidate, false, form), rollout))
+                    : completedFuture(current));
+  }
+
+  private static Choice between(Choice current, Choice candidate, Rollout rollout) {
+    if (current.form().map(Tasks.Form::schema).equals(candidate.form().map(Tasks.Form::schema)))
+      return new Choice(current.processDefinitionKey(), current.version(), true, current.form());
+    // A condition needs the variables of a form that has not been shown yet.
+    boolean isDrawn =
+        rollout.condition().isEmpty()
+            && ThreadLocalRandom.current().nextInt(Rollout.ALL) < rollout.share();
+    return isDrawn ? candidate : current;
+  }
+
+  private static Choice choice(Hit process, boolean startsById, Optional<Tasks.Form> form) {
+    return new Choice(process.id(), requireNonNull(VERSION.of(process)), startsById, form);
+  }
+
+  /// The permission to start a process applies to all its versions.
+  private CompletionStage<Hit> startable(Caller caller, TenantScope scope, long key) {
+    return queries
+        .one(toRead(caller, scope), Entity.PROCESS_DEFINITION, key)
+        .thenApply(
             process -> {
               String id = requireNonNull(PROCESS_DEFINITION_ID.of(process));
               if (!scope.grants().reach(START).has(id))
                 throw new ReadForbiddenException(List.of(START), "process '%s'".formatted(id));
-              String formId = START_FORM_ID.of(process);
-              if (formId == null) return completedFuture(embedded(process, id));
-              return files
-                  .startForm(toRead(caller, scope), processDefinitionKey)
-                  .thenApply(form -> form.orElseThrow(() -> notDeployed(formId, id)))
-                  .thenApply(form -> Optional.of(TasksUseCase.deployed(form)));
+              return process;
             });
+  }
+
+  private CompletionStage<Optional<Tasks.Form>> formOf(Hit process, TenantScope scope) {
+    String id = requireNonNull(PROCESS_DEFINITION_ID.of(process));
+    String formId = START_FORM_ID.of(process);
+    if (formId == null) return completedFuture(embedded(process, id));
+    return files
+        .startForm(scope, process.id())
+        .thenApply(form -> form.orElseThrow(() -> notDeployed(formId, id)))
+        .thenApply(form -> Optional.of(TasksUseCase.deployed(form)));
   }
 
   /// A caller can read by a role and start by a permission. The scope has only the permissions
@@ -128,16 +202,8 @@ final class StartableProcessesUseCase implements StartableProcesses {
     ModelDescription model = reader.describe(requireNonNull(XML.of(process))).requireComplete();
     long version = requireNonNull(VERSION.of(process));
     String tenantId = requireNonNull(TENANT_ID.of(process));
-    return model.startEvents(id).stream()
-        .flatMap(event -> model.formKey(event).stream())
-        .filter(formKey -> formKey.startsWith(EMBEDDED_FORM))
-        .map(formKey -> formKey.substring(EMBEDDED_FORM.length()))
-        .flatMap(
-            formId ->
-                model
-                    .embeddedForm(formId)
-                    .map(schema -> new Tasks.Form(0, formId, version, tenantId, schema))
-                    .stream())
-        .findFirst();
+    return model
+        .startForm(id)
+        .map(form -> new Tasks.Form(0, form.id(), version, tenantId, form.embeddedSchema()));
   }
 }

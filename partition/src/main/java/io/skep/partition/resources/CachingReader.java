@@ -4,6 +4,7 @@ import io.skep.domain.engine.process.deployment.ProcessSummary;
 import io.skep.domain.engine.process.deployment.Resource;
 import io.skep.domain.expression.Expression;
 import io.skep.domain.expression.ProcessReader;
+import io.skep.domain.expression.StartForm;
 import java.util.Map;
 import java.util.Optional;
 
@@ -29,6 +30,11 @@ record CachingReader(ProcessReader reader, SharedDefinitions definitions, Shared
   @Override
   public Optional<String> scanVersionTag(Resource file, String bpmnProcessId) {
     return reader.scanVersionTag(file, bpmnProcessId);
+  }
+
+  @Override
+  public Optional<StartForm> startForm(Resource file, String bpmnProcessId) {
+    return reader.startForm(file, bpmnProcessId);
   }
 
   @Override

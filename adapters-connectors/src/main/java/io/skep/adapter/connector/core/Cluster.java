@@ -64,6 +64,11 @@ public final class Cluster {
         : ModelRules.RELEASE_0_4;
   }
 
+  /// Whether all brokers have a feature, as far as this gateway knows.
+  public boolean supports(Feature feature) {
+    return commands.supports(feature);
+  }
+
   /// Counts a request from outside against a tenant's rate limit.
   ///
   /// @throws io.skep.port.in.rate.RateLimitException if it has to be rejected

@@ -35,6 +35,11 @@ public final class ConnectorFunctions implements Function<String, List<HostFunct
     this.tenantId = tenantId;
   }
 
+  /// The references of the documents that `createDocument` has stored so far.
+  public List<JsonNode> createdDocuments() {
+    return List.copyOf(created.values());
+  }
+
   @Override
   public List<HostFunction> apply(String name) {
     return switch (name) {

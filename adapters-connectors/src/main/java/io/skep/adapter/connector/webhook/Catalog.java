@@ -2,6 +2,7 @@ package io.skep.adapter.connector.webhook;
 
 import static java.util.stream.Collectors.groupingBy;
 
+import io.skep.domain.engine.Tenants;
 import io.skep.domain.engine.process.deployment.InboundVersion;
 import io.skep.domain.engine.process.deployment.InboundVersion.Claim;
 import io.skep.domain.engine.process.element.model.ConnectorElement;
@@ -16,8 +17,13 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param fingerprint as reported by partition 1; 0 for [#UNKNOWN]
 /// @param versions by ascending key
-record Catalog(long fingerprint, List<InboundVersion> versions, Map<String, Context> byName) {
-  static final Catalog UNKNOWN = new Catalog(0, List.of(), Map.of());
+/// @param candidates see [#candidateFor]; by qualified process ID
+record Catalog(
+    long fingerprint,
+    List<InboundVersion> versions,
+    Map<String, Context> byName,
+    Map<String, Listener> candidates) {
+  static final Catalog UNKNOWN = new Catalog(0, List.of(), Map.of(), Map.of());
 
   /// A context belongs to the process that has named it first, also for another type of connector:
   /// its next version could else take the context with that older claim.
@@ -44,7 +50,27 @@ record Catalog(long fingerprint, List<InboundVersion> versions, Map<String, Cont
     }
     var byName = new HashMap<String, Context>();
     held.forEach((name, listeners) -> byName.put(name, new Context(name, listeners, maxRate)));
-    return new Catalog(fingerprint, versions, byName);
+    return new Catalog(fingerprint, versions, byName, candidatesOf(versions, reader));
+  }
+
+  private static Map<String, Listener> candidatesOf(
+      List<InboundVersion> versions, WebhookReader reader) {
+    var candidates = new HashMap<String, Listener>();
+    for (InboundVersion version : versions)
+      for (ConnectorElement element : reader.webhooksOf(version))
+        if (element.trigger() == ConnectorElement.Trigger.NONE_START && element.isOfCandidate())
+          candidates.put(processOf(version), new Listener(version, List.of(element), reader));
+    return candidates;
+  }
+
+  private static String processOf(InboundVersion version) {
+    return Tenants.qualify(version.bpmnProcessId(), version.tenantId());
+  }
+
+  /// The none start event of the candidate that is rolled out for a version's process; `null` if
+  /// there is none, or it has no webhook.
+  @Nullable Listener candidateFor(InboundVersion version) {
+    return candidates.get(processOf(version));
   }
 
   @Nullable Context context(String name) {

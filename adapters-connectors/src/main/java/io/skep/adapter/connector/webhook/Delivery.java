@@ -6,10 +6,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.adapter.connector.ConnectorCore;
 import io.skep.adapter.connector.core.Trees;
+import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.admin.idempotency.KeyedRequest;
 import io.skep.domain.engine.process.deployment.InboundVersion;
+import io.skep.domain.engine.process.element.model.ConnectorElement.Trigger;
+import io.skep.domain.engine.process.instance.InstanceCommand.CreateProcessInstance;
 import io.skep.domain.engine.process.message.CorrelationCommand.CorrelateAtOnce;
 import io.skep.domain.engine.process.message.MessageCommand.PublishMessage;
 import io.skep.http.Problem;
@@ -62,10 +65,11 @@ final class Delivery {
   /// Delivers the request, and returns the response once every command is committed.
   ///
   /// @param offers the default version first; one at least
+  /// @param candidate see [Catalog#candidateFor]
   /// @throws Problem if the request is refused, or if it is unknown whether it was accepted
   /// @throws Unusable if the newest version cannot check it
   /// @throws io.skep.port.in.rate.RateLimitException if the tenant has reached its rate limit
-  Response run(List<Offer> offers) {
+  Response run(List<Offer> offers, @Nullable Listener candidate) {
     var matches = new ArrayList<Match>();
     var selection = new Selection(request, formulas, sender);
     for (int i = 0; i < offers.size(); i++) {
@@ -97,7 +101,7 @@ final class Delivery {
     core.cluster().countRequest(formulas.tenantId());
     sender.credentials().forEach(request::hide);
     try {
-      return trigger(matches);
+      return trigger(matches, candidate);
     } finally {
       if (!mayBeTaken) documents.discard(complaints);
     }
@@ -107,7 +111,7 @@ final class Delivery {
     if (refusal == null) refusal = problem;
   }
 
-  private Response trigger(List<Match> matches) {
+  private Response trigger(List<Match> matches, @Nullable Listener candidate) {
     refusal = null;
     var triggers = new Triggers(core, formulas);
     var keys = new RequestKeys(request, formulas.tenantId());
@@ -117,28 +121,47 @@ final class Delivery {
       // A synchronous message is for one instance.
       if (first != null && webhook.isSynchronous()) continue;
       ObjectNode scope = request.scope(documents.of(webhook));
+      NoneStart start =
+          webhook.trigger() == Trigger.NONE_START
+              ? new NoneStart(triggers, request, documents, complaints, match.version(), webhook)
+              : null;
       Command command;
       try {
-        command = triggers.command(match.version(), webhook, scope);
+        command =
+            start == null
+                ? triggers.message(match.version(), webhook, scope)
+                : start.command(candidate);
       } catch (Problem problem) {
         note(problem);
         continue;
       }
-      ObjectNode correlation = send(command, keys.next(webhook));
-      if (correlation != null && first == null) first = respond(webhook, scope, correlation);
+      Answer answer = send(command, keys.next(webhook));
+      if (answer == null) continue;
+      if (start != null) {
+        webhook = start.started(answer, matches.size() == 1);
+        scope = request.scope(documents.of(webhook));
+      }
+      if (first == null)
+        first = respond(webhook, scope, Triggers.correlation(answer, formulas.tenantId()));
     }
     if (first == null) throw requireNonNull(refusal);
     return first;
   }
 
-  /// The `correlation`; `null` if no instance waits for a synchronous message.
-  private @Nullable ObjectNode send(Command command, @Nullable KeyedRequest key) {
+  /// The answer, which is a [Rejection] only for a duplicate message; `null` if no instance waits
+  /// for a synchronous message.
+  private @Nullable Answer send(Command command, @Nullable KeyedRequest key) {
     String tenantId = formulas.tenantId();
     Command traced = core.cluster().traced(command, request::joinedHeader);
     return switch (core.cluster().send(traced, key, tenantId, 0).join()) {
       case Reply.Answered(Rejection rejection) -> {
         if (command instanceof PublishMessage
-            && rejection.reason() == Rejection.Reason.ALREADY_EXISTS) yield Trees.object();
+            && rejection.reason() == Rejection.Reason.ALREADY_EXISTS) yield rejection;
+        Command smaller =
+            command instanceof CreateProcessInstance create
+                ? NoneStart.after(rejection, create, complaints)
+                : null;
+        if (smaller != null) yield send(smaller, key);
         if (!(command instanceof CorrelateAtOnce)
             || rejection.reason() != Rejection.Reason.NOT_FOUND) throw Replies.of(rejection);
         note(Problem.of(422, "Expected an instance that waits for this request, but none does"));
@@ -146,7 +169,7 @@ final class Delivery {
       }
       case Reply.Answered answered -> {
         mayBeTaken = true;
-        yield Triggers.correlation(answered.answer(), tenantId);
+        yield answered.answer();
       }
       case Reply.Refused refused -> {
         mayBeTaken |= !refused.reason().isCertainlyNotRun();

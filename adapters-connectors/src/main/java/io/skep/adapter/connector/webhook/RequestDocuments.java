@@ -44,12 +44,18 @@ final class RequestDocuments {
   ///
   /// @param complaints receives a message for each document that cannot be deleted
   void discard(Consumer<String> complaints) {
-    for (JsonNode reference : references) {
+    discard(references, complaints);
+    references.removeAll();
+  }
+
+  /// Deletes other documents of the request's tenant.
+  void discard(Iterable<JsonNode> unused, Consumer<String> complaints) {
+    for (JsonNode reference : unused) {
       try {
         store.delete(reference, tenantId);
       } catch (DocumentException e) {
         complaints.accept(
-            "Expected to delete the document %s of a rejected request, but: %s"
+            "Expected to delete the unused document %s of a request, but: %s"
                 .formatted(reference.path("documentId").asText(), e.getMessage()));
       }
     }

@@ -9,30 +9,24 @@ import io.skep.adapter.connector.core.Trees;
 import io.skep.adapter.connector.webhook.Webhook.Formula;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
+import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.process.deployment.InboundVersion;
 import io.skep.domain.engine.process.element.model.ConnectorElement.Trigger;
-import io.skep.domain.engine.process.instance.InstanceCommand.CreateProcessInstance;
-import io.skep.domain.engine.process.instance.InstanceCommand.ResultRequest;
 import io.skep.domain.engine.process.message.CorrelationCommand.CorrelateAtOnce;
 import io.skep.domain.engine.process.message.MessageCommand.PublishMessage;
 import io.skep.domain.json.Json;
 import io.skep.domain.json.JsonObject;
 import io.skep.http.Problem;
-import java.util.List;
 
 /// Makes the command that triggers an element, and the `correlation` of its answer.
 record Triggers(ConnectorCore core, Formulas formulas) {
 
+  /// The command for an element with a message.
+  ///
   /// @param scope what the expressions see
   /// @throws Problem if the request lacks what they need, or the variables are too large
-  Command command(InboundVersion version, Webhook webhook, ObjectNode scope) {
+  Command message(InboundVersion version, Webhook webhook, ObjectNode scope) {
     String tenantId = version.tenantId();
-    if (webhook.trigger() == Trigger.NONE_START) {
-      ResultRequest result = webhook.isSynchronous() ? new ResultRequest(List.of()) : null;
-      // Only the default version listens. A start by ID lets a rollout choose its candidate.
-      return new CreateProcessInstance(
-          version.bpmnProcessId(), -1, -1, variables(webhook, scope), result, tenantId);
-    }
     String key = text(webhook.correlationKey(), scope, true);
     if (webhook.isSynchronous())
       return new CorrelateAtOnce(webhook.messageName(), key, variables(webhook, scope), tenantId);
@@ -63,7 +57,18 @@ record Triggers(ConnectorCore core, Formulas formulas) {
   }
 
   private JsonObject variables(Webhook webhook, ObjectNode scope) {
-    var functions = new ConnectorFunctions(core.documents(), formulas.tenantId());
+    return variables(webhook, scope, functions());
+  }
+
+  /// The functions for one evaluation of a mapping.
+  ConnectorFunctions functions() {
+    return new ConnectorFunctions(core.documents(), formulas.tenantId());
+  }
+
+  /// The result of a webhook's mapping.
+  ///
+  /// @throws Problem if the mapping fails, or the variables are too large
+  JsonObject variables(Webhook webhook, ObjectNode scope, ConnectorFunctions functions) {
     JsonObject variables;
     try {
       ObjectNode mapped =
@@ -95,6 +100,8 @@ record Triggers(ConnectorCore core, Formulas formulas) {
   /// What response expressions see as `correlation`.
   static ObjectNode correlation(Answer answer, String tenantId) {
     ObjectNode correlation = Trees.object();
+    // A duplicate message has caused nothing.
+    if (answer instanceof Rejection) return correlation;
     switch (answer) {
       case Answer.Done(long key) -> correlation.put("messageKey", key);
       case Answer.MessageTaken taken ->

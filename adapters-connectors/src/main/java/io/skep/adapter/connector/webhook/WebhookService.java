@@ -197,7 +197,8 @@ final class WebhookService implements Service {
         String tenantId = offers.getFirst().version().tenantId();
         var formulas = new Formulas(core.feel(), core.secrets(), tenantId);
         var sender = new SenderCheck(request, formulas, tokens, clock);
-        return new Delivery(core, request, formulas, sender, this::complain).run(offers);
+        return new Delivery(core, request, formulas, sender, this::complain)
+            .run(offers, registry.copy().last().candidateFor(offers.getFirst().version()));
       } finally {
         room.giveBack(bytes);
       }

@@ -31,7 +31,7 @@ class CatalogCopyTest {
           },
           time,
           Runnable::run,
-          (fingerprint, versions) -> new Catalog(fingerprint, versions, Map.of()));
+          (fingerprint, versions) -> new Catalog(fingerprint, versions, Map.of(), Map.of()));
 
   @Test
   void shouldServeNoRequestByARoundThatBeganBeforeIt() {

@@ -132,7 +132,7 @@ class WebhookReaderTest {
         new WebhookReader(feel, Duration.ZERO, _ -> true, () -> ModelRules.RELEASE_0_5)
             .read(sent == null ? element : element.with(sent));
     new Triggers(core, new Formulas(feel, SecretStore.NONE, "t"))
-        .command(version, webhook, Trees.object());
+        .message(version, webhook, Trees.object());
 
     // then
     assertEquals(List.of(isStandard, isStandard, isStandard), probe.isStandard);

@@ -24,6 +24,7 @@ import io.skep.domain.engine.process.element.ElementEvent;
 import io.skep.domain.engine.process.element.Place;
 import io.skep.domain.engine.process.incident.IncidentEvent.IncidentCreated;
 import io.skep.domain.engine.process.instance.InstanceCommand.CreateProcessInstance;
+import io.skep.domain.engine.process.instance.InstanceEvent;
 import io.skep.domain.engine.process.job.JobCommand;
 import io.skep.domain.engine.process.job.JobEvent;
 import io.skep.domain.engine.process.job.secret.SecretCommand;
@@ -198,6 +199,11 @@ final class CauseItems {
     hasEvents = true;
     if (event instanceof ElementEvent.MessageHeld(_, HeldMessage held) && held != null)
       publishedMs.put(held.messageKey(), held.publishedAtMs());
+    if (event instanceof InstanceEvent.InstanceCreated created
+        && command() instanceof CreateProcessInstance create
+        && create.webhook() != null
+        && create.webhook().candidateKey() == created.definition().key())
+      causeOf(created.processInstanceKey(), number).replacePayload(created.variables());
     Place place = ChangedPlaces.of(event);
     if (place != null) changed(event, place, number);
     else if (event instanceof Assignment assignment) assigned(assignment, number);

@@ -79,6 +79,13 @@ final class PendingCause {
     return details();
   }
 
+  /// Replaces the payload after its variables were set, so none of its values refers to a variable.
+  void replacePayload(JsonObject variables) {
+    payload = variables;
+    unmatched = Map.of();
+    stored = null;
+  }
+
   CauseDetails describe(CauseType as) {
     return describe(as, JsonObject.empty());
   }

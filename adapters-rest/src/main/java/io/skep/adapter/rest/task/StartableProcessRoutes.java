@@ -27,7 +27,8 @@ public final class StartableProcessRoutes implements RouteTable.Source {
     table
         .requiring(Operation.CREATE_INSTANCE)
         .get("/v2/startable-processes", ReadCall.of(this::list))
-        .get("/v2/startable-processes/{key}/form", ReadCall.of(this::form));
+        .get("/v2/startable-processes/{key}/form", ReadCall.of(this::form))
+        .get("/v2/startable-processes/{key}/version", ReadCall.of(this::version));
   }
 
   private CompletionStage<Response> list(Request request) {
@@ -53,5 +54,22 @@ public final class StartableProcessRoutes implements RouteTable.Source {
     return processes
         .form(request.caller(), request.tenants(), request.key("key"))
         .thenApply(form -> form.map(TaskRoutes::json).orElseGet(Response::done));
+  }
+
+  private CompletionStage<Response> version(Request request) {
+    return processes
+        .choose(request.caller(), request.tenants(), request.key("key"))
+        .thenApply(StartableProcessRoutes::json);
+  }
+
+  private static Response json(StartableProcesses.Choice choice) {
+    var out =
+        new JsonWriter()
+            .open()
+            .key("processDefinitionKey", choice.processDefinitionKey())
+            .number("processDefinitionVersion", choice.version())
+            .bool("startById", choice.startsById());
+    choice.form().ifPresent(form -> TaskRoutes.write(form, out.open("form")).close());
+    return Response.json(out.close());
   }
 }

@@ -73,15 +73,16 @@ public final class TaskRoutes implements RouteTable.Source {
   }
 
   static Response json(Tasks.Form form) {
-    return Response.json(
-        new JsonWriter()
-            .open()
-            .keyOrNull("formKey", form.formKey())
-            .text("formId", form.formId())
-            .number("version", form.version())
-            .text("tenantId", form.tenantId())
-            .text("schema", form.schema())
-            .close());
+    return Response.json(write(form, new JsonWriter().open()).close());
+  }
+
+  /// Writes the members of a form into an open object.
+  static JsonWriter write(Tasks.Form form, JsonWriter out) {
+    return out.keyOrNull("formKey", form.formKey())
+        .text("formId", form.formId())
+        .number("version", form.version())
+        .text("tenantId", form.tenantId())
+        .text("schema", form.schema());
   }
 
   private CompletionStage<Response> documentation(Request request) {

@@ -20,4 +20,17 @@ public interface StartableProcesses {
   /// [QueryRejectedException] if its form is not deployed.
   CompletionStage<Optional<Tasks.Form>> form(
       Caller caller, TenantScope scope, long processDefinitionKey);
+
+  /// The version whose start form a user gets.
+  ///
+  /// @param startsById whether to start the process by its ID, so that a rollout decides after the
+  ///   submission. Otherwise it must be started by this key
+  /// @param form empty if the version has none
+  record Choice(
+      long processDefinitionKey, long version, boolean startsById, Optional<Tasks.Form> form) {}
+
+  /// Chooses the version for a user who wants to start the given one. That is the same version,
+  /// unless it is the default of a rollout whose candidate has another start form: each call then
+  /// draws one of both by the share. Fails as [#form] does.
+  CompletionStage<Choice> choose(Caller caller, TenantScope scope, long processDefinitionKey);
 }

@@ -12,6 +12,7 @@ import io.skep.domain.engine.process.deployment.ProcessTable;
 import io.skep.domain.engine.process.deployment.ReleaseMembers;
 import io.skep.domain.engine.process.deployment.ReleaseUpkeep;
 import io.skep.domain.engine.process.deployment.Withholding;
+import io.skep.domain.engine.process.deployment.rollout.MappingFallbacks;
 import io.skep.domain.engine.process.deployment.rollout.ProcessRelease;
 import io.skep.domain.engine.process.deployment.rollout.Release;
 import io.skep.domain.engine.process.deployment.rollout.ReleaseChoices;
@@ -20,6 +21,7 @@ import io.skep.domain.engine.process.deployment.rollout.Rollout;
 import io.skep.domain.engine.process.deployment.rollout.RolloutCommand;
 import io.skep.domain.engine.process.deployment.rollout.RolloutCommand.ChangeRelease;
 import io.skep.domain.engine.process.deployment.rollout.RolloutCommand.PromoteVersion;
+import io.skep.domain.engine.process.deployment.rollout.RolloutCommand.ReportMappingFallbacks;
 import io.skep.domain.engine.process.deployment.rollout.RolloutCommand.ReportRolloutFigures;
 import io.skep.domain.engine.process.deployment.rollout.RolloutCommand.RollBackToVersion;
 import io.skep.domain.engine.process.deployment.rollout.RolloutCommand.RollOutVersion;
@@ -54,6 +56,10 @@ public final class RolloutChanges {
           case RolloutCommand.SetStagingPolicy policy -> ReleaseChanges.setPolicy(policy, turn);
           case ReportRolloutFigures report -> {
             GuardChecks.note(report, turn);
+            yield null;
+          }
+          case ReportMappingFallbacks report -> {
+            MappingFallbacks.note(report, turn);
             yield null;
           }
         };
@@ -198,6 +204,13 @@ public final class RolloutChanges {
     Rollout before = process.running();
     if (before == null && isAtLimit(turn)) return TOO_MANY_RUNNING;
     if (before != null && before.candidateKey() != candidate.key()) before = null;
+    if (turn.has(Feature.RELEASES)) {
+      String refusal =
+          before == null
+              ? StartConflicts.of(current, candidate, terms.condition(), turn)
+              : StartConflicts.ofChange(before, current, candidate, terms.condition(), turn);
+      if (refusal != null) return conflict(refusal);
+    }
     // The change draws the next key, so no later rollout gets the same ID.
     long id = before == null ? turn.lastKey() + 1 : before.id();
     Rollout rollout =

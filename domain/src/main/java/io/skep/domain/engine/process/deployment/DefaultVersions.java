@@ -2,6 +2,7 @@ package io.skep.domain.engine.process.deployment;
 
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.deployment.Versions.Version;
+import io.skep.domain.engine.process.deployment.rollout.MappingFallbacks;
 import io.skep.domain.engine.process.deployment.rollout.ProcessRelease;
 import io.skep.domain.engine.process.deployment.rollout.RolloutCounts;
 import io.skep.domain.engine.process.deployment.rollout.Rollouts;
@@ -28,6 +29,7 @@ public final class DefaultVersions {
         .keysByDeployment(key -> now.withholdsPartOf(key) && !before.withholdsPartOf(key))
         .forEach((key, files) -> turn.append(new DeploymentEvent.FilesWithheld(key, files)));
     RolloutCounts.dropEnded(turn);
+    MappingFallbacks.dropEnded(turn);
   }
 
   private static void follow(ProcessRelease process, Rollouts before, Rollouts now, Turn turn) {

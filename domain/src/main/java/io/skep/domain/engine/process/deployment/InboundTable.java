@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.LongPredicate;
 import java.util.function.ToLongFunction;
 
 /// The process versions that have inbound connectors, and since when each process has claimed a
@@ -34,6 +35,7 @@ public final class InboundTable implements Journal.Undoable {
   private final Map<String, Long> inherited = new TreeMap<>();
 
   private final ToLongFunction<String> latestKey;
+  private final LongPredicate isCandidate;
   private final Journal journal;
   private long changes;
 
@@ -67,7 +69,9 @@ public final class InboundTable implements Journal.Undoable {
   public record Listing(long fingerprint, List<InboundVersion> versions) {}
 
   /// @param latestKey gives the key of the default version for a qualified process ID
-  InboundTable(Journal journal, ToLongFunction<String> latestKey) {
+  /// @param isCandidate whether a running rollout has the version with a key as its candidate
+  InboundTable(Journal journal, ToLongFunction<String> latestKey, LongPredicate isCandidate) {
+    this.isCandidate = isCandidate;
     this.journal = journal;
     this.latestKey = latestKey;
   }
@@ -94,7 +98,7 @@ public final class InboundTable implements Journal.Undoable {
     }
   }
 
-  /// Follows promotions and rollbacks.
+  /// Follows rollouts, promotions and rollbacks.
   public void apply(SettingChanged<?> event) {
     if (event.value() instanceof Rollouts && !byKey.isEmpty()) changes++;
   }
@@ -150,6 +154,8 @@ public final class InboundTable implements Journal.Undoable {
       fingerprint = mix(fingerprint, entry.name().hashCode());
       ModelRules rules = process.rules() == null ? ofOrigin : process.rules();
       fingerprint = mix(fingerprint, rules.number());
+      boolean isRolledOut = isCandidate.test(process.key());
+      if (isRolledOut) fingerprint = mix(fingerprint, process.key());
       var claims = new ArrayList<Claim>();
       for (String context : entry.contexts()) {
         long sinceKey = since.merge(claimName(entry.name(), context), process.key(), Math::min);
@@ -164,7 +170,9 @@ public final class InboundTable implements Journal.Undoable {
               process.bpmnProcessId(),
               process.version(),
               isLatest,
-              entry.elements().stream().map(element -> element.with(rules)).toList(),
+              entry.elements().stream()
+                  .map(element -> (isRolledOut ? element.asOfCandidate() : element).with(rules))
+                  .toList(),
               claims));
     }
     return new Listing(fingerprint | 1, all);

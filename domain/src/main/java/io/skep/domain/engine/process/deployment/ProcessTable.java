@@ -15,14 +15,17 @@ import io.skep.domain.engine.process.deployment.DeploymentEvent.*;
 import io.skep.domain.engine.process.deployment.ProcessSummary.Start;
 import io.skep.domain.engine.process.deployment.Versions.Version;
 import io.skep.domain.engine.process.deployment.rollout.ListedVersion;
+import io.skep.domain.engine.process.deployment.rollout.Rollout;
 import io.skep.domain.engine.process.deployment.rollout.Rollouts;
 import io.skep.domain.engine.process.element.ElementEvent;
 import io.skep.domain.engine.process.element.Place;
 import io.skep.domain.expression.ProcessReader;
+import io.skep.domain.expression.StartForm;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /// All versions of all processes. Only [io.skep.domain.engine.State#apply] calls apply.
@@ -59,7 +62,7 @@ public final class ProcessTable implements Journal.Undoable, IndexedTable {
     rows = new Table<>(journal, aggregates);
     versions = new Versions(journal);
     files = new FileTable(journal, aggregates);
-    inbound = new InboundTable(journal, this::latestKey);
+    inbound = new InboundTable(journal, this::latestKey, this::isCandidate);
   }
 
   /// Those versions that have inbound connectors.
@@ -134,6 +137,12 @@ public final class ProcessTable implements Journal.Undoable, IndexedTable {
     return stored(key).deployed();
   }
 
+  /// The start form that such a version names. Loads no model.
+  public Optional<StartForm> startForm(long key) {
+    DeployedProcess process = deployed(key);
+    return reader.startForm(process.resource(), process.bpmnProcessId());
+  }
+
   /// Like [#deployed(long)], by the version's number; `null` if there is none.
   DeployedProcess deployed(String bpmnProcessId, int version, String tenantId) {
     long key = versions.of(Tenants.qualify(bpmnProcessId, tenantId), version);
@@ -177,6 +186,11 @@ public final class ProcessTable implements Journal.Undoable, IndexedTable {
   public ProcessDefinition newest(String bpmnProcessId, String tenantId) {
     long key = versions.newest(Tenants.qualify(bpmnProcessId, tenantId));
     return key == 0 ? null : ofInstance(key);
+  }
+
+  private boolean isCandidate(long key) {
+    Rollout rollout = settings.get(Rollouts.SETTING).runningFor(key);
+    return rollout != null && rollout.candidateKey() == key;
   }
 
   private boolean isWithheld(Version version) {

@@ -37,6 +37,7 @@ public final class Creations {
 
   static void create(CreateProcessInstance command, Turn turn) {
     ProcessDefinition definition = validate(command, turn);
+    if (definition != null) definition = WebhookStarts.defaultFor(command, definition, turn);
     if (definition == null) return;
     if (definition.model().root().startEvent() < 0 && command.elementIds().isEmpty()) {
       turn.reject(
@@ -49,8 +50,9 @@ public final class Creations {
       if (!UniqueIds.admit(UniqueId.of(definition, details.businessId()), turn)) return;
       details = details.counted();
     }
-    definition = rolledOut(command, definition, turn);
-    long key = announce(definition, command.variables(), details, turn);
+    ProcessDefinition chosen = rolledOut(command, definition, turn);
+    definition = WebhookStarts.chosenOrDefault(command, chosen, definition, turn);
+    long key = announce(definition, WebhookStarts.variablesFor(definition, command), details, turn);
     if (command.result() == null) {
       turn.answer(created(key, definition, details));
     } else {

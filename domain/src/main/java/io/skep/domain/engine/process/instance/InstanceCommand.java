@@ -13,6 +13,7 @@ import io.skep.domain.engine.process.element.InstanceDetails;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.limit.Footprint;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// What can be done with process instances as a whole.
 public sealed interface InstanceCommand extends Command
@@ -32,6 +33,8 @@ public sealed interface InstanceCommand extends Command
   /// @param elementIds where it begins, maybe several times at one; empty for its start event
   /// @param details `null` if it has none
   /// @param versionTag selects the version in place of `version`; empty for none
+  /// @param webhook the versions for which a webhook has made the variables; `null` for any other
+  ///   start
   record CreateProcessInstance(
       String bpmnProcessId,
       int version,
@@ -41,11 +44,14 @@ public sealed interface InstanceCommand extends Command
       String tenantId,
       List<String> elementIds,
       InstanceDetails details,
-      String versionTag)
+      String versionTag,
+      @Nullable WebhookResults webhook)
       implements InstanceCommand, Reshaped {
     private static final CommandKind KIND = named("CREATE");
     private static final CommandKind WITH_RESULT = named("CREATE_WITH_AWAITING_RESULT");
     private static final CommandKind TAGGED = KIND.needing(Feature.ROLLOUTS);
+    private static final CommandKind OF_WEBHOOK = KIND.needing(Feature.RELEASES);
+    private static final CommandKind OF_WEBHOOK_WITH_RESULT = WITH_RESULT.needing(Feature.RELEASES);
 
     private static CommandKind named(String intent) {
       return CommandKind.<CreateProcessInstance>to(
@@ -68,11 +74,39 @@ public sealed interface InstanceCommand extends Command
                       c.tenantId,
                       c.elementIds,
                       c.details,
-                      c.versionTag))
+                      c.versionTag,
+                      c.webhook == null ? null : c.webhook.filtered(f.allowingOverwrite())))
           .size(
               Adds.INSTANCES,
-              c -> Footprint.of(c.variables()) + Footprint.ofActivations(c.elementIds()))
+              c ->
+                  Footprint.of(c.variables())
+                      + Footprint.ofActivations(c.elementIds())
+                      + (c.webhook == null ? 0 : Footprint.of(c.webhook.candidateVariables())))
           .byPeople();
+    }
+
+    /// An instance that no webhook starts.
+    public CreateProcessInstance(
+        String bpmnProcessId,
+        int version,
+        long processDefinitionKey,
+        JsonObject variables,
+        ResultRequest result,
+        String tenantId,
+        List<String> elementIds,
+        InstanceDetails details,
+        String versionTag) {
+      this(
+          bpmnProcessId,
+          version,
+          processDefinitionKey,
+          variables,
+          result,
+          tenantId,
+          elementIds,
+          details,
+          versionTag,
+          null);
     }
 
     /// An instance that names no version tag.
@@ -127,7 +161,8 @@ public sealed interface InstanceCommand extends Command
           tenantId,
           elementIds,
           details,
-          versionTag);
+          versionTag,
+          webhook);
     }
 
     /// The same for the version with a tag; the empty string for none.
@@ -141,7 +176,23 @@ public sealed interface InstanceCommand extends Command
           tenantId,
           elementIds,
           details,
-          tag);
+          tag,
+          webhook);
+    }
+
+    /// The same with the results of a webhook's mappings, or without them.
+    public CreateProcessInstance mapped(@Nullable WebhookResults results) {
+      return new CreateProcessInstance(
+          bpmnProcessId,
+          version,
+          processDefinitionKey,
+          variables,
+          result,
+          tenantId,
+          elementIds,
+          details,
+          versionTag,
+          results);
     }
 
     /// Whether it leaves the version to the default and a rollout.
@@ -149,20 +200,21 @@ public sealed interface InstanceCommand extends Command
       return version < 0 && !bpmnProcessId.isEmpty() && versionTag.isEmpty();
     }
 
-    /// Whether it has no elements to begin at, no details and no version tag.
+    /// Whether it has no elements to begin at, no details, no version tag and no webhook results.
     public boolean isPlain() {
-      return details == null && elementIds.isEmpty() && versionTag.isEmpty();
+      return details == null && elementIds.isEmpty() && versionTag.isEmpty() && webhook == null;
     }
 
     @Override
     public CommandKind kind() {
+      if (webhook != null) return result == null ? OF_WEBHOOK : OF_WEBHOOK_WITH_RESULT;
       if (!versionTag.isEmpty()) return TAGGED;
       return isPlain() && result != null ? WITH_RESULT : KIND;
     }
 
     @Override
     public Object storedShape() {
-      if (isPlain() || !versionTag.isEmpty()) return this;
+      if (isPlain() || !versionTag.isEmpty() || webhook != null) return this;
       CreateProcessInstance plain = with(List.of(), null);
       return details == null
           ? new CreateAtElements(plain, elementIds)

@@ -106,6 +106,13 @@ public record ReleaseStatus(
             "Start event '%s' keeps the schedule of version %d until version %d is promoted."
                 .formatted(event.id(), current.version(), candidate.version()));
     }
+    warnings.addAll(WebhookPairs.warnings(current, candidate));
+    long fallbacks = MappingFallbacks.total(running.id(), state);
+    if (fallbacks > 0)
+      warnings.add(
+          "At least %d of the webhook requests for version %d started version %d instead, because they had no result of the new mapping. The gateway logs why a mapping fails. A gateway of 0.5 evaluates only the default version's mapping."
+              .formatted(fallbacks, candidate.version(), current.version()));
+    warnings.addAll(StartForms.warnings(running, current, candidate, state));
     return warnings;
   }
 }

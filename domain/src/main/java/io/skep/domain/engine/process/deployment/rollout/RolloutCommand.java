@@ -177,6 +177,18 @@ public sealed interface RolloutCommand extends Command {
     }
   }
 
+  /// Reports the [MappingFallbacks] of one partition to partition 1.
+  record ReportMappingFallbacks(long rolloutId, int partitionId, long count)
+      implements RolloutCommand {
+    private static final CommandKind KIND =
+        CommandKind.ofMembers().endingWork().needing(Feature.RELEASES);
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
   private static CommandKind ofClients(String action) {
     return ofDeployers(
             (ChangeRelease c, State state) ->

@@ -18,6 +18,8 @@ public record ConnectorElement(
   /// The property that has the address of an inbound connector.
   public static final String CONTEXT = "inbound.context";
 
+  private static final Property CANDIDATE = new Property("skep.isCandidate", "true");
+
   /// One `zeebe:property`.
   public record Property(String name, String value) {}
 
@@ -62,6 +64,19 @@ public record ConnectorElement(
     var all = new ArrayList<>(properties);
     all.addFirst(new Property(ModelRules.PROPERTY, rules.release()));
     return new ConnectorElement(elementId, type, trigger, messageName, all);
+  }
+
+  /// The same element with a property that says that its version is the candidate of a running
+  /// rollout. Gateways up to 0.5 ignore that property too.
+  public ConnectorElement asOfCandidate() {
+    var all = new ArrayList<>(properties);
+    all.add(CANDIDATE);
+    return new ConnectorElement(elementId, type, trigger, messageName, all);
+  }
+
+  /// Whether [#asOfCandidate] has marked it.
+  public boolean isOfCandidate() {
+    return properties.contains(CANDIDATE);
   }
 
   /// The rules that [#with] has added; `null` for an element from a broker before 0.6.
