@@ -59,9 +59,10 @@ class RandomDeploymentsTest {
 
     Seeds.of(Integer.getInteger("seeds", 8), random -> new Run(random, seen).play(250));
 
-    assertEquals(
-        "[IGNORED, ROLLOUT_ENDED, STAGED, STAGED_INSTEAD, chosen by order, chosen by report, replaced, stopped]",
-        seen.toString());
+    if (Long.getLong("seed") == null)
+      assertEquals(
+          "[IGNORED, ROLLOUT_ENDED, STAGED, STAGED_INSTEAD, chosen by order, chosen by report, replaced, stopped]",
+          seen.toString());
   }
 
   private static final class Run {
@@ -210,9 +211,10 @@ class RandomDeploymentsTest {
 
     private void delete(long deploymentKey) {
       List<ReleaseMember> members = ReleaseMembers.of(deploymentKey, first.state());
-      // The first versions stay, so that each ID has a default.
-      if (members.isEmpty() || deploymentKey == keys.getFirst()) return;
+      if (members.isEmpty()) return;
       ReleaseMember member = members.get(random.nextInt(members.size()));
+      // Without a released version, nothing starts, and a rolled-back file stands in for it.
+      if (member.isDefault() && member.otherKey() == 0) return;
       Resource file =
           member.isProcess()
               ? first.state().processes().get(member.key()).deployed().resource()
