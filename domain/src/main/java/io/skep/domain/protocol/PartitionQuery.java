@@ -204,7 +204,9 @@ public sealed interface PartitionQuery extends PartitionRequest {
   ///
   /// @param tenantIds empty for all tenants; exactly one with a process ID
   /// @param bpmnProcessId empty for all processes that have a withheld version or a rollout
-  record ReadRollouts(List<String> tenantIds, String bpmnProcessId) implements PartitionQuery {
+  /// @param knowsReleases whether the sender can read what release 0.6 has added to a rollout
+  record ReadRollouts(List<String> tenantIds, String bpmnProcessId, boolean knowsReleases)
+      implements PartitionQuery {
     @Override
     public int partitionId() {
       return Routing.DEPLOYMENT_PARTITION;

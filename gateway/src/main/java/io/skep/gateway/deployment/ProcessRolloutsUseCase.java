@@ -40,7 +40,7 @@ final class ProcessRolloutsUseCase implements ProcessRollouts {
     Reach readable = scope.grants().reach(READ);
     List<String> tenantIds = tenantId == null ? scope.tenantIds() : List.of(tenantId);
     return requests
-        .ask(new ReadRollouts(tenantIds, ""), RolloutsRead.class)
+        .ask(query(tenantIds, ""), RolloutsRead.class)
         .thenApply(
             read ->
                 read.processes().stream()
@@ -72,12 +72,17 @@ final class ProcessRolloutsUseCase implements ProcessRollouts {
 
   private CompletionStage<ReleaseStatus> read(String tenantId, String bpmnProcessId) {
     return requests
-        .ask(new ReadRollouts(List.of(tenantId), bpmnProcessId), RolloutsRead.class)
+        .ask(query(List.of(tenantId), bpmnProcessId), RolloutsRead.class)
         .thenApply(
             read -> {
               if (read.processes().isEmpty()) throw notDeployed(bpmnProcessId);
               return read.processes().getFirst();
             });
+  }
+
+  private ReadRollouts query(List<String> tenantIds, String bpmnProcessId) {
+    boolean knowsReleases = requests.commands().supports(Feature.RELEASES);
+    return new ReadRollouts(tenantIds, bpmnProcessId, knowsReleases);
   }
 
   private static ReadingException notDeployed(String bpmnProcessId) {

@@ -8,6 +8,7 @@ import io.skep.domain.engine.admin.erasure.SearchedValues;
 import io.skep.domain.engine.admin.erasure.StateSearch;
 import io.skep.domain.engine.admin.savedview.SavedView;
 import io.skep.domain.engine.admin.savedview.ViewSelection;
+import io.skep.domain.engine.process.deployment.rollout.DeploymentStatus;
 import io.skep.domain.engine.process.deployment.rollout.ReleaseStatus;
 import io.skep.domain.engine.process.deployment.rollout.Rollout;
 import io.skep.domain.protocol.PartitionQuery;
@@ -16,9 +17,11 @@ import io.skep.domain.protocol.PartitionQuery.FindValues;
 import io.skep.domain.protocol.PartitionQuery.ListDocuments;
 import io.skep.domain.protocol.PartitionQuery.ListSavedViews;
 import io.skep.domain.protocol.PartitionQuery.ReadLayout;
+import io.skep.domain.protocol.PartitionQuery.ReadReleases;
 import io.skep.domain.protocol.PartitionQuery.ReadRollouts;
 import io.skep.domain.protocol.QueryResult.DocumentsListed;
 import io.skep.domain.protocol.QueryResult.LayoutRead;
+import io.skep.domain.protocol.QueryResult.ReleasesRead;
 import io.skep.domain.protocol.QueryResult.RolloutsRead;
 import io.skep.domain.protocol.QueryResult.SavedViewsListed;
 import io.skep.domain.protocol.QueryResult.ValuesFound;
@@ -137,14 +140,21 @@ final class StateReads {
 
   /// The rollouts of the scope's tenants that have a condition.
   List<Rollout> conditionalRollouts(TenantScope scope) {
-    if (!Feature.ROLLOUTS.isIn(membership.commonLogicVersion(Engine.LOGIC_VERSION)))
-      return List.of();
+    int logicVersion = membership.commonLogicVersion(Engine.LOGIC_VERSION);
+    if (!Feature.ROLLOUTS.isIn(logicVersion)) return List.of();
     var found = new ArrayList<Rollout>();
-    var query = new ReadRollouts(scope.tenantIds(), "");
+    var query = new ReadRollouts(scope.tenantIds(), "", false);
     for (ReleaseStatus status : ask(query, RolloutsRead.class).processes()) {
       Rollout rollout = status.rollout();
       if (rollout != null && !rollout.condition().isEmpty()) found.add(rollout);
     }
+    if (!Feature.RELEASES.isIn(logicVersion)) return found;
+    // A release without a member process has its condition nowhere else.
+    for (DeploymentStatus status :
+        ask(new ReadReleases(scope.tenantIds(), -1), ReleasesRead.class).releases())
+      if (status.rollout() instanceof Rollout rollout
+          && !rollout.condition().isEmpty()
+          && status.members().stream().allMatch(each -> each.rollout() == null)) found.add(rollout);
     return found;
   }
 

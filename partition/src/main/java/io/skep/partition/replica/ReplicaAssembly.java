@@ -174,9 +174,13 @@ final class ReplicaAssembly {
   }
 
   private static RolloutsRead readRollouts(ReadRollouts query, State state) {
-    return new RolloutsRead(
+    List<ReleaseStatus> found =
         query.bpmnProcessId().isEmpty()
             ? ReleaseStatus.all(query.tenantIds(), state)
-            : ReleaseStatus.of(query.bpmnProcessId(), query.tenantIds().getFirst(), state));
+            : ReleaseStatus.of(query.bpmnProcessId(), query.tenantIds().getFirst(), state);
+    return new RolloutsRead(
+        query.knowsReleases()
+            ? found
+            : found.stream().map(ReleaseStatus::withoutReleases).toList());
   }
 }

@@ -213,7 +213,7 @@ class RandomDeploymentsTest {
       List<ReleaseMember> members = ReleaseMembers.of(deploymentKey, first.state());
       if (members.isEmpty()) return;
       ReleaseMember member = members.get(random.nextInt(members.size()));
-      // Without a released version, nothing starts, and a rolled-back file stands in for it.
+      // Without a released version, nothing would start.
       if (member.isDefault() && member.otherKey() == 0) return;
       Resource file =
           member.isProcess()
@@ -251,7 +251,10 @@ class RandomDeploymentsTest {
         if (!defaultKeys(state).equals(meanings.put(use.rootKey(), defaultKeys(state))))
           earlier.clear();
         long own = use.deploymentKey();
-        if (rollouts.withholdsPartOf(own)) {
+        // A rolled-back member that has no other version stays the default for everyone.
+        boolean isChosen =
+            rollouts.withholdsPartOf(own) && own != defaultOf(IDS.indexOf(use.id()), state);
+        if (isChosen) {
           assertTrue(offered.contains(own), () -> use + " was never rolled out");
           assertTrue(
               root.deploymentKey() == own || !has(own, root.id(), state),
@@ -261,10 +264,12 @@ class RandomDeploymentsTest {
         for (Use other : earlier) {
           long theirs = other.deploymentKey();
           boolean leaves =
-              rollouts.withholdsPartOf(theirs) && theirs > own && has(theirs, use.id(), state);
+              rollouts.withholdsPartOf(theirs)
+                  && theirs != defaultOf(IDS.indexOf(other.id()), state)
+                  && theirs > own
+                  && has(theirs, use.id(), state);
           assertFalse(leaves, () -> use + " after " + other);
-          boolean joins =
-              own > theirs && rollouts.withholdsPartOf(own) && has(own, other.id(), state);
+          boolean joins = own > theirs && isChosen && has(own, other.id(), state);
           assertFalse(joins && wasRunning.get(other).contains(own), () -> use + " after " + other);
         }
         earlier.add(use);
