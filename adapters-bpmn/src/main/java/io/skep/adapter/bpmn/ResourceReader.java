@@ -4,6 +4,7 @@ import io.skep.adapter.bpmn.decision.DecisionEffects;
 import io.skep.adapter.bpmn.decision.DmnFile;
 import io.skep.adapter.bpmn.description.DescriptionCache;
 import io.skep.adapter.bpmn.description.ModelDrawing;
+import io.skep.adapter.bpmn.description.PartScan;
 import io.skep.adapter.bpmn.feel.Feel;
 import io.skep.adapter.bpmn.feel.RuleEffects;
 import io.skep.adapter.bpmn.feel.syntax.FeelSyntaxException;
@@ -23,6 +24,7 @@ import io.skep.domain.engine.process.deployment.ResourceKind;
 import io.skep.domain.engine.process.deployment.ResourceNames;
 import io.skep.domain.expression.Expression;
 import io.skep.domain.expression.ModelDescription;
+import io.skep.domain.expression.ModelPart;
 import io.skep.domain.expression.ModelReference;
 import io.skep.domain.expression.ProcessReader;
 import io.skep.domain.expression.RuleEffect;
@@ -112,6 +114,11 @@ final class ResourceReader implements ProcessReader {
     String text = new String(file.content(), StandardCharsets.ISO_8859_1);
     if (!text.contains("formDefinition") && text.indexOf(0) < 0) return Optional.empty();
     return describe(file.content()).startForm(bpmnProcessId);
+  }
+
+  @Override
+  public List<ModelPart> parts(byte[] file) {
+    return PartScan.of(file);
   }
 
   @Override

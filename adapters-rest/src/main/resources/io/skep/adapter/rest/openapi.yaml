@@ -1181,10 +1181,10 @@ paths:
       operationId: replayProcessInstances
       summary: Run ended instances against changed models
       description: >-
-        Skep extension. Replays one page of ended instances in memory, the latest end first, and groups them by their first
-        difference. It deploys and changes nothing. Only instances and definitions that the caller can read are used. A page ends
-        early after a few seconds. Repeat the request with `after` until `endCursor` is null, and add up the groups that have the
-        same `description`.
+        Skep extension. Replays one page of ended instances in memory, the latest end first, in the default versions and in the
+        files. It deploys and changes nothing. Only instances and definitions that the caller can read are used. A page ends early
+        after a few seconds. Repeat the request with `after` until `endCursor` is null. Add up the `groups` that have the same
+        `description`, the `differences` that have the same `id`, and the equal `changes`.
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/ReplayRequest'}}}}
       responses:
         '200': {description: The groups of this page., content: {application/json: {schema: {$ref: '#/components/schemas/ReplayResult'}}}}
@@ -6098,6 +6098,16 @@ components:
         percent: {type: number, minimum: 0, maximum: 100, description: 'The share of the new instances that meet the condition, with at most two decimals. Required to start a rollout without a condition, and to remove the condition. A new rollout with a condition defaults to 100.'}
         condition: {type: [string, 'null'], minLength: 1, maxLength: 4095, description: 'A FEEL expression over the start variables, the cluster variables and `camunda.processInstance.businessId`. An instance for which it is not true gets the default version.'}
         guard: {oneOf: [{$ref: '#/components/schemas/RolloutGuardRequest'}, {type: 'null'}]}
+    ReplayChange:
+      type: object
+      required: [kind, type, modelId, id, name, count]
+      properties:
+        kind: {type: string, enum: [PROCESS, ELEMENT, FLOW, DECISION, RULE, FORM]}
+        type: {type: string, enum: [ADDED, CHANGED, REMOVED]}
+        modelId: {type: string, description: 'The ID of the process, decision or form.'}
+        id: {type: string, description: 'The ID of the element, flow or rule. For the other kinds, it equals `modelId`.'}
+        name: {type: [string, 'null'], description: 'The label, or the number of a rule.'}
+        count: {type: integer, description: 'The instances that reached it. If that is 0 on all pages, the change was not tested.'}
     ReplayExample:
       type: object
       required: [processInstanceKey, detail]
@@ -6108,26 +6118,28 @@ components:
       type: object
       required: [name, content]
       properties:
-        name: {type: string, description: 'The file name, which ends with `.bpmn`, `.dmn` or `.form`. A replay takes a form only if a process in the files links it.'}
+        name: {type: string, description: 'The file name, which ends with `.bpmn`, `.dmn` or `.form`.'}
         content: {type: string, contentEncoding: base64, description: The bytes of the file in Base64.}
     ReplayGroup:
       type: object
       required: [outcome, obstacle, unusedModels, description, count, processDefinitionId, processDefinitionKey, elementId, recordedNextId, replayedNextId, stoppedAtId, variableName, recordedPath, replayedPath, examples]
       properties:
+        id: {type: string, description: 'Only in `differences`. It identifies the difference across pages and replays, such as `order/pay/variable/amount`.'}
+        isAccepted: {type: boolean, description: 'Only in `differences`. Whether `accept` matches its `id`.'}
         outcome: {type: string, enum: [NEW_INCIDENT, MISSING_INPUT, DIFFERENT_PATH, DIFFERENT_RESULT, NOT_REPLAYABLE, SAME]}
-        obstacle: {type: [string, 'null'], enum: [MASKED, MODIFIED, MIGRATED, IMPORTED, NO_START_EVENT, INCOMPLETE_HISTORY, MODEL_UNAVAILABLE, TOO_LARGE, NOT_REPRODUCED, CHANGE_NOT_REACHED, UNUSED_FILE, null], description: 'Why the instances are `NOT_REPLAYABLE`. `CHANGE_NOT_REACHED` comes with `SAME`, if they use none of the files, and `UNUSED_FILE` if a model replaces nothing and they do not call it.'}
+        obstacle: {type: [string, 'null'], enum: [MASKED, MODIFIED, MIGRATED, IMPORTED, NO_START_EVENT, INCOMPLETE_HISTORY, MODEL_UNAVAILABLE, TOO_LARGE, NOT_REPRODUCED, CHANGE_NOT_REACHED, UNUSED_FILE, PARTLY_COMPARED, null], description: 'Why the instances are `NOT_REPLAYABLE`. `CHANGE_NOT_REACHED` comes with `SAME`, if they use none of the files, `UNUSED_FILE` if a model replaces nothing and they do not call it, and `PARTLY_COMPARED` if the default versions and the files stop at the same place.'}
         unusedModels: {type: array, items: {$ref: '#/components/schemas/ReplayUnusedModel'}, description: 'The models that `UNUSED_FILE` refers to. Instances of other groups may call them.'}
-        description: {type: string, description: The first difference in words. It identifies the group across pages.}
+        description: {type: string, description: The difference in words. It identifies a group across pages.}
         count: {type: integer}
         processDefinitionId: {type: string, description: 'The process that has the difference, which may be a called one.'}
-        processDefinitionKey: {type: [string, 'null'], description: The version of that process in which the first example ran.}
+        processDefinitionKey: {type: [string, 'null'], description: The default version of that process.}
         elementId: {type: [string, 'null'], description: 'Where the paths part, or where the first value differs.'}
-        recordedNextId: {type: [string, 'null'], description: The element that followed only in the history.}
-        replayedNextId: {type: [string, 'null'], description: The element that followed only in the replay.}
+        recordedNextId: {type: [string, 'null'], description: The element that followed only in the default version.}
+        replayedNextId: {type: [string, 'null'], description: The element that followed only in the files.}
         stoppedAtId: {type: [string, 'null'], description: 'The element that has the incident or lacks the input, if it is in this process.'}
         variableName: {type: [string, 'null']}
-        recordedPath: {type: array, items: {type: string}, description: The IDs of the elements and flows that the first example passed in this process.}
-        replayedPath: {type: array, items: {type: string}, description: The same for its replay.}
+        recordedPath: {type: array, items: {type: string}, description: 'The IDs of the elements and flows that the first example passes in the default version. Only the first 100 `differences` of a page have paths.'}
+        replayedPath: {type: array, items: {type: string}, description: The same in the files.}
         examples: {type: array, items: {$ref: '#/components/schemas/ReplayExample'}, description: Up to five instances.}
     ReplayRequest:
       type: object
@@ -6142,14 +6154,19 @@ components:
         endedFrom: {type: string, format: date-time}
         endedBefore: {type: string, format: date-time}
         processInstanceKeys: {type: array, maxItems: 1000, items: {$ref: '#/components/schemas/Key'}}
+        accept: {type: array, maxItems: 1000, items: {type: string, maxLength: 1000}, description: 'The IDs of intended differences, or `ID/new` for a new model. `*` stands for any text.'}
         limit: {type: integer, minimum: 1, maximum: 1000, default: 1000}
         after: {type: string, description: The `endCursor` of the previous page.}
     ReplayResult:
       type: object
-      required: [processDefinitionId, groups, endCursor]
+      required: [processDefinitionId, groups, differences, changes, unusedModels, unusedAcceptances, endCursor]
       properties:
         processDefinitionId: {type: string}
-        groups: {type: array, items: {$ref: '#/components/schemas/ReplayGroup'}}
+        groups: {type: array, items: {$ref: '#/components/schemas/ReplayGroup'}, description: 'Each instance once, by its first difference.'}
+        differences: {type: array, items: {$ref: '#/components/schemas/ReplayGroup'}, description: 'Each distinct difference, with all instances that have it.'}
+        changes: {type: array, items: {$ref: '#/components/schemas/ReplayChange'}, description: Where the files differ from the default versions.}
+        unusedModels: {type: array, items: {$ref: '#/components/schemas/ReplayUnusedModel'}, description: 'The models that replace nothing, and that no instance of this page uses.'}
+        unusedAcceptances: {type: array, items: {type: string}, description: The entries of `accept` that match nothing on this page.}
         endCursor: {type: [string, 'null'], description: Null on the last page.}
     Replica:
       type: object
@@ -6420,10 +6437,12 @@ components:
         afterElementId: {type: string}
     ReplayUnusedModel:
       type: object
-      required: [fileName, id]
+      required: [fileName, id, similarId, isAccepted]
       properties:
         fileName: {type: string}
-        id: {type: string, description: The ID of a process or decision in the file.}
+        id: {type: string, description: 'The ID of a process, decision or form in the file.'}
+        similarId: {type: [string, 'null'], description: 'A deployed model that the files lack, if `id` looks like a typo of its ID.'}
+        isAccepted: {type: boolean, description: Whether `accept` matches `ID/new`.}
     SavedView:
       type: object
       description: A named page of the console with its filters, or a dashboard. It contains no results, so it gives no access to data.

@@ -31,6 +31,22 @@ public final class Evaluator {
     context.valueCache().clear();
   }
 
+  /// The version that a call activity starts: the selected one, unless an observer repeats a run.
+  public ProcessDefinition toCall(ProcessDefinition selected, Turn turn) {
+    ExpressionObserver observer = context.observer();
+    if (observer == null) return selected;
+    long key = observer.calledProcess(selected.bpmnProcessId(), selected.key());
+    return key == selected.key() ? selected : turn.state().processes().get(key);
+  }
+
+  /// The same for the decision of a business rule task.
+  public DecisionDefinition toCall(DecisionDefinition selected, Turn turn) {
+    ExpressionObserver observer = context.observer();
+    if (observer == null) return selected;
+    long key = observer.calledDecision(selected.decision().id(), selected.decision().key());
+    return key == selected.decision().key() ? selected : turn.state().resources().decision(key);
+  }
+
   /// Evaluates an expression against the variables that are visible in a scope.
   public Evaluation evaluate(Expression expression, long scopeKey) {
     Evaluation result = expression.evaluate(context.of(expression, scopeKey));

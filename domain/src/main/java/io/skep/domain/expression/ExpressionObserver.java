@@ -21,6 +21,17 @@ public interface ExpressionObserver {
     return processInstanceKey;
   }
 
+  /// Returns the key of the process version that a call activity starts, in place of the one that
+  /// its binding selects.
+  default long calledProcess(String processId, long definitionKey) {
+    return definitionKey;
+  }
+
+  /// The same for the decision of a business rule task.
+  default long calledDecision(String decisionId, long decisionKey) {
+    return decisionKey;
+  }
+
   /// An expression has been evaluated in a scope.
   default void onResult(Expression expression, long scopeKey, Evaluation result) {}
 

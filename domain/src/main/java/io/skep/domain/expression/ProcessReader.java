@@ -81,6 +81,13 @@ public interface ProcessReader {
     return Map.of();
   }
 
+  /// Divides a BPMN or DMN file into the parts that a run can reach.
+  ///
+  /// @return in document order; empty if the file is not well-formed XML
+  default List<ModelPart> parts(byte[] file) {
+    return List.of();
+  }
+
   /// Describes a BPMN file in one pass, at a fraction of the cost of [#read]. A syntax error is
   /// reported in [ModelDescription#problem]. The reader may keep the array, and return the same
   /// description to other callers.

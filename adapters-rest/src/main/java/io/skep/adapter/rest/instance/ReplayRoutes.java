@@ -10,7 +10,9 @@ import io.skep.http.JsonWriter;
 import io.skep.http.Response;
 import io.skep.port.in.access.Operation;
 import io.skep.port.in.query.InstanceReplays;
+import io.skep.port.in.query.InstanceReplays.Change;
 import io.skep.port.in.query.InstanceReplays.Difference;
+import io.skep.port.in.query.InstanceReplays.DistinctDifference;
 import io.skep.port.in.query.InstanceReplays.Example;
 import io.skep.port.in.query.InstanceReplays.Group;
 import io.skep.port.in.query.InstanceReplays.Result;
@@ -67,6 +69,7 @@ public final class ReplayRoutes implements RouteTable.Source {
             body.time("endedFrom", 0),
             body.time("endedBefore", Long.MAX_VALUE),
             keys(body),
+            accepted(body),
             limit,
             body.text("after"));
     body.refuseRest();
@@ -93,23 +96,57 @@ public final class ReplayRoutes implements RouteTable.Source {
         "processInstanceKeys", "a list of at most %d keys".formatted(InstanceReplays.MAX_PAGE));
   }
 
+  private static List<String> accepted(JsonBody body) {
+    List<String> ids = body.texts("accept");
+    int max = InstanceReplays.MAX_ACCEPTED;
+    if (ids.size() > max || ids.stream().anyMatch(id -> id.isBlank() || id.length() > max))
+      throw body.unreadable(
+          "accept", "a list of at most %1$d IDs with 1 to %1$d characters".formatted(max));
+    return ids;
+  }
+
   private static Response write(Result result) {
     var out = new JsonWriter().open().text("processDefinitionId", result.processId());
     out.openArray("groups");
-    for (Group group : result.groups()) write(group, out);
-    return Response.json(out.closeArray().textOrNull("endCursor", result.endCursor()).close());
+    for (Group group : result.groups()) write(group, out.open());
+    out.closeArray().openArray("differences");
+    for (DistinctDifference each : result.differences())
+      write(each.group(), out.open().text("id", each.id()).bool("isAccepted", each.isAccepted()));
+    out.closeArray().openArray("changes");
+    for (Change change : result.changes())
+      out.open()
+          .text("kind", change.kind().name())
+          .text("type", change.type().name())
+          .text("modelId", change.modelId())
+          .text("id", change.id())
+          .textOrNull("name", change.name().isEmpty() ? null : change.name())
+          .number("count", change.count())
+          .close();
+    write(result.unusedModels(), out.closeArray());
+    out.texts("unusedAcceptances", result.unusedAcceptances());
+    return Response.json(out.textOrNull("endCursor", result.endCursor()).close());
   }
 
+  private static void write(List<UnusedModel> models, JsonWriter out) {
+    out.openArray("unusedModels");
+    for (UnusedModel model : models)
+      out.open()
+          .text("fileName", model.fileName())
+          .text("id", model.id())
+          .textOrNull("similarId", model.similarId())
+          .bool("isAccepted", model.isAccepted())
+          .close();
+    out.closeArray();
+  }
+
+  /// Writes the rest of an open object.
   private static void write(Group group, JsonWriter out) {
     Difference difference = group.difference();
-    out.open()
-        .text("outcome", difference.outcome().name())
-        .textOrNull("obstacle", difference.obstacle() == null ? null : difference.obstacle().name())
-        .openArray("unusedModels");
-    for (UnusedModel model : difference.unusedModels())
-      out.open().text("fileName", model.fileName()).text("id", model.id()).close();
-    out.closeArray()
-        .text("description", difference.description())
+    out.text("outcome", difference.outcome().name())
+        .textOrNull(
+            "obstacle", difference.obstacle() == null ? null : difference.obstacle().name());
+    write(difference.unusedModels(), out);
+    out.text("description", difference.description())
         .number("count", group.count())
         .text("processDefinitionId", difference.processId())
         .keyOrNull("processDefinitionKey", group.paths().processDefinitionKey())

@@ -11,24 +11,18 @@ import io.skep.analysis.scenario.InheritedRules;
 import io.skep.domain.access.MaskedVariables;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.process.deployment.Resource;
-import io.skep.domain.engine.process.element.model.Element;
+import io.skep.domain.engine.process.deployment.ResourceKind;
 import io.skep.domain.engine.process.element.model.ProcessModel;
-import io.skep.domain.engine.process.element.task.CallActivity;
-import io.skep.domain.engine.process.element.task.DecisionTask;
 import io.skep.domain.expression.DecisionModel;
-import io.skep.domain.expression.ModelReference;
-import io.skep.domain.expression.ModelReference.ToDeployed;
 import io.skep.domain.expression.ProcessReader;
 import io.skep.domain.expression.ProcessReader.Reading;
 import io.skep.domain.limit.Footprint;
 import io.skep.domain.search.QueryRejectedException;
 import io.skep.port.in.query.InstanceReplays.Obstacle;
-import io.skep.port.in.query.InstanceReplays.UnusedModel;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -51,17 +45,11 @@ record ChangedFiles(List<Resource> files, List<Reading> readings, boolean namesC
           "Expected files whose deployment stays within the limits of a replay, but it does not (%s)"
               .formatted(e.obstacle()));
     }
-    var linked = new HashSet<String>();
-    for (Resource file : files)
-      for (ModelReference reference : reader.references(file))
-        if (reference instanceof ToDeployed target && target.kind() == ModelReference.Kind.FORM)
-          linked.add(target.id());
-    // A process needs the forms that it binds to its deployment.
     for (int i = 0; i < files.size(); i++)
       if (parsed.readings.get(i) instanceof ProcessReader.Document document
-          && !linked.contains(document.id()))
+          && document.kind() != ResourceKind.FORM)
         throw invalid(
-            "Expected BPMN and DMN files, but '%s' is neither".formatted(files.get(i).name()));
+            "Expected models or forms, but '%s' is neither".formatted(files.get(i).name()));
     return parsed;
   }
 
@@ -150,40 +138,13 @@ record ChangedFiles(List<Resource> files, List<Reading> readings, boolean namesC
     return Stream.concat(processIds().stream(), decisionIds().stream()).toList();
   }
 
-  /// The DMN files and the processes other than `processId` that no element of the files calls by a
-  /// fixed ID, each on its own. A further process in a file does not count if an event starts it.
-  List<ChangedFiles> uncalled(String processId) {
-    var called = new HashSet<>(Set.of(processId));
-    for (ProcessModel process : processes())
-      for (Element element : process.elements()) {
-        if (element instanceof CallActivity call) called.add(call.processId().text());
-        if (element instanceof DecisionTask task) called.add(task.decisionId().text());
-      }
-    var parts = new ArrayList<ChangedFiles>();
+  /// The schemas of the forms, by ID.
+  Map<String, byte[]> forms() {
+    var forms = new LinkedHashMap<String, byte[]>();
     for (int i = 0; i < files.size(); i++)
-      for (Reading part : partsOf(readings.get(i)))
-        parts.add(new ChangedFiles(List.of(files.get(i)), List.of(part), false));
-    parts.removeIf(part -> part.ids().isEmpty() || !Collections.disjoint(part.ids(), called));
-    return parts;
-  }
-
-  private static List<Reading> partsOf(Reading reading) {
-    if (!(reading instanceof ProcessReader.Readable file) || file.processes().size() == 1)
-      return List.of(reading);
-    return file.processes().stream()
-        .filter(process -> process.triggeredStarts().isEmpty())
-        .<Reading>map(process -> new ProcessReader.Readable(List.of(process), List.of(), 1))
-        .toList();
-  }
-
-  /// The IDs and the name of the only file.
-  String describe() {
-    return "'%s' in %s".formatted(String.join("', '", ids()), files.getFirst().name());
-  }
-
-  /// The processes and decisions of the only file.
-  Stream<UnusedModel> asUnused() {
-    return ids().stream().map(id -> new UnusedModel(files.getFirst().name(), id));
+      if (readings.get(i) instanceof ProcessReader.Document form)
+        forms.put(form.id(), files.get(i).content());
+    return forms;
   }
 
   /// @throws QueryRejectedException unless the files have exactly one process

@@ -41,9 +41,11 @@ record Input(
 
   record OfSignal(String name) implements Target {}
 
+  /// @param key in the history
   /// @param processIds of the instances that got it together
   /// @param publishedMs epoch milliseconds; 0 unless it has competed with other events
-  record OfMessage(String name, String correlationKey, Set<String> processIds, long publishedMs)
+  record OfMessage(
+      long key, String name, String correlationKey, Set<String> processIds, long publishedMs)
       implements Target {}
 
   /// @param buffered later inputs: the messages that were already waiting in the buffer

@@ -91,48 +91,13 @@ final class InputReader {
   private final Set<Long> signalKeys = new HashSet<>();
 
   private final Inputs inputs =
-      new Inputs(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new HashMap<>());
+      new Inputs(
+          new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new HashMap<>(), Map.of());
 
   private InputReader(Past root, Map<Long, Address> addresses) {
     this.root = root;
     rootKey = root.instance().id();
     this.addresses = addresses;
-  }
-
-  /// @param addresses of all element instances, by key
-  /// @throws NotReplayable if the caller may not read a cluster variable that was read
-  static Inputs read(Past root, Map<Long, Address> addresses) {
-    return new InputReader(root, addresses).read();
-  }
-
-  /// Like [#read], but a message that has won a catch-up is buffered before the previous input.
-  /// From another partition it arrives with a command of its own, which in a sandbox would come
-  /// after the due timers.
-  ///
-  /// @return `null` if there is no such message
-  static @Nullable Inputs withEarlyMessages(Past root, Map<Long, Address> addresses) {
-    if (root.withCalled().stream()
-        .flatMap(past -> past.causes().stream())
-        .filter(cause -> CauseFields.TYPE.of(cause) == CauseType.MESSAGE)
-        .noneMatch(cause -> detailsOf(cause).has("publishedDate"))) return null;
-    Inputs inputs = read(root, addresses);
-    boolean hasAny = false;
-    for (int i = 1; i < inputs.all().size(); i++) {
-      Input previous = inputs.all().get(i - 1);
-      Input input = inputs.all().get(i);
-      if (input.target() instanceof OfMessage message
-          && message.publishedMs() != 0
-          && message.publishedMs() <= previous.atMs()
-          && previous.context().buffered().isEmpty()) {
-        previous.context().buffered().add(input);
-        hasAny = true;
-      }
-    }
-    return hasAny ? inputs : null;
-  }
-
-  private Inputs read() {
-    var commands = new TreeMap<Long, List<Hit>>();
     for (Past past :
         root.withCalled().stream()
             .sorted(Comparator.comparingLong(each -> each.instance().id()))
@@ -144,6 +109,28 @@ final class InputReader {
       past.variables().forEach(variable -> variables.put(variable.key(), variable));
       for (List<Hit> hits : List.of(past.jobs(), past.incidents()))
         hits.forEach(hit -> targets.put(hit.id(), hit));
+    }
+  }
+
+  /// @param addresses of all element instances, by key
+  /// @throws NotReplayable if the caller may not read a cluster variable that was read
+  static Inputs read(Past root, Map<Long, Address> addresses) {
+    return new InputReader(root, addresses).read();
+  }
+
+  /// Only the start, for an instance that has no cause for it.
+  static Inputs start(Past root, Map<Long, Address> addresses) {
+    var reader = new InputReader(root, addresses);
+    JsonObject initial = reader.initialVariables();
+    Command start = reader.creation(initial, Members.EMPTY);
+    long startMs = root.process().startMs();
+    reader.add(CauseType.START, startMs, reader.rootKey, new OfElement(), initial, _ -> start);
+    return reader.inputs;
+  }
+
+  private Inputs read() {
+    var commands = new TreeMap<Long, List<Hit>>();
+    for (Past past : root.withCalled()) {
       for (Hit cause : past.causes()) {
         commands
             .computeIfAbsent(
@@ -153,11 +140,6 @@ final class InputReader {
         signalKeys.addAll(
             detailsOf(cause).list("thrownSignalKeys", key -> Long.valueOf(Json.unquote(key))));
       }
-    }
-    if (commands.isEmpty()) {
-      JsonObject initial = initialVariables();
-      Command start = creation(initial, Members.EMPTY);
-      add(CauseType.START, root.process().startMs(), rootKey, new OfElement(), initial, _ -> start);
     }
     for (List<Hit> causes : commands.values())
       addCommand(causes.stream().sorted(Comparator.comparingLong(Hit::id)).toList());
@@ -182,6 +164,7 @@ final class InputReader {
       if (type == CauseType.MESSAGE) {
         var message =
             new OfMessage(
+                targetKey,
                 details.text("name"),
                 details.text("correlationKey"),
                 new HashSet<>(),

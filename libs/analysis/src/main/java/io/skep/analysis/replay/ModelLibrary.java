@@ -3,6 +3,7 @@ package io.skep.analysis.replay;
 import static io.skep.analysis.past.HistoryReader.number;
 import static io.skep.analysis.past.HistoryReader.text;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import io.skep.analysis.memory.AnalysisMemory.Share;
@@ -72,19 +73,42 @@ import org.jspecify.annotations.Nullable;
 
 /// Loads and parses the deployed models that the instances of one request need.
 ///
-/// An instance gets the versions that it used. For a process or decision that it did not reach, it
-/// gets the latest version, which is never a staged one. Each model selects the rules of its
-/// version, and each changed file those that a deployment would give it.
+/// To reproduce an instance, it gets the versions that it used. Otherwise it gets the default
+/// versions, or those that their bindings select. Each model selects the rules of its version, and
+/// each changed file those that a deployment would give it.
 public final class ModelLibrary {
   /// How many versions of a process or decision are searched for a version tag.
   private static final int MAX_VERSIONS = 20;
 
   private static final Pattern CLUSTER_VARIABLE = Pattern.compile("camunda\\s*\\.\\s*vars");
 
-  private record Selection(
-      String tenantId, Set<Long> processKeys, Set<Long> decisionKeys, boolean isChanged) {}
+  private enum Purpose {
+    ORIGINAL,
+    DEFAULT,
+    CHANGED
+  }
 
-  private record Lookup(String tenantId, String id, String versionTag) {}
+  /// What an instance has used.
+  ///
+  /// @param rootKey the version of its own process; 0 without an instance
+  /// @param decisionKeys of decision requirements
+  private record Selection(
+      String tenantId,
+      long rootKey,
+      Set<Long> processKeys,
+      Set<Long> decisionKeys,
+      Set<String> decisionIds,
+      Purpose purpose) {}
+
+  /// @param deploymentKey 0 for any deployment
+  private record Lookup(String tenantId, String id, String versionTag, long deploymentKey) {
+    Lookup unbound() {
+      return new Lookup(tenantId, id, "", 0);
+    }
+  }
+
+  /// @param deploymentKey 0 if it is not known
+  private record Version(long key, long deploymentKey) {}
 
   private final HistoryReader history;
   private final ProcessReader reader;
@@ -100,6 +124,9 @@ public final class ModelLibrary {
 
   /// By model, for the loaded versions whose files alone would get other rules.
   private final IdentityHashMap<Object, InheritedRules> inherited = new IdentityHashMap<>();
+
+  /// By model.
+  private final IdentityHashMap<Object, Version> versions = new IdentityHashMap<>();
 
   private final Share memory;
   private boolean needsClusterVariables;
@@ -127,17 +154,23 @@ public final class ModelLibrary {
   ///
   /// @throws NotReplayable if one of its processes is not available
   ModelSet originalOf(Past past) {
-    return select(past, false);
+    return select(past, Purpose.ORIGINAL);
+  }
+
+  /// The default versions, in which the instance would run now.
+  ModelSet defaultsOf(Past past) {
+    return select(past, Purpose.DEFAULT);
   }
 
   /// The same, but with the changed files in place of their deployed versions.
   ModelSet changedOf(Past past) {
-    return select(past, true);
+    return select(past, Purpose.CHANGED);
   }
 
   /// The changed files, and the latest versions of what they call.
   ModelSet latestIn(String tenantId) {
-    return new Assembly(new Selection(tenantId, Set.of(), Set.of(), true)).set;
+    return new Assembly(new Selection(tenantId, 0, Set.of(), Set.of(), Set.of(), Purpose.CHANGED))
+        .set;
   }
 
   /// The rules that the changed files would inherit if they were deployed now.
@@ -150,18 +183,21 @@ public final class ModelLibrary {
     return set.models().stream().map(inherited::get).filter(Objects::nonNull).toList();
   }
 
-  /// The key of the version of a process in which an instance ran; 0 if it did not call it.
-  long definitionKeyOf(Past past, String processId) {
-    for (Past each : past.withCalled())
-      if (each.process().elementId().equals(processId)) return each.process().definitionKey();
-    return 0;
+  /// The key of a deployed process of a set; 0 if the set has none with this ID.
+  long definitionKeyIn(ModelSet set, String processId) {
+    Version version = versions.get(set.process(processId));
+    return version == null ? 0 : version.key();
   }
 
   /// What workers and mocks can refer to: the changed files, and the latest versions of the rest.
   /// Elements have names only in the changed files.
   ModelNames namesFor(Past past) {
-    Set<Long> own = Set.of(past.process().definitionKey());
-    ModelSet latest = new Assembly(new Selection(tenantOf(past), own, Set.of(), true)).set;
+    long own = past.process().definitionKey();
+    ModelSet latest =
+        new Assembly(
+                new Selection(
+                    tenantOf(past), own, Set.of(own), Set.of(), Set.of(), Purpose.CHANGED))
+            .set;
     var descriptions = new HashMap<String, ModelDescription>();
     for (int i = 0; i < changes.files().size(); i++)
       if (changes.readings().get(i) instanceof ProcessReader.Readable readable)
@@ -196,7 +232,7 @@ public final class ModelLibrary {
         && !grants.reach(ResourceType.CLUSTER_VARIABLE, PermissionType.READ).isAll();
   }
 
-  private static String tenantOf(Past past) {
+  static String tenantOf(Past past) {
     return text(ProcessInstanceFields.TENANT_ID, past.instance());
   }
 
@@ -205,19 +241,24 @@ public final class ModelLibrary {
     if (memory.bytes() <= memory.limitBytes() / 4) return;
     List.of(sets, processes, decisions, latestProcesses, latestDecisions).forEach(Map::clear);
     inherited.clear();
+    versions.clear();
     memory.clear();
   }
 
-  private ModelSet select(Past past, boolean isChanged) {
+  private ModelSet select(Past past, Purpose purpose) {
     var processKeys = new TreeSet<Long>();
     var decisionKeys = new TreeSet<Long>();
+    var decisionIds = new TreeSet<String>();
     for (Past each : past.withCalled()) {
       processKeys.add(each.process().definitionKey());
-      for (Hit decision : each.decisions())
+      for (Hit decision : each.decisions()) {
         decisionKeys.add(number(DecisionInstanceFields.DECISION_REQUIREMENTS_KEY, decision));
+        decisionIds.add(text(DecisionInstanceFields.DECISION_DEFINITION_ID, decision));
+      }
     }
+    long rootKey = past.process().definitionKey();
     return sets.computeIfAbsent(
-        new Selection(tenantOf(past), processKeys, decisionKeys, isChanged),
+        new Selection(tenantOf(past), rootKey, processKeys, decisionKeys, decisionIds, purpose),
         each -> new Assembly(each).set);
   }
 
@@ -230,48 +271,94 @@ public final class ModelLibrary {
   /// Collects the selected models, and what their elements refer to.
   private final class Assembly {
     private final ModelSet set = new ModelSet(mocks);
-    private final ArrayDeque<String> open = new ArrayDeque<>();
+    private final ArrayDeque<ProcessModel> open = new ArrayDeque<>();
+    private final Selection selection;
     private final String tenantId;
 
-    /// Of the processes and decisions in the changed files, which always stay.
-    private final Set<String> givenIds;
+    /// Of the processes and decisions that no binding replaces: those that are reproduced or
+    /// compared.
+    private final Set<String> fixedIds = new HashSet<>();
 
     Assembly(Selection selection) {
+      this.selection = selection;
       tenantId = selection.tenantId();
-      ChangedFiles given =
-          selection.isChanged() ? changes.inheriting(forecastIn(tenantId)) : ChangedFiles.NONE;
-      givenIds = Set.copyOf(given.ids());
-      for (long key : selection.processKeys()) {
-        ProcessModel process = process(key).orElseThrow(ModelLibrary::unavailable);
-        if (set.process(process.bpmnProcessId()) != null)
-          throw new NotReplayable(
-              Obstacle.MODEL_UNAVAILABLE,
-              "The instance has called several versions of one process.");
-        set.put(process);
-        open.add(process.bpmnProcessId());
+      if (selection.purpose() == Purpose.ORIGINAL) addUsed();
+      else addDefaults();
+      if (selection.purpose() == Purpose.CHANGED) {
+        ChangedFiles given = changes.inheriting(forecastIn(tenantId));
+        given.decisions().forEach(set::put);
+        given.processes().forEach(set::put);
+        if (selection.rootKey() == 0) open.addAll(given.processes());
       }
-      for (long key : selection.decisionKeys()) decisions(key).ifPresent(set::put);
-      given.decisions().forEach(set::put);
-      given.processes().forEach(set::put);
-      if (selection.processKeys().isEmpty()) open.addAll(given.processIds());
-      for (var seen = new HashSet<String>(); !open.isEmpty(); ) {
-        ProcessModel process = set.process(open.remove());
-        if (process != null && seen.add(process.bpmnProcessId()))
-          process.elements().forEach(this::addOf);
+      for (long key : selection.processKeys())
+        open.add(requireNonNull(set.process(used(key).bpmnProcessId())));
+      for (var seen = new HashSet<ProcessModel>(); !open.isEmpty(); ) {
+        ProcessModel process = open.remove();
+        if (seen.add(process)) process.elements().forEach(element -> addOf(process, element));
       }
     }
 
-    private void addOf(Element element) {
+    private ProcessModel used(long key) {
+      return process(key).orElseThrow(ModelLibrary::unavailable);
+    }
+
+    private void addUsed() {
+      set.put(used(selection.rootKey()));
+      for (long key : selection.processKeys()) {
+        ProcessModel process = used(key);
+        fixedIds.add(process.bpmnProcessId());
+        if (key == selection.rootKey()) continue;
+        if (set.process(process.bpmnProcessId()) == null) set.put(process);
+        else addOther(process);
+      }
+      fixedIds.addAll(selection.decisionIds());
+      var requirementIds = new HashSet<String>();
+      for (long key : selection.decisionKeys())
+        decisions(key)
+            .ifPresent(
+                model -> {
+                  if (requirementIds.add(model.id())
+                      && model.decisions().stream().allMatch(d -> set.decision(d.id()) == null))
+                    set.put(model);
+                  else set.putOther(key, model);
+                });
+    }
+
+    /// An expression may call what the instance has used. A model without a default version stays.
+    private void addDefaults() {
+      fixedIds.addAll(changes.ids());
+      for (long key : selection.processKeys()) {
+        ProcessModel process = used(key);
+        set.put(processOf(unbound(process.bpmnProcessId())).orElse(process));
+        if (key == selection.rootKey()) fixedIds.add(process.bpmnProcessId());
+      }
+      for (long key : selection.decisionKeys()) decisions(key).ifPresent(set::put);
+      for (String id : selection.decisionIds()) decisionsOf(unbound(id)).ifPresent(set::put);
+    }
+
+    private Lookup unbound(String id) {
+      return new Lookup(tenantId, id, "", 0);
+    }
+
+    /// A changed file is bound to the same deployment as the version that it replaces.
+    private Lookup lookup(ProcessModel caller, String id, Binding binding) {
+      if (binding.kind() != Binding.Kind.DEPLOYMENT || selection.rootKey() == 0)
+        return new Lookup(tenantId, id, binding.versionTag(), 0);
+      Version version = versions.get(caller);
+      if (version == null)
+        version = processOf(unbound(caller.bpmnProcessId())).map(versions::get).orElse(null);
+      return new Lookup(tenantId, id, "", version == null ? 0 : version.deploymentKey());
+    }
+
+    private void addOf(ProcessModel process, Element element) {
       switch (element) {
         case CallActivity call when call.processId() instanceof StaticText id ->
-            addProcess(new Lookup(tenantId, id.text(), call.binding().versionTag()));
+            addProcess(lookup(process, id.text(), call.binding()));
         case DecisionTask task when task.decisionId() instanceof StaticText id ->
-            addDecision(new Lookup(tenantId, id.text(), task.binding().versionTag()));
-        // An expression may select what the files replace, so the original models need it too.
-        case CallActivity _ ->
-            changes.processIds().forEach(id -> addProcess(new Lookup(tenantId, id, "")));
-        case DecisionTask _ ->
-            changes.decisionIds().forEach(id -> addDecision(new Lookup(tenantId, id, "")));
+            addDecision(lookup(process, id.text(), task.binding()));
+        // An expression may select what the files replace, so the other models need it too.
+        case CallActivity _ -> changes.processIds().forEach(id -> addProcess(unbound(id)));
+        case DecisionTask _ -> changes.decisionIds().forEach(id -> addDecision(unbound(id)));
         case NativeUserTask task -> addForm(task.assignment().form());
         case UserJobTask task -> addForm(task.assignment().form());
         case JobTask task -> {
@@ -282,23 +369,43 @@ public final class ModelLibrary {
     }
 
     private void addProcess(Lookup wanted) {
+      boolean isFixed = fixedIds.contains(wanted.id());
       ProcessModel present = set.process(wanted.id());
-      if (present == null || !fits(wanted, present.versionTag()))
-        latestProcesses.computeIfAbsent(wanted, ModelLibrary.this::findProcess).ifPresent(set::put);
-      open.add(wanted.id());
+      if (!isFixed && (present == null || !fits(wanted, present.versionTag())))
+        processOf(wanted).ifPresent(set::put);
+      if (set.process(wanted.id()) == null) processOf(wanted.unbound()).ifPresent(set::put);
+      present = set.process(wanted.id());
+      if (present != null) open.add(present);
+      if (isFixed && (present == null || !hasTag(wanted, present.versionTag())))
+        processOf(wanted).ifPresent(this::addOther);
+    }
+
+    private void addOther(ProcessModel process) {
+      set.putOther(requireNonNull(versions.get(process)).key(), process);
+      open.add(process);
     }
 
     private void addDecision(Lookup wanted) {
       DecisionModel.Decision present = set.decision(wanted.id());
-      if (present != null && fits(wanted, present.versionTag())) return;
-      latestDecisions
-          .computeIfAbsent(wanted, ModelLibrary.this::findDecision)
-          .filter(model -> model.decisions().stream().noneMatch(d -> givenIds.contains(d.id())))
-          .ifPresent(set::put);
+      if (!fixedIds.contains(wanted.id())
+          && (present == null || !fits(wanted, present.versionTag())))
+        decisionsOf(wanted).filter(this::hasNoFixedDecision).ifPresent(set::put);
+      if (set.decision(wanted.id()) == null)
+        decisionsOf(wanted.unbound())
+            .filter(model -> selection.purpose() == Purpose.DEFAULT || hasNoFixedDecision(model))
+            .ifPresent(set::put);
+      present = set.decision(wanted.id());
+      if (present != null && !hasTag(wanted, present.versionTag()))
+        decisionsOf(wanted)
+            .ifPresent(model -> set.putOther(requireNonNull(versions.get(model)).key(), model));
     }
 
-    private boolean fits(Lookup wanted, String versionTag) {
-      return givenIds.contains(wanted.id()) || hasTag(wanted, versionTag);
+    private boolean hasNoFixedDecision(DecisionModel model) {
+      return model.decisions().stream().noneMatch(each -> fixedIds.contains(each.id()));
+    }
+
+    private static boolean fits(Lookup wanted, String versionTag) {
+      return wanted.deploymentKey() == 0 && hasTag(wanted, versionTag);
     }
 
     private void addForm(Assignment.@Nullable Form form) {
@@ -316,17 +423,28 @@ public final class ModelLibrary {
     return wanted.versionTag().isEmpty() || wanted.versionTag().equals(versionTag);
   }
 
+  private Optional<ProcessModel> processOf(Lookup wanted) {
+    return latestProcesses.computeIfAbsent(wanted, this::findProcess);
+  }
+
+  private Optional<DecisionModel> decisionsOf(Lookup wanted) {
+    return latestDecisions.computeIfAbsent(wanted, this::findDecision);
+  }
+
   private Optional<ProcessModel> findProcess(Lookup wanted) {
+    Condition version =
+        wanted.deploymentKey() != 0
+            ? ProcessDefinitionFields.DEPLOYMENT_KEY.equalTo(wanted.deploymentKey())
+            : wanted.versionTag().isEmpty()
+                ? ProcessDefinitionFields.IS_LATEST_VERSION.equalTo(true)
+                : ProcessDefinitionFields.VERSION_TAG.equalTo(wanted.versionTag());
     Condition condition =
         Condition.all(
             ProcessDefinitionFields.PROCESS_DEFINITION_ID.equalTo(wanted.id()),
             ProcessDefinitionFields.TENANT_ID.equalTo(wanted.tenantId()),
-            wanted.versionTag().isEmpty()
-                ? ProcessDefinitionFields.IS_LATEST_VERSION.equalTo(true)
-                : ProcessDefinitionFields.VERSION_TAG.equalTo(wanted.versionTag()));
-    List<Hit> versions =
-        newest(Entity.PROCESS_DEFINITION, condition, ProcessDefinitionFields.VERSION);
-    return withheldLast(versions, ProcessDefinitionFields.IS_WITHHELD).stream()
+            version);
+    List<Hit> found = newest(Entity.PROCESS_DEFINITION, condition, ProcessDefinitionFields.VERSION);
+    return withheldLast(found, ProcessDefinitionFields.IS_WITHHELD).stream()
         .findFirst()
         .flatMap(hit -> process(hit.id()));
   }
@@ -336,12 +454,10 @@ public final class ModelLibrary {
         Condition.all(
             DecisionDefinitionFields.DECISION_DEFINITION_ID.equalTo(wanted.id()),
             DecisionDefinitionFields.TENANT_ID.equalTo(wanted.tenantId()),
-            wanted.versionTag().isEmpty()
-                ? DecisionDefinitionFields.IS_LATEST_VERSION.equalTo(true)
-                : Condition.ALWAYS);
-    List<Hit> versions =
+            decisionVersions(wanted));
+    List<Hit> found =
         newest(Entity.DECISION_DEFINITION, condition, DecisionDefinitionFields.VERSION);
-    for (Hit version : withheldLast(versions, DecisionDefinitionFields.IS_WITHHELD)) {
+    for (Hit version : withheldLast(found, DecisionDefinitionFields.IS_WITHHELD)) {
       Optional<DecisionModel> model =
           decisions(number(DecisionDefinitionFields.DECISION_REQUIREMENTS_KEY, version));
       if (model.stream()
@@ -350,6 +466,25 @@ public final class ModelLibrary {
         return model;
     }
     return Optional.empty();
+  }
+
+  private Condition decisionVersions(Lookup wanted) {
+    if (wanted.deploymentKey() == 0)
+      return wanted.versionTag().isEmpty()
+          ? DecisionDefinitionFields.IS_LATEST_VERSION.equalTo(true)
+          : Condition.ALWAYS;
+    List<Hit> files =
+        history.first(
+            Entity.DECISION_REQUIREMENTS,
+            DecisionRequirementsFields.DEPLOYMENT_KEY.equalTo(wanted.deploymentKey()),
+            HistoryReader.MAX_ITEMS);
+    return DecisionDefinitionFields.DECISION_REQUIREMENTS_KEY.in(
+        files.stream().map(Hit::id).toList());
+  }
+
+  private <M> M remember(M model, long key, long deploymentKey) {
+    versions.put(model, new Version(key, deploymentKey));
+    return model;
   }
 
   private List<Hit> newest(Entity entity, Condition condition, TypedField<Long> by) {
@@ -382,6 +517,7 @@ public final class ModelLibrary {
                   .filter(p -> p.bpmnProcessId().equals(id))
                   .findFirst()
                   .map(p -> withRules(p, hit))
+                  .map(p -> remember(p, key, number(ProcessDefinitionFields.DEPLOYMENT_KEY, hit)))
               : Optional.empty();
         });
   }
@@ -423,15 +559,19 @@ public final class ModelLibrary {
           return hit != null
                   && parse("model.dmn", text(DecisionRequirementsFields.XML, hit))
                       instanceof ProcessReader.Decisions(DecisionModel model)
-              ? Optional.of(withRules(model, hit))
+              ? Optional.of(remember(withRules(model, hit), key, 0))
               : Optional.empty();
         });
   }
 
+  /// The history has decoded the file, so its declaration may name the wrong encoding.
+  static byte[] bytesOf(String xml) {
+    return xml.replaceFirst("^\uFEFF?<\\?xml[^>]*\\?>", "").getBytes(UTF_8);
+  }
+
   private Reading parse(String name, String xml) {
     needsClusterVariables |= namesClusterVariables(xml);
-    // The history has decoded the file, so its declaration may name the wrong encoding.
-    var file = new Resource(name, xml.replaceFirst("^\uFEFF?<\\?xml[^>]*\\?>", "").getBytes(UTF_8));
+    var file = new Resource(name, bytesOf(xml));
     if (Footprint.ofFiles(List.of(file)) > memory.limitBytes()) throw NotReplayable.tooLarge();
     if (!memory.tryTake(Footprint.ofModels(file))) throw NotReplayable.tooLarge();
     return reader.read(name, file.content());

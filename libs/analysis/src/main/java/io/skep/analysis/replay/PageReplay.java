@@ -8,6 +8,9 @@ import io.skep.analysis.past.HistoryReader;
 import io.skep.analysis.past.NotReplayable;
 import io.skep.analysis.past.Past;
 import io.skep.analysis.past.PastReader;
+import io.skep.analysis.replay.DefaultVersions.Kind;
+import io.skep.analysis.replay.ModelChanges.Place;
+import io.skep.analysis.scenario.Scenario.Environment;
 import io.skep.analysis.scenario.StepFailure;
 import io.skep.domain.engine.Tenants;
 import io.skep.domain.expression.ProcessReader;
@@ -16,20 +19,26 @@ import io.skep.domain.search.Hits;
 import io.skep.domain.search.Order;
 import io.skep.domain.search.Page;
 import io.skep.domain.search.Search;
-import io.skep.domain.view.DecisionDefinitionFields;
 import io.skep.domain.view.Entity;
-import io.skep.domain.view.ProcessDefinitionFields;
 import io.skep.domain.view.ProcessInstanceFields;
 import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Hit;
 import io.skep.domain.view.field.Operator;
-import io.skep.domain.view.field.TypedField;
+import io.skep.port.in.query.InstanceReplays.Change;
+import io.skep.port.in.query.InstanceReplays.DistinctDifference;
+import io.skep.port.in.query.InstanceReplays.PartKind;
 import io.skep.port.in.query.InstanceReplays.Paths;
 import io.skep.port.in.query.InstanceReplays.Request;
 import io.skep.port.in.query.InstanceReplays.Result;
+import io.skep.port.in.query.InstanceReplays.UnusedModel;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -47,9 +56,6 @@ final class PageReplay {
       List.of(new Order(ProcessInstanceFields.END_DATE, true));
   private static final Pattern CURSOR = Pattern.compile("(\\d{1,18})-(\\d{1,19})");
 
-  /// An ID in the paths of a group, and its text in the response.
-  private static final int PATH_ID_BYTES = 100;
-
   private final Share memory;
   private final Share results;
   private final HistoryReader history;
@@ -57,14 +63,25 @@ final class PageReplay {
   private final Request request;
   private final ChangedFiles files;
 
-  /// The parts of the files that replace nothing. Only an ID from an expression can reach them.
-  private final List<ChangedFiles> strays;
-
+  private final ProcessReader reader;
   private final String processId;
   private final ModelLibrary library;
-  private final Groups groups = new Groups();
+  private final Acceptances acceptances;
+  private final NewModels newModels;
+  private final Groups groups;
 
-  private final long startNanos = System.nanoTime();
+  /// The processes, decisions and forms in the files.
+  private final Set<Place> given = new HashSet<>();
+
+  /// Those that an instance has used.
+  private final Set<Place> used = new HashSet<>();
+
+  private final Map<String, ModelChanges> changesByTenant = new HashMap<>();
+
+  /// How many instances have reached each change.
+  private final Map<Change, Integer> reached = new LinkedHashMap<>();
+
+  private long startNanos;
 
   PageReplay(HistoryReader history, ProcessReader reader, Request request) {
     memory = history.memory();
@@ -76,37 +93,29 @@ final class PageReplay {
     files = ChangedFiles.read(request.files(), reader, history, tenantId);
     processId = request.processId() != null ? request.processId() : files.onlyProcessId();
     library = new ModelLibrary(history, reader, files);
-    requireReplacement();
-    strays = files.uncalled(processId).stream().filter(file -> !isDeployed(file)).toList();
+    this.reader = reader;
+    groups = new Groups(results);
+    acceptances = new Acceptances(request.accepted());
+    var defaults = new DefaultVersions(history, request.tenantId());
+    requireReplacement(defaults);
+    newModels = new NewModels(files, processId, defaults, reader, acceptances);
+    files.processIds().forEach(id -> given.add(Place.ofModel(PartKind.PROCESS, id)));
+    files.decisionIds().forEach(id -> given.add(Place.ofModel(PartKind.DECISION, id)));
+    files.forms().keySet().forEach(id -> given.add(Place.ofModel(PartKind.FORM, id)));
   }
 
   /// A copy with a new ID replaces nothing, so every instance would have the same outcome.
-  private void requireReplacement() {
-    if (files.processIds().contains(processId) || isDeployed(files)) return;
+  private void requireReplacement(DefaultVersions defaults) {
+    Set<String> formIds = files.forms().keySet();
+    if (files.processIds().contains(processId)
+        || defaults.isDeployed(Kind.PROCESS, files.processIds())
+        || defaults.isDeployed(Kind.DECISION, files.decisionIds())
+        || defaults.isDeployed(Kind.FORM, formIds)) return;
+    var ids = new ArrayList<>(files.ids());
+    ids.addAll(formIds);
     throw ChangedFiles.invalid(
-        "Expected the files to replace '%s' or something that it calls, but none of their processes and decisions is deployed or visible to you: %s. Keep the ID of the process or decision that you change"
-            .formatted(processId, String.join(", ", files.ids())));
-  }
-
-  private boolean isDeployed(ChangedFiles some) {
-    return isDeployed(
-            Entity.PROCESS_DEFINITION,
-            ProcessDefinitionFields.PROCESS_DEFINITION_ID,
-            ProcessDefinitionFields.TENANT_ID,
-            some.processIds())
-        || isDeployed(
-            Entity.DECISION_DEFINITION,
-            DecisionDefinitionFields.DECISION_DEFINITION_ID,
-            DecisionDefinitionFields.TENANT_ID,
-            some.decisionIds());
-  }
-
-  private boolean isDeployed(
-      Entity entity, TypedField<String> id, TypedField<String> tenant, List<String> ids) {
-    if (ids.isEmpty()) return false;
-    var all = new ArrayList<Condition>(List.of(id.in(ids)));
-    if (request.tenantId() != null) all.add(tenant.equalTo(request.tenantId()));
-    return !history.first(entity, new Condition.All(all), 1).isEmpty();
+        "Expected the files to replace '%s' or something that it uses, but none of their processes, decisions and forms is deployed or visible to you: %s. Keep the ID of the model that you change"
+            .formatted(processId, String.join(", ", ids)));
   }
 
   Result run() {
@@ -119,6 +128,7 @@ final class PageReplay {
                 new Page(request.limit() + 1, 0, cursorOf(request.after()), null),
                 true));
     List<Hit> instances = found.hits().subList(0, Math.min(request.limit(), found.hits().size()));
+    startNanos = System.nanoTime();
     int done = 0;
     for (int size = BATCH; done < instances.size() && (done == 0 || !isOver(USUAL_TIME)); ) {
       List<Hit> batch = instances.subList(done, Math.min(instances.size(), done + size));
@@ -127,7 +137,17 @@ final class PageReplay {
       done += replayed;
     }
     boolean hasMore = done > 0 && (done < found.hits().size() || found.isCut());
-    return new Result(processId, groups.sorted(), hasMore ? textOf(instances.get(done - 1)) : null);
+    var changes = new ArrayList<Change>();
+    reached.forEach((change, count) -> changes.add(change.withCount(count)));
+    List<DistinctDifference> differences = groups.differences(acceptances);
+    return new Result(
+        processId,
+        groups.byFirstDifference(),
+        differences,
+        changes,
+        newModels.unusedIn(used),
+        acceptances.unused(),
+        hasMore ? textOf(instances.get(done - 1)) : null);
   }
 
   /// A page also ends early if its results leave too little memory for further instances.
@@ -161,51 +181,72 @@ final class PageReplay {
       return count;
     } catch (NotReplayable e) {
       if (batch.size() > 1) return 0;
-      skip(batch.getFirst().id(), e);
+      groups.skip(batch.getFirst().id(), processId, e);
       return 1;
     }
   }
 
   private void replay(Past past) {
-    long key = past.instance().id();
     try (var allowance = Allowance.fromNow(history.scope().masked(), memory)) {
-      ModelSet changed = library.changedOf(past);
-      Recording recording =
-          Recording.of(past, library, allowance, library.clusterVariablesFor(past), null);
-      Playback.Result replay =
-          Playback.of(
-              recording, changed, stubs.of(recording, () -> library.namesFor(past)), allowance);
-      Comparison comparison =
-          Comparison.of(recording, replay, !stubs.isEmpty(), allowance.masked());
-      List<ChangedFiles> unused =
-          strays.stream().filter(part -> !replay.trace().uses(part)).toList();
-      if (!replay.trace().uses(files)) comparison = comparison.withoutChange();
-      else if (!unused.isEmpty()) comparison = comparison.withUnused(unused);
-      String shownId = comparison.difference().processId();
-      groups.add(
-          key,
-          comparison,
-          () ->
-              paths(
-                  library.definitionKeyOf(past, shownId),
-                  recording.trace().pathIn(shownId),
-                  replay.trace().pathIn(shownId)));
+      compare(past, allowance);
     } catch (NotReplayable e) {
-      skip(key, e);
+      groups.skip(past.instance().id(), processId, e);
     } catch (StepFailure e) {
       throw ChangedFiles.invalid(String.valueOf(e.getMessage()));
     }
     library.trim();
   }
 
-  private Paths paths(long definitionKey, List<String> recorded, List<String> replayed) {
-    if (!results.tryTake((long) PATH_ID_BYTES * (recorded.size() + replayed.size())))
-      throw NotReplayable.tooLarge();
-    return new Paths(definitionKey, recorded, replayed);
+  private void compare(Past past, Allowance allowance) {
+    var models =
+        new Runs.Models(
+            library.originalOf(past), library.defaultsOf(past), library.changedOf(past));
+    ModelChanges changes = changesIn(ModelLibrary.tenantOf(past));
+    Recording recording =
+        Recording.of(past, library, allowance, library.clusterVariablesFor(past), null);
+    Environment environment = stubs.of(recording, () -> library.namesFor(past));
+    Runs runs = Runs.of(recording, models, environment, history, allowance);
+    Trace before = runs.before().trace();
+    Trace after = runs.after().trace();
+    Comparison comparison =
+        Comparison.of(
+            processId,
+            runs.before(),
+            runs.after(),
+            changes.settingsIn(processId, before, after),
+            !stubs.isEmpty(),
+            allowance.masked());
+    Set<Place> places = changes.placesIn(after, models.changed());
+    List<Change> tested = changes.reached(changes.placesIn(before, models.defaults()), places);
+    places.retainAll(given);
+    List<UnusedModel> unused = newModels.unusedIn(places);
+    if (places.isEmpty()) comparison = comparison.withoutChange();
+    else if (!unused.isEmpty()) comparison = comparison.withUnused(unused);
+    groups.add(
+        past.instance().id(),
+        comparison,
+        id ->
+            new Paths(
+                library.definitionKeyIn(models.defaults(), id),
+                before.pathIn(id),
+                after.pathIn(id)));
+    used.addAll(places);
+    tested.forEach(change -> reached.merge(change, 1, Integer::sum));
   }
 
-  private void skip(long key, NotReplayable reason) {
-    groups.add(key, Comparison.of(processId, reason), () -> Groups.NO_PATHS);
+  private ModelChanges changesIn(String tenantId) {
+    ModelChanges changes = changesByTenant.get(tenantId);
+    if (changes != null) return changes;
+    Share own = memory.part();
+    try {
+      changes = new ModelChanges(files, new DefaultVersions(history, tenantId), reader, own);
+    } catch (NotReplayable e) {
+      own.close();
+      throw e;
+    }
+    changesByTenant.put(tenantId, changes);
+    changes.all().forEach(change -> reached.putIfAbsent(change, 0));
+    return changes;
   }
 
   private static String textOf(Hit instance) {

@@ -40,7 +40,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Runs a [Recording] in changed models.
+/// Runs a [Recording] in other models than its own.
 ///
 /// Workers and users take as long as they did, counted from the start of their element. Messages,
 /// signals and operators keep their times. A timer that the recording does not have fires when it
@@ -49,17 +49,29 @@ import org.jspecify.annotations.Nullable;
 final class Playback {
   /// Why a run has stopped before the instance ended.
   ///
+  /// @param id the end of the ID of the difference
   /// @param sentence a format that takes the name of the element
   /// @param message of a new incident
-  record Stop(Outcome outcome, Address at, String sentence, @Nullable String message) {
+  record Stop(Outcome outcome, Address at, String id, String sentence, @Nullable String message) {
     /// @param awaited what the element waits for, such as "a job result"
     static Stop missing(Address at, String awaited) {
-      return new Stop(Outcome.MISSING_INPUT, at, "Waits at %s for " + awaited + ".", null);
+      return new Stop(Outcome.MISSING_INPUT, at, "waits", "Waits at %s for " + awaited + ".", null);
+    }
+
+    /// Whether another run has stopped at the same place, for the same reason.
+    boolean isLike(@Nullable Stop other) {
+      return other != null && at.equals(other.at) && sentence.equals(other.sentence);
     }
   }
 
   /// @param stop `null` if the instance has ended
-  record Result(Trace trace, @Nullable Stop stop) {}
+  record Result(Trace trace, @Nullable Stop stop) {
+    /// Whether the run could add nothing to what an element instance has done.
+    boolean isFinal(Address at) {
+      Step step = trace.steps().get(at);
+      return step != null && (stop == null || step.hasEnded());
+    }
+  }
 
   /// @param index of the input; -1 for a timer that is not recorded
   private record Next(Delivery delivery, long atMs, int index) {}
@@ -97,7 +109,14 @@ final class Playback {
   static Result of(Recording recording, ModelSet models, Environment stubs, Allowance allowance) {
     if (!recording.maskedReads().isEmpty()) throw NotReplayable.masked(recording.maskedReads());
     var mocks = new Mocks(models, models.files(), stubs);
-    var run = new Run(mocks, mocks.files(), recording.inputs(), allowance, null);
+    var run =
+        new Run(
+            mocks,
+            mocks.files(),
+            new OtherVersions(models, null),
+            recording.inputs(),
+            allowance,
+            null);
     Stop stop =
         run.start()
             ? new Playback(recording, run, stubs).play()
@@ -282,6 +301,7 @@ final class Playback {
     return new Stop(
         Outcome.DIFFERENT_PATH,
         innermost.address(),
+        "never-ends",
         "Never ends: tokens wait at a join in %s.",
         null);
   }
@@ -299,7 +319,12 @@ final class Playback {
             "An expression at '%s' selects a resource that the recorded instance did not use."
                 .formatted(node.element().id()));
       String sentence = "Raises the incident " + incident.type() + " at %s.";
-      return new Stop(Outcome.NEW_INCIDENT, incident.at(), sentence, incident.message());
+      return new Stop(
+          Outcome.NEW_INCIDENT,
+          incident.at(),
+          "incident/" + incident.type(),
+          sentence,
+          incident.message());
     }
     return null;
   }

@@ -1,7 +1,6 @@
 package io.skep.analysis.replay;
 
 import static io.skep.analysis.past.HistoryReader.number;
-import static java.util.Objects.requireNonNull;
 
 import io.skep.analysis.past.ElementRun;
 import io.skep.analysis.past.NotReplayable;
@@ -48,17 +47,25 @@ record Recording(
       @Nullable PastEvaluations evaluations) {
     boolean hasCauses = requireOneModel(past);
     ModelSet models = library.originalOf(past);
-    Map<Long, Address> addresses = addressesOf(past, models, allowance);
-    var attempts = new ArrayList<>(variantsOf(InputReader.read(past, addresses), current));
+    Map<Long, Address> addresses = addressesOf(past, library, allowance);
+    Inputs recorded =
+        hasCauses ? InputReader.read(past, addresses) : InputReader.start(past, addresses);
+    var attempts = new ArrayList<>(variantsOf(recorded, current));
     // Second choice, because it moves the steps after such a message to an earlier time.
-    Inputs early = InputReader.withEarlyMessages(past, addresses);
-    if (early != null) attempts.addAll(variantsOf(early, current));
+    Map<Long, Long> publications = recorded.knownPublications();
+    if (!publications.isEmpty())
+      attempts.addAll(variantsOf(recorded.withEarlyMessages(publications), current));
     Set<String> maskedReads = Set.of();
     for (Inputs inputs : attempts) {
       // A recording keeps the memory of its run.
       Allowance ofRun = allowance.part();
-      var run = new Run(models, models.files(), inputs, ofRun, evaluations);
-      List<Input> accepted = deliverAll(inputs.all(), run);
+      var run =
+          new Run(
+              models, models.files(), new OtherVersions(models, past), inputs, ofRun, evaluations);
+      List<Input> accepted =
+          hasCauses
+              ? deliverAll(inputs.all(), run)
+              : InferredInputs.deliver(inputs.all().getFirst(), past, addresses, run);
       maskedReads = run.maskedReads();
       boolean comparesValues = maskedReads.isEmpty() || evaluations != null;
       if (hasSameSteps(past, addresses, run.trace())
@@ -79,6 +86,10 @@ record Recording(
         "The original model does not reproduce the instance from its recorded inputs.");
   }
 
+  Recording with(Inputs others) {
+    return new Recording(processInstanceKey, processId, others, trace, maskedReads, addresses);
+  }
+
   /// A cluster variable that exists now may have been missing then.
   private static List<Inputs> variantsOf(Inputs recorded, List<CreateClusterVariable> current) {
     return current.isEmpty() ? List.of(recorded) : List.of(recorded.withUnread(current), recorded);
@@ -93,11 +104,10 @@ record Recording(
   private static NotReplayable withoutCauses() {
     return new NotReplayable(
         Obstacle.INCOMPLETE_HISTORY,
-        "The history does not have all inputs of the instance: it started before release 0.5, or the history has a gap.");
+        "The history does not have all inputs of the instance: it started before release 0.5 and they cannot be inferred, or the history has a gap.");
   }
 
-  /// @return whether the history has all causes. If it has none, the instance can still be
-  ///   reproduced if it ended without waiting for an input
+  /// @return whether the history has all causes; if not, the instance started before release 0.5
   private static boolean requireOneModel(Past root) {
     List<Past> all = root.withCalled();
     for (Past past : all) {
@@ -121,12 +131,16 @@ record Recording(
       if (past.called().size() < calls) throw incomplete();
     }
     if (all.stream().allMatch(Past::hasAllCauses)) return true;
-    if (all.stream().allMatch(past -> past.causes().isEmpty() && past.jobs().isEmpty()))
-      return false;
-    throw withoutCauses();
+    boolean hasGap =
+        all.stream()
+            .flatMap(past -> past.causes().stream())
+            .anyMatch(cause -> CauseFields.TYPE.of(cause) == CauseType.UNKNOWN);
+    if (hasGap || root.hasAllCauses()) throw withoutCauses();
+    return false;
   }
 
-  private static Map<Long, Address> addressesOf(Past root, ModelSet models, Allowance allowance) {
+  private static Map<Long, Address> addressesOf(
+      Past root, ModelLibrary library, Allowance allowance) {
     var owners = new TreeMap<Long, Past>();
     var variables = new HashMap<List<Object>, PastVariable>();
     for (Past past : root.withCalled()) {
@@ -143,7 +157,7 @@ record Recording(
           ElementRun scope = past.runs().get(run.scopeKey());
           if (scope != null
               && scope.type() == BpmnElementType.MULTI_INSTANCE_BODY
-              && requireNonNull(models.process(processId)).find(scope.elementId())
+              && library.process(run.definitionKey()).orElseThrow().find(scope.elementId())
                   instanceof MultiInstance loop) {
             PastVariable variable = variables.get(List.<Object>of(key, loop.item()));
             item = variable == null ? "" : variable.value(0);
@@ -166,11 +180,8 @@ record Recording(
     var accepted = new ArrayList<>(List.of(inputs.getFirst()));
     if (!run.start()) return accepted;
     for (Input input : inputs.subList(1, inputs.size())) {
-      Run.Delivery delivery = run.deliveryOf(input, 0);
-      Input exact = delivery == null ? null : run.asRecorded(input, delivery);
-      if (run.hasTaken(input)) accepted.add(input);
-      else if (delivery != null && exact != null && run.deliver(delivery, input.atMs()))
-        accepted.add(exact);
+      Input exact = run.deliverRecorded(input);
+      if (exact != null) accepted.add(exact);
     }
     return accepted;
   }

@@ -51,8 +51,10 @@ import io.skep.domain.expression.ProcessReader;
 import io.skep.domain.view.value.CauseType;
 import io.skep.domain.view.value.IncidentErrorType;
 import io.skep.port.in.query.InstanceReplays.Obstacle;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -84,6 +86,7 @@ final class Run implements ExpressionObserver {
   final Tracer tracer;
 
   private final Inputs inputs;
+  private final OtherVersions versions;
   private final Allowance allowance;
   private final @Nullable PastEvaluations evaluations;
   private final Set<String> maskedReads = new HashSet<>();
@@ -98,21 +101,29 @@ final class Run implements ExpressionObserver {
   private final Map<Long, Input> buffered = new HashMap<>();
 
   private final Set<Input> taken = Collections.newSetFromMap(new IdentityHashMap<>());
+  private final Set<Input> delivered = Collections.newSetFromMap(new IdentityHashMap<>());
+
+  /// Until when each message stays in the buffer, epoch milliseconds.
+  private final IdentityHashMap<Input, Long> bufferedUntilMs = new IdentityHashMap<>();
+
   private final List<String> processIds;
   private int eventCount;
 
   Run(
       ProcessReader models,
       List<Resource> files,
+      OtherVersions versions,
       Inputs inputs,
       Allowance allowance,
       @Nullable PastEvaluations evaluations) {
     this.inputs = inputs;
+    this.versions = versions;
     this.allowance = allowance;
     this.evaluations = evaluations;
     draws = inputs.draws().iterator();
     inputs.instanceKeys().forEach((id, keys) -> unusedKeys.put(id, keys.iterator()));
     sandbox = new Sandbox(models, inputs.all().getFirst().atMs(), 0);
+    versions.deploy(sandbox, files);
     if (!(sandbox.deploy(files) instanceof Answer.ResourcesDeployed deployed))
       throw new NotReplayable(
           Obstacle.MODEL_UNAVAILABLE, "The models of the instance cannot be deployed together.");
@@ -229,9 +240,20 @@ final class Run implements ExpressionObserver {
         .anyMatch(node -> waitsFor(node, message) && !isSuspended(node));
   }
 
+  /// Delivers an input to the original models.
+  ///
+  /// @return the input as [#asRecorded] gives it; `null` unless it has taken effect
+  @Nullable Input deliverRecorded(Input input) {
+    if (hasTaken(input)) return input;
+    Delivery delivery = deliveryOf(input, 0);
+    if (delivery == null) return null;
+    Input exact = asRecorded(input, delivery);
+    return exact != null && deliver(delivery, input.atMs()) ? exact : null;
+  }
+
   /// For the original models: returns the input with the date of its timer, or `null` if it belongs
   /// to a global listener, or to a timer that the engine has fired while it caught up.
-  @Nullable Input asRecorded(Input input, Delivery delivery) {
+  private @Nullable Input asRecorded(Input input, Delivery delivery) {
     if (input.target() instanceof OfJob(JobKind kind, String type) && kind.isTaskListener())
       return sandbox.state().jobs().get(delivery.key()).type().equals(type) ? input : null;
     if (!(input.target() instanceof OfTimer(String eventId, _, boolean isManual))) return input;
@@ -242,7 +264,7 @@ final class Run implements ExpressionObserver {
   }
 
   /// Whether an element has taken this message from the buffer.
-  boolean hasTaken(Input input) {
+  private boolean hasTaken(Input input) {
     return taken.contains(input);
   }
 
@@ -252,8 +274,7 @@ final class Run implements ExpressionObserver {
   /// @return whether the engine has accepted it
   boolean deliver(Delivery delivery, long atMs) {
     Input input = delivery.input();
-    if (input != null) prepare(input, atMs);
-    sandbox.skipTo(atMs);
+    prepare(input, atMs);
     tracer.enter(delivery.receiver());
     return process(
         input != null && input.target() instanceof OfMessage message
@@ -262,20 +283,40 @@ final class Run implements ExpressionObserver {
   }
 
   /// Buffers the messages that the command will find, so that they take effect in the middle of it.
-  private void prepare(Input input, long atMs) {
-    input.context().clusterVariables().forEach(this::set);
-    for (Input each : input.context().buffered()) {
-      if (hasTaken(each) || !(each.target() instanceof OfMessage message) || isAwaited(message))
-        continue;
-      // Its time decides the order among due timers, and may be before the latest input.
-      long untilMs = Math.max(atMs, nowMs());
-      long publishedMs = message.publishedMs() == 0 ? nowMs() : message.publishedMs();
-      sandbox.process(new MoveClock(new ClockSetting(true, Math.min(publishedMs, untilMs))));
-      if (sandbox.process(publication(each, message, "", untilMs)) instanceof Answer.Done(long key))
-        buffered.put(key, each);
-      sandbox.process(new MoveClock(ClockSetting.MACHINE));
+  private void prepare(@Nullable Input input, long atMs) {
+    long untilMs = Math.max(atMs, nowMs());
+    var messages = new ArrayList<Input>();
+    if (input != null) {
+      delivered.add(input);
+      input.context().clusterVariables().forEach(this::set);
+      messages.addAll(input.context().buffered());
     }
+    if (!inputs.earlyMessages().isEmpty()) {
+      for (Input each : inputs.all())
+        if (each.target() instanceof OfMessage message
+            && inputs.earlyMessages().getOrDefault(message.key(), Long.MAX_VALUE) <= untilMs
+            && !delivered.contains(each)) messages.add(each);
+      messages.sort(Comparator.comparingLong(each -> ((OfMessage) each.target()).key()));
+    }
+    for (Input each : messages) buffer(each, untilMs);
     sandbox.skipTo(atMs);
+  }
+
+  private void buffer(Input input, long untilMs) {
+    if (hasTaken(input) || !(input.target() instanceof OfMessage message) || isAwaited(message))
+      return;
+    if (bufferedUntilMs.getOrDefault(input, 0L) >= untilMs) return;
+    bufferedUntilMs.put(input, untilMs);
+    // Its time decides the order among due timers, and may be before the latest input.
+    long publishedMs =
+        inputs
+            .earlyMessages()
+            .getOrDefault(
+                message.key(), message.publishedMs() == 0 ? nowMs() : message.publishedMs());
+    sandbox.process(new MoveClock(new ClockSetting(true, Math.min(publishedMs, untilMs))));
+    if (sandbox.process(publication(input, message, "", untilMs)) instanceof Answer.Done(long key))
+      buffered.put(key, input);
+    sandbox.process(new MoveClock(ClockSetting.MACHINE));
   }
 
   /// An imported message starts no instance, and reaches only the processes that should get it.
@@ -324,6 +365,16 @@ final class Run implements ExpressionObserver {
   public long shownKey(long key) {
     if (!shownKeys.containsKey(key)) sandbox.eventsOfTurn().forEach(this::assignKey);
     return shownKeys.getOrDefault(key, key);
+  }
+
+  @Override
+  public long calledProcess(String processId, long definitionKey) {
+    return versions.nextProcess(sandbox, processId, definitionKey);
+  }
+
+  @Override
+  public long calledDecision(String decisionId, long decisionKey) {
+    return versions.nextDecision(sandbox, decisionId, decisionKey);
   }
 
   private void assignKey(Event event) {

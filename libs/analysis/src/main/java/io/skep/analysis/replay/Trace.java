@@ -7,10 +7,13 @@ import io.skep.domain.engine.process.incident.IncidentType;
 import io.skep.domain.json.JsonObject;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -19,12 +22,18 @@ import org.jspecify.annotations.Nullable;
 /// @param steps in the order of their starts, beginning with the process itself
 /// @param values everything that workers, users and searches can see besides the path, in order
 /// @param overdueUntil when timers that were already due fired or were canceled, epoch milliseconds
+/// @param inputs the variables that elements got before they were activated, each with the value of
+///   an outer scope that it hides
+/// @param createdOverdue the timers that were already due when they were created
 record Trace(
     Map<Address, Step> steps,
     List<Move> moves,
     List<Raised> incidents,
     LinkedHashMap<Subject, Value> values,
-    Map<TimerId, Long> overdueUntil) {
+    Map<TimerId, Long> overdueUntil,
+    Map<Subject, Optional<Value>> inputs,
+    Set<TimerId> createdOverdue,
+    Set<Evaluated> evaluated) {
   /// An element instance.
   ///
   /// @param startMs epoch milliseconds
@@ -59,29 +68,27 @@ record Trace(
 
   record TimerId(Address at, String eventId, long dueAtMs) {}
 
+  /// A decision that was evaluated, or one of its rules that matched.
+  ///
+  /// @param rule its position from 1; 0 for the decision
+  record Evaluated(String decisionId, int rule) {}
+
   Trace() {
     this(
         new LinkedHashMap<>(),
         new ArrayList<>(),
         new ArrayList<>(),
         new LinkedHashMap<>(),
-        new HashMap<>());
+        new HashMap<>(),
+        new HashMap<>(),
+        new HashSet<>(),
+        new HashSet<>());
   }
 
   /// Of an output collection, a trace has only the last value. The history lacks former ones too.
   boolean isCollection(Address scope, String name) {
     Step step = steps.get(scope);
     return step != null && name.equals(step.element().results());
-  }
-
-  /// Whether a process of the files has run, or one of their decisions was called.
-  boolean uses(ChangedFiles files) {
-    List<String> processIds = files.processIds();
-    if (steps.keySet().stream().anyMatch(at -> processIds.contains(at.processId()))) return true;
-    List<String> texts = files.decisionIds().stream().map(Outputs::quoted).toList();
-    return values.entrySet().stream()
-        .filter(each -> each.getKey().name().equals(Outputs.DECISION))
-        .anyMatch(each -> texts.contains(each.getValue().text()));
   }
 
   /// The last values in the scope of the process.

@@ -3,6 +3,7 @@ package io.skep.analysis.replay;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNullElse;
 
+import io.skep.analysis.replay.Trace.Evaluated;
 import io.skep.analysis.replay.Trace.Move;
 import io.skep.analysis.replay.Trace.Raised;
 import io.skep.analysis.replay.Trace.Step;
@@ -12,6 +13,7 @@ import io.skep.analysis.replay.Trace.Value;
 import io.skep.analysis.sandbox.Sandbox;
 import io.skep.domain.access.MaskedVariables;
 import io.skep.domain.engine.Event;
+import io.skep.domain.engine.process.decision.DecisionEvent.DecisionEvaluated;
 import io.skep.domain.engine.process.element.ElementEvent;
 import io.skep.domain.engine.process.element.Place;
 import io.skep.domain.engine.process.element.event.BoundaryEvent;
@@ -21,12 +23,16 @@ import io.skep.domain.engine.process.element.multiinstance.MultiInstance;
 import io.skep.domain.engine.process.incident.IncidentEvent.IncidentCreated;
 import io.skep.domain.engine.process.timer.TimerEvent;
 import io.skep.domain.engine.process.variable.VariableEvent.Assignment;
+import io.skep.domain.expression.EvaluatedDecision;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -74,6 +80,12 @@ final class Tracer {
   /// The activity whose boundary event has occurred last.
   private final Map<Boundary, Address> triggered = new HashMap<>();
 
+  /// The keys of the element instances that are not activated yet.
+  private final Set<Long> activating = new HashSet<>();
+
+  /// The inputs that hide a variable, by its first value.
+  private final Map<Subject, List<Subject>> hiding = new HashMap<>();
+
   /// The element instance of the latest step.
   private @Nullable Node current;
 
@@ -119,6 +131,7 @@ final class Tracer {
       }
       case ElementEvent.ElementCompleted(Place place) -> end(place, true, nowMs);
       case ElementEvent.ElementTerminated(Place place) -> end(place, false, nowMs);
+      case ElementEvent.ElementActivated(Place place) -> activating.remove(place.key());
       case ElementEvent.ElementCompleting(Place place) -> current = nodes.get(place.key());
       case ElementEvent.EventTriggered(long key, int index, _, _) -> {
         Node holder = nodes.get(key);
@@ -136,6 +149,19 @@ final class Tracer {
           trace.incidents().add(new Raised(node.address, created.type(), created.message()));
       }
       case Assignment assignment -> assign(assignment);
+      case DecisionEvaluated(var result, _, Place place)
+          when place != null && nodes.containsKey(place.key()) -> {
+        trace.evaluated().add(new Evaluated(result.decision().id(), 0));
+        for (EvaluatedDecision decision : result.evaluated()) {
+          trace.evaluated().add(new Evaluated(decision.id(), 0));
+          for (var rule : decision.matchedRules())
+            trace.evaluated().add(new Evaluated(decision.id(), rule.index()));
+        }
+      }
+      case TimerEvent.TimerCreated timer -> {
+        TimerId id = ifOverdue(timer, nowMs);
+        if (id != null) trace.createdOverdue().add(id);
+      }
       case TimerEvent.TimerCanceled timer -> noteIfOverdue(timer, nowMs);
       case TimerEvent.TimerTriggered timer -> noteIfOverdue(timer, nowMs);
       default -> {}
@@ -178,6 +204,7 @@ final class Tracer {
     var node = new Node(place, address, nowMs, parent);
     nodes.put(place.key(), node);
     active.put(address, node);
+    if (place.scopeKey() != 0) activating.add(place.key());
     trace.steps().put(address, new Step(address, element, nowMs, Long.MAX_VALUE, false));
     current = node;
     early.getOrDefault(place.key(), List.of()).forEach(this::assign);
@@ -200,10 +227,35 @@ final class Tracer {
 
   private void assign(Assignment assignment) {
     Node scope = nodes.get(assignment.scopeKey());
-    if (scope == null)
+    if (scope == null) {
       early.computeIfAbsent(assignment.scopeKey(), _ -> new ArrayList<>()).add(assignment);
-    else
-      note(scope, assignment.name(), true, assignment::value, requireNonNullElse(current, scope));
+      return;
+    }
+    String name = assignment.name();
+    Node writer = requireNonNullElse(current, scope);
+    int count = note(scope, name, true, assignment::value, writer);
+    if (count == 0 && activating.contains(scope.key()) && !trace.isCollection(scope.address, name))
+      noteInput(scope, name);
+    // An element that is still active would see the new value without its input.
+    List<Subject> inputs = hiding.remove(new Subject(scope.address, name, true, 0));
+    for (Subject input : requireNonNullElse(inputs, List.<Subject>of()))
+      if (active.containsKey(input.at()) && !input.at().equals(writer.address))
+        trace.inputs().put(input, Optional.of(new Value(assignment::value, writer.address)));
+  }
+
+  private void noteInput(Node scope, String name) {
+    allowance.take(VALUE_BYTES);
+    var input = new Subject(scope.address, name, true, 0);
+    Value hidden = null;
+    for (Node outer = nodes.get(scope.place.scopeKey());
+        outer != null && hidden == null;
+        outer = nodes.get(outer.place.scopeKey())) {
+      var first = new Subject(outer.address, name, true, 0);
+      int last = counts.getOrDefault(first, 1) - 1;
+      hidden = trace.values().get(new Subject(outer.address, name, true, last));
+      if (hidden != null) hiding.computeIfAbsent(first, _ -> new ArrayList<>()).add(input);
+    }
+    trace.inputs().put(input, Optional.ofNullable(hidden));
   }
 
   private int noteOutput(Node node, String name, String text) {
@@ -228,14 +280,16 @@ final class Tracer {
   }
 
   private void noteIfOverdue(TimerEvent timer, long nowMs) {
+    TimerId id = ifOverdue(timer, nowMs);
+    if (id != null) trace.overdueUntil().put(id, nowMs);
+  }
+
+  private @Nullable TimerId ifOverdue(TimerEvent timer, long nowMs) {
     long dueAtMs = timer.start().dueAtMs();
     Node holder = nodes.get(timer.elementInstanceKey());
-    if (holder != null && dueAtMs < nowMs)
-      trace
-          .overdueUntil()
-          .put(
-              new TimerId(holder.address, holder.element(timer.start().element()).id(), dueAtMs),
-              nowMs);
+    return holder != null && dueAtMs < nowMs
+        ? new TimerId(holder.address, holder.element(timer.start().element()).id(), dueAtMs)
+        : null;
   }
 
   /// The keys of the other process instances that have started since the last call.

@@ -2,110 +2,180 @@ package io.skep.analysis.replay;
 
 import static java.util.Objects.requireNonNull;
 
+import io.skep.analysis.replay.Playback.Result;
 import io.skep.analysis.replay.Trace.Subject;
 import io.skep.analysis.replay.Trace.Value;
 import io.skep.domain.access.MaskedVariables;
-import io.skep.port.in.query.InstanceReplays.Difference;
-import io.skep.port.in.query.InstanceReplays.Outcome;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// The variables and [Outputs] that differ between a recording and its replay.
+/// The variables and [Outputs] that differ between two runs.
 ///
 /// It compares each value that a variable takes in any scope, and the element that sets it. On the
 /// same path, a worker or user therefore sees other variables only if there is a difference here.
 final class ValueDifferences {
+  static final int MAX_VALUE_CHARS = 100;
   private static final int MAX_SHOWN = 5;
-  private static final int MAX_VALUE_CHARS = 100;
 
-  private record Pair(Subject subject, @Nullable Value recorded, @Nullable Value replayed) {
+  /// The count of the value that an element gets as its input.
+  private static final int INPUT = -1;
+
+  /// The place of a value, by which it is found in the other run.
+  ///
+  /// @param writer set only for a variable in [#shifted], and an element that both runs have
+  private record Slot(Subject subject, @Nullable Address writer) {}
+
+  private record Pair(Subject subject, @Nullable Value before, @Nullable Value after) {
     Value either() {
-      return replayed != null ? replayed : requireNonNull(recorded);
+      return after != null ? after : requireNonNull(before);
     }
 
     /// Another collection is best described by its effects, and last by the items' positions.
     int rank() {
       if (subject.name().equals("loopCounter")) return 3;
       if (subject.name().equals(Tracer.ITEM)) return 2;
-      return recorded == null || replayed == null ? 1 : 0;
+      return before == null || after == null ? 1 : 0;
     }
   }
 
-  private final Recording recording;
+  private final String rootId;
+  private final Result before;
+  private final Result after;
   private final MaskedVariables masked;
   private final List<Pair> pairs = new ArrayList<>();
 
-  /// Leaves out what belongs to an element that only one of the runs has.
+  /// The variables that are set by an element of only one run. Their values are matched by writer,
+  /// because their positions differ.
+  private final Set<Subject> shifted = new HashSet<>();
+
+  /// Leaves out the scopes that only one of the runs has, and what a stopped run may yet set.
   ///
-  /// @param hasEnded whether the replay has ended; otherwise, it may yet set the missing values
-  ValueDifferences(Recording recording, Trace replayed, boolean hasEnded, MaskedVariables masked) {
-    this.recording = recording;
+  /// @param rootId the process of the instance
+  ValueDifferences(String rootId, Result before, Result after, MaskedVariables masked) {
+    this.rootId = rootId;
+    this.before = before;
+    this.after = after;
     this.masked = masked;
-    Trace recorded = recording.trace();
-    replayed
-        .values()
-        .forEach(
-            (subject, value) -> {
-              Value other = recorded.values().get(subject);
-              boolean differs =
-                  other == null ? isIn(recorded, subject, value) : !isSame(value, other);
-              if (differs && (hasEnded || !replayed.isCollection(subject.at(), subject.name())))
-                pairs.add(new Pair(subject, other, value));
-            });
-    recorded
-        .values()
-        .forEach(
-            (subject, value) -> {
-              if (hasEnded
-                  && !replayed.values().containsKey(subject)
-                  && isIn(replayed, subject, value)) pairs.add(new Pair(subject, value, null));
-            });
+    for (Result run : List.of(before, after))
+      run.trace()
+          .values()
+          .forEach(
+              (subject, value) -> {
+                if (!isShared(value.writer())) shifted.add(numbered(subject, 0));
+              });
+    Map<Slot, Value> old = slotsOf(before.trace());
+    Map<Slot, Value> now = slotsOf(after.trace());
+    now.forEach(
+        (slot, value) -> {
+          Value other = old.get(slot);
+          if (other != null) addIfDifferent(slot.subject, other, value);
+          else if (isMissingIn(before, slot.subject, value))
+            addIfDifferent(slot.subject, hiddenBy(slot.subject, value, after), value);
+        });
+    old.forEach(
+        (slot, value) -> {
+          if (!now.containsKey(slot) && isMissingIn(after, slot.subject, value))
+            addIfDifferent(slot.subject, value, hiddenBy(slot.subject, value, before));
+        });
     pairs.sort(Comparator.comparingInt(Pair::rank));
   }
 
-  private static boolean isSame(Value one, Value other) {
-    return one.writer().equals(other.writer())
+  private boolean isShared(Address at) {
+    return before.trace().steps().containsKey(at) && after.trace().steps().containsKey(at);
+  }
+
+  private static Subject numbered(Subject subject, int count) {
+    return new Subject(subject.at(), subject.name(), subject.isVariable(), count);
+  }
+
+  private Map<Slot, Value> slotsOf(Trace trace) {
+    var slots = new LinkedHashMap<Slot, Value>();
+    var counts = new HashMap<Slot, Integer>();
+    trace
+        .values()
+        .forEach(
+            (subject, value) -> {
+              if (trace.inputs().containsKey(subject)) {
+                slots.put(new Slot(numbered(subject, INPUT), null), value);
+              } else if (isShared(subject.at())) {
+                Subject first = numbered(subject, 0);
+                Address writer =
+                    shifted.contains(first) && isShared(value.writer()) ? value.writer() : null;
+                int count = counts.merge(new Slot(first, writer), 1, Integer::sum) - 1;
+                slots.put(new Slot(numbered(subject, count), writer), value);
+              }
+            });
+    return slots;
+  }
+
+  /// What an element of only one run sets counts if it overwrites a variable of both.
+  private boolean isMissingIn(Result run, Subject subject, Value value) {
+    if (!isShared(subject.at())) return false;
+    if (isShared(value.writer())) return run.isFinal(value.writer());
+    return run.stop() == null && run.trace().values().containsKey(numbered(subject, 0));
+  }
+
+  /// What an element would see without an input that only this run gives it.
+  private static @Nullable Value hiddenBy(Subject subject, Value input, Result run) {
+    if (subject.count() != INPUT) return null;
+    return run.trace()
+        .inputs()
+        .getOrDefault(numbered(subject, 0), Optional.empty())
+        .map(outer -> new Value(outer.bytes(), input.writer()))
+        .orElse(null);
+  }
+
+  private void addIfDifferent(Subject subject, @Nullable Value old, @Nullable Value now) {
+    if (old != null && now != null && isSame(old, now)) return;
+    Address at = subject.at();
+    boolean isOpenCollection =
+        after.trace().isCollection(at, subject.name())
+            && !(before.isFinal(at) && after.isFinal(at));
+    if (!isOpenCollection) pairs.add(new Pair(subject, old, now));
+  }
+
+  private boolean isSame(Value one, Value other) {
+    return (one.writer().equals(other.writer()) || !isShared(one.writer()))
         && Arrays.equals(one.bytes().get(), other.bytes().get());
   }
 
-  private static boolean isIn(Trace trace, Subject subject, Value value) {
-    return trace.steps().containsKey(subject.at()) && trace.steps().containsKey(value.writer());
+  /// The earliest first. A difference that repeats is given once.
+  List<Finding> all() {
+    var found = new ArrayList<Finding>();
+    var seen = new HashSet<List<Object>>();
+    for (Pair pair : pairs) {
+      Address at = pair.either().writer();
+      Subject subject = pair.subject;
+      if (seen.add(List.of(at.processId(), at.elementId(), subject.name(), subject.isVariable())))
+        found.add(findingOf(pair));
+    }
+    return found;
   }
 
-  boolean isEmpty() {
-    return pairs.isEmpty();
-  }
-
-  /// The earliest difference; there must be one.
-  Difference first() {
-    Subject subject = pairs.getFirst().subject;
-    Address at = pairs.getFirst().either().writer();
-    String place = Comparison.name(recording, at);
+  private Finding findingOf(Pair pair) {
+    Subject subject = pair.subject;
+    Address at = pair.either().writer();
     boolean isForWorker =
-        subject.count() == 0
-            && at.equals(subject.at())
-            && recording.trace().values().containsKey(new Subject(at, Outputs.JOB_TYPE, false, 0));
+        subject.count() == INPUT
+            && before.trace().values().containsKey(new Subject(at, Outputs.JOB_TYPE, false, 0));
     String format =
         !subject.isVariable()
             ? "The %s of %s differs."
             : isForWorker
                 ? "The worker of %2$s gets another value of '%1$s'."
                 : "The variable '%s' differs after %s.";
-    return new Difference(
-        Outcome.DIFFERENT_RESULT,
-        null,
-        format.formatted(subject.name(), place),
-        at.processId(),
-        at.elementId(),
-        null,
-        null,
-        null,
-        subject.isVariable() ? subject.name() : null,
-        List.of());
+    String description = format.formatted(subject.name(), Comparison.name(rootId, at));
+    return Finding.ofValue(at, subject.name(), subject.isVariable(), description, textOf(pair, ""));
   }
 
   /// Both values of the first differences; `null` if there are none.
@@ -113,19 +183,17 @@ final class ValueDifferences {
     // An element can set the same value in several scopes.
     var parts = new LinkedHashSet<String>();
     for (int i = 0; i < Math.min(pairs.size(), MAX_SHOWN); i++) {
-      Pair pair = pairs.get(i);
-      boolean isElsewhere = !pair.either().writer().equals(pairs.getFirst().either().writer());
-      String place = isElsewhere ? " at " + Comparison.name(recording, pair.either().writer()) : "";
-      parts.add(
-          "%s%s: %s instead of %s"
-              .formatted(
-                  pair.subject.name(),
-                  place,
-                  shown(pair, pair.replayed),
-                  shown(pair, pair.recorded)));
+      Address writer = pairs.get(i).either().writer();
+      boolean isElsewhere = !writer.equals(pairs.getFirst().either().writer());
+      parts.add(textOf(pairs.get(i), isElsewhere ? " at " + Comparison.name(rootId, writer) : ""));
     }
     if (pairs.size() > MAX_SHOWN) parts.add("and %d more".formatted(pairs.size() - MAX_SHOWN));
     return pairs.isEmpty() ? null : String.join("; ", parts);
+  }
+
+  private String textOf(Pair pair, String place) {
+    return "%s%s: %s instead of %s"
+        .formatted(pair.subject.name(), place, shown(pair, pair.after), shown(pair, pair.before));
   }
 
   private String shown(Pair pair, @Nullable Value value) {
@@ -135,9 +203,9 @@ final class ValueDifferences {
             ? MaskedVariables.MASK
             : Comparison.abbreviated(value.text(), MAX_VALUE_CHARS);
     boolean hasOtherWriter =
-        pair.recorded != null
-            && pair.replayed != null
-            && !pair.recorded.writer().elementId().equals(pair.replayed.writer().elementId());
-    return hasOtherWriter ? text + " from " + Comparison.name(recording, value.writer()) : text;
+        pair.before != null
+            && pair.after != null
+            && !pair.before.writer().elementId().equals(pair.after.writer().elementId());
+    return hasOtherWriter ? text + " from " + Comparison.name(rootId, value.writer()) : text;
   }
 }

@@ -121,6 +121,16 @@ final class MemoryMeter implements ExpressionObserver {
   }
 
   @Override
+  public long calledProcess(String processId, long definitionKey) {
+    return next.calledProcess(processId, definitionKey);
+  }
+
+  @Override
+  public long calledDecision(String decisionId, long decisionKey) {
+    return next.calledDecision(decisionId, decisionKey);
+  }
+
+  @Override
   public long shownKey(long processInstanceKey) {
     return next.shownKey(processInstanceKey);
   }

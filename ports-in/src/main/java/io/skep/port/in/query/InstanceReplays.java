@@ -7,13 +7,17 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/// Runs ended process instances against changed models, in memory. A replay changes nothing.
+/// Runs ended process instances in the default versions and in changed models, in memory, and
+/// compares the two runs. A replay changes nothing.
 public interface InstanceReplays {
   /// The largest [Request#limit].
   int MAX_PAGE = 1_000;
 
   /// The number of examples in a group.
   int MAX_EXAMPLES = 5;
+
+  /// The most entries of [Request#accepted], and the most characters of each.
+  int MAX_ACCEPTED = 1_000;
 
   /// Replays one page of instances, the latest end first. A page ends early after a few seconds.
   ///
@@ -24,7 +28,7 @@ public interface InstanceReplays {
 
   /// Asks for one page of a replay.
   ///
-  /// @param files the changed BPMN and DMN files
+  /// @param files the changed BPMN, DMN and form files
   /// @param workers as in a scenario file; they respond where the history has no input
   /// @param mocks as in a scenario file, for processes and decisions that an instance did not use
   /// @param processId the process of the instances; `null` for the only process in the files
@@ -33,6 +37,7 @@ public interface InstanceReplays {
   /// @param endedFromMs epoch milliseconds, inclusive
   /// @param endedBeforeMs epoch milliseconds, exclusive
   /// @param instanceKeys only these instances; empty for all
+  /// @param accepted IDs of intended differences and of new models; `*` stands for any text
   /// @param limit 1 to [#MAX_PAGE]
   /// @param after the [Result#endCursor] of the previous page; `null` for the first page
   record Request(
@@ -45,13 +50,59 @@ public interface InstanceReplays {
       long endedFromMs,
       long endedBeforeMs,
       List<Long> instanceKeys,
+      List<String> accepted,
       int limit,
       @Nullable String after) {}
 
   /// One page of a replay.
   ///
+  /// @param groups each instance once, by its first difference
+  /// @param differences each distinct difference, with all instances that have it
+  /// @param unusedModels those that no instance of this page has used
+  /// @param unusedAcceptances the entries of [Request#accepted] that match nothing on this page
   /// @param endCursor `null` if this is the last page
-  record Result(String processId, List<Group> groups, @Nullable String endCursor) {}
+  record Result(
+      String processId,
+      List<Group> groups,
+      List<DistinctDifference> differences,
+      List<Change> changes,
+      List<UnusedModel> unusedModels,
+      List<String> unusedAcceptances,
+      @Nullable String endCursor) {}
+
+  /// A difference, wherever it comes among those of an instance.
+  ///
+  /// @param id such as `order/pay/variable/amount`. It does not depend on instances or values
+  record DistinctDifference(String id, boolean isAccepted, Group group) {}
+
+  /// A part in which the files differ from the default versions.
+  ///
+  /// @param modelId of the process, decision or form
+  /// @param id of the element, flow or rule; `modelId` for the other kinds
+  /// @param name its label; empty if it has none
+  /// @param count the instances that reached it; 0 if it was not tested
+  record Change(PartKind kind, ChangeType type, String modelId, String id, String name, int count) {
+    public Change withCount(int reached) {
+      return new Change(kind, type, modelId, id, name, reached);
+    }
+  }
+
+  /// What a [Change] concerns.
+  enum PartKind {
+    PROCESS,
+    ELEMENT,
+    FLOW,
+    DECISION,
+    RULE,
+    FORM
+  }
+
+  /// How the files differ from the default version.
+  enum ChangeType {
+    ADDED,
+    CHANGED,
+    REMOVED
+  }
 
   /// Instances with the same [Difference].
   ///
@@ -66,16 +117,18 @@ public interface InstanceReplays {
 
   /// The IDs of the elements and flows that an instance passed in the process of a [Difference].
   ///
-  /// @param processDefinitionKey the version of that process that the instance ran in; 0 if none
+  /// @param processDefinitionKey the default version of that process; 0 if there is none
+  /// @param recorded in that version
+  /// @param replayed in the files
   record Paths(long processDefinitionKey, List<String> recorded, List<String> replayed) {}
 
-  /// The first point at which a replay differs from the history.
+  /// A point at which the run in the files differs from the run in the default versions.
   ///
   /// @param description one or two sentences; equal differences have equal descriptions
   /// @param processId the process that has the elements, which may be a called one
   /// @param elementId where the paths part, or where a value is set; `null` if nothing differs
-  /// @param recordedNextId the element that followed in the history and not in the replay
-  /// @param replayedNextId the element that followed in the replay and not in the history
+  /// @param recordedNextId the element that followed only in the default version
+  /// @param replayedNextId the element that followed only in the files
   /// @param stoppedAtId the element of `processId` that has the incident or lacks the input
   /// @param unusedModels empty unless the obstacle is [Obstacle#UNUSED_FILE]
   record Difference(
@@ -90,8 +143,11 @@ public interface InstanceReplays {
       @Nullable String variableName,
       List<UnusedModel> unusedModels) {}
 
-  /// A process or decision of the files that replaces nothing, and that an instance has not called.
-  record UnusedModel(String fileName, String id) {}
+  /// A process, decision or form of the files that replaces nothing, and that is not used.
+  ///
+  /// @param similarId of a deployed model that the files lack, if `id` looks like a typo of it
+  /// @param isAccepted whether [Request#accepted] matches `ID/new`
+  record UnusedModel(String fileName, String id, @Nullable String similarId, boolean isAccepted) {}
 
   /// What the changed models would have done. If several apply, the first one counts.
   enum Outcome {
@@ -118,6 +174,9 @@ public interface InstanceReplays {
     CHANGE_NOT_REACHED,
     /// With [Outcome#SAME]: a model in the files replaces nothing, and the instance has not called
     /// it.
-    UNUSED_FILE
+    UNUSED_FILE,
+    /// With [Outcome#SAME]: the default versions and the files stop at the same place, before the
+    /// end of the instance.
+    PARTLY_COMPARED
   }
 }

@@ -7,13 +7,13 @@ import static io.skep.analysis.replay.OrderModels.mapped;
 import static io.skep.analysis.replay.OrderModels.model;
 import static io.skep.analysis.replay.OrderModels.order;
 import static io.skep.analysis.replay.OrderModels.pause;
+import static io.skep.analysis.replay.OrderModels.replaced;
 import static io.skep.analysis.replay.OrderModels.script;
 import static io.skep.analysis.replay.OrderModels.task;
 import static io.skep.analysis.replay.OrderModels.timeout;
 import static io.skep.domain.engine.EngineFixture.TENANT;
 import static io.skep.domain.engine.EngineFixture.createCommand;
 import static io.skep.domain.engine.EngineFixture.json;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -139,7 +139,7 @@ class ChangedModelsTest {
   }
 
   @Test
-  void shouldUseTheVersionOfADecisionThatAnInstanceUsed() {
+  void shouldNotBlameAProcessForALaterVersionOfItsDecision() {
     production.deploy(order(RATE), decision("1"));
     start("{}");
     production.deploy(decision("2"));
@@ -456,10 +456,6 @@ class ChangedModelsTest {
 
     // then
     assertReplay(model, SAME);
-  }
-
-  private static Resource replaced(Resource file, String old, String text) {
-    return Production.file(file.name(), new String(file.content(), UTF_8).replace(old, text));
   }
 
   /// `-Dinstances=10000` measures the speed.

@@ -133,7 +133,8 @@ class EarlierRulesTest extends DraftSessions {
     assertEquals(Outcome.SAME, replay("order", key, SELECTING));
 
     deploy(RELEASE_0_6, ORDER);
-    assertEquals(Outcome.DIFFERENT_RESULT, replay("order", key, ORDER));
+    assertEquals(Outcome.SAME, replay("order", key, ORDER));
+    assertEquals(Outcome.DIFFERENT_RESULT, replay("order", key, SELECTING));
   }
 
   @Test

@@ -19,6 +19,7 @@ import io.skep.domain.engine.process.element.model.ElementType;
 import io.skep.domain.engine.process.message.MessageCommand.PublishMessage;
 import io.skep.domain.engine.process.signal.SignalCommand.BroadcastSignal;
 import io.skep.port.in.query.InstanceReplays.Group;
+import io.skep.port.in.query.InstanceReplays.Obstacle;
 import io.skep.port.in.query.InstanceReplays.Outcome;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -111,6 +112,33 @@ class GeneratedReplaysTest {
 
     // then
     assertNoDifference();
+  }
+
+  @Test
+  void shouldFindNoDifferenceWithInferredInputs() {
+    production.recordsCauses = false;
+    for (long seed = FIRST_SEED; goesOn(seed, !counts.containsKey(Outcome.SAME.name())); seed++) {
+      // given
+      var random = new SplittableRandom(seed);
+      String id = "portable" + seed;
+      Resource file = portable(id, random);
+      production.deploy(file);
+      for (int i = 0; i < INSTANCES; i++) {
+        production.process(start(id, i));
+        new RandomWorld(production.engine, production::process, random).run(STEPS);
+      }
+
+      // when
+      for (Group group : production.replay(id, List.of(), file))
+        if (group.difference().obstacle() == Obstacle.INCOMPLETE_HISTORY)
+          counts.merge("not inferred", group.count(), Integer::sum);
+        else count(seed, List.of(group));
+      seeds.add(seed);
+    }
+
+    // then
+    System.out.printf("%d models without causes: %s%n", seeds.size(), counts);
+    assertEquals("", String.join("\n", differences));
   }
 
   @Test

@@ -6,6 +6,7 @@ import static io.skep.analysis.replay.OrderModels.flow;
 import static io.skep.analysis.replay.OrderModels.model;
 import static io.skep.analysis.replay.OrderModels.order;
 import static io.skep.analysis.replay.OrderModels.pause;
+import static io.skep.analysis.replay.OrderModels.replaced;
 import static io.skep.analysis.replay.OrderModels.script;
 import static io.skep.analysis.replay.OrderModels.task;
 import static io.skep.domain.engine.EngineFixture.TENANT;
@@ -30,6 +31,7 @@ import io.skep.domain.engine.process.deployment.DeploymentCommand.DeployResource
 import io.skep.domain.engine.process.deployment.Resource;
 import io.skep.domain.engine.process.incident.IncidentCommand.ResolveIncident;
 import io.skep.domain.engine.process.instance.InstanceCommand.CancelProcessInstance;
+import io.skep.domain.engine.process.job.JobCommand;
 import io.skep.domain.engine.process.job.JobCommand.CompleteJob;
 import io.skep.domain.engine.process.message.MessageCommand.PublishMessage;
 import io.skep.domain.engine.process.signal.SignalCommand.BroadcastSignal;
@@ -277,25 +279,137 @@ class HardHistoriesTest {
   }
 
   @Test
-  void shouldReplayAnInstanceWithoutCausesOnlyIfItNeverWaited() {
-    // given
+  void shouldReplayAnInstanceWithoutCausesThatNeverWaited() {
     production.recordsCauses = false;
     production.deploy(order(script("fee", "n * 2")));
     start("{\"n\":2}");
+
+    assertEquals("fee: 6 instead of 4", detailOf(order(script("fee", "n * 3"))));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false", "true"})
+  void shouldInferTheInputsOfAnInstanceFromBeforeRelease05(boolean endsAfterUpgrade) {
+    // given
+    production.recordsCauses = false;
+    Resource model =
+        order(
+            OrderModels.mapped("response.net"),
+            pause("PT0.005S"),
+            "<receiveTask id='paid' messageRef='m'/>",
+            element("userTask", "approve", "<zeebe:userTask/>"),
+            script("total", "price + tip + n"));
+    production.deploy(model);
+    start("{\"id\":\"a\",\"n\":1}");
+    later(new CompleteJob(job(), json("{\"response\":{\"net\":100,\"gross\":119}}")));
+    later(new TimerCommand.TriggerDue());
+    production.recordsCauses = endsAfterUpgrade;
+    later(new PublishMessage("paid", "a", 0, "", json("{\"tip\":10}"), TENANT));
+    long taskKey = production.engine.userTasks().getFirst().key();
+    later(new CompleteUserTask(taskKey, json("{\"n\":2}"), ""));
+
+    // then
+    assertEquals(Outcome.SAME, replayed(model).difference().outcome());
     assertEquals(
-        "fee: 6 instead of 4",
-        replayed(order(script("fee", "n * 3"))).examples().getFirst().detail());
-    Resource waiting = order(pause("PT1S"));
-    production.deploy(waiting);
-    long key = start("{}");
-    later(new TimerCommand.FireTimer(production.engine.timers().getFirst().key()));
+        "price: 119 instead of 100; total at 'total': 131 instead of 112",
+        detailOf(replaced(model, "response.net", "response.gross")));
+  }
+
+  @Test
+  void shouldInferATimeoutAThrownErrorAndACancellation() {
+    // given
+    production.recordsCauses = false;
+    String error =
+        "<boundaryEvent id='failed' attachedToRef='pay'><errorEventDefinition/></boundaryEvent>";
+    Resource model = order(task("pay"), OrderModels.timeout("PT0.005S"), error);
+    production.deploy(model);
+    start("{}");
+    later(new TimerCommand.TriggerDue());
+    start("{}");
+    production.process(new JobCommand.ThrowError(job(), "declined", "", json("{}")));
+    production.process(new CancelProcessInstance(start("{}")));
 
     // when
-    Group group = production.replay("order", List.of(key), waiting).getFirst();
+    Group group = replayed(model);
+
+    // then
+    assertEquals(List.of(Outcome.SAME, 3), List.of(group.difference().outcome(), group.count()));
+  }
+
+  @Test
+  void shouldNotGuessWhichOfTwoParallelWorkersCreatedAVariable() {
+    // given
+    production.recordsCauses = false;
+    String branches =
+        "<parallelGateway id='fork'/><parallelGateway id='join'/>"
+            + task("a")
+            + task("b")
+            + flow("fork", "a")
+            + flow("fork", "b")
+            + flow("a", "join")
+            + flow("b", "join");
+    production.deploy(order(branches));
+    start("{}");
+    complete();
+    later(new CompleteJob(job(), json("{\"n\":1}")));
+
+    // when
+    Group group = replayed(order(branches));
 
     // then
     assertEquals(Obstacle.INCOMPLETE_HISTORY, group.difference().obstacle());
     assertTrue(group.difference().description().contains("before release 0.5"));
+  }
+
+  @Test
+  void shouldReplayAnInstanceThatUsedTwoVersionsOfAProcessAndADecision() {
+    // given
+    String call = element("callActivity", "#", "<zeebe:calledElement processId='child'/>");
+    String rate =
+        element(
+            "businessRuleTask",
+            "#",
+            "<zeebe:calledDecision decisionId='rate' resultVariable='#'/>");
+    Resource model =
+        order(
+            rate.replace("#", "old"),
+            call.replace("#", "first"),
+            call.replace("#", "second"),
+            rate.replace("#", "new"),
+            script("sum", "old + new + fee"));
+    production.deploy(
+        model, model("child", task("pay"), script("fee", "10")), OrderModels.decision("1"));
+    start("{}");
+    production.deploy(model("child", task("pay"), script("fee", "20")), OrderModels.decision("2"));
+    complete();
+    complete();
+
+    // then
+    assertEquals(Outcome.SAME, replayed(model).difference().outcome());
+    assertEquals("sum: 20 instead of 24", detailOf(replaced(model, "old + new + ", "")));
+  }
+
+  /// The original has no timer, so the cause of the message lacks the time of its publication.
+  @ParameterizedTest
+  @CsvSource({"-10,DIFFERENT_PATH", "10,SAME"})
+  void shouldOrderANewOverdueTimerAndABufferedMessageByTheirTimes(long dueInMs, Outcome outcome) {
+    // given
+    String wait = "<receiveTask id='pay' messageRef='m'/>";
+    production.deploy(order(wait));
+    later(new PublishMessage("paid", "a", 60_000, "", json("{}"), TENANT));
+    Instant due = Instant.ofEpochMilli(production.engine.nowMs() + dueInMs);
+    production.engine.skipTo(production.engine.nowMs() + 100);
+    start("{\"id\":\"a\",\"due\":\"%s\"}".formatted(due));
+    Resource changed =
+        order(
+            wait
+                + boundary(
+                    "<timerEventDefinition><timeDate>=due</timeDate></timerEventDefinition>"));
+
+    // then
+    assertEquals(outcome, replayed(changed).difference().outcome());
+    production.hidesMessages = true;
+    assertEquals(Obstacle.INCOMPLETE_HISTORY, replayed(changed).difference().obstacle());
   }
 
   @Test
@@ -348,12 +462,20 @@ class HardHistoriesTest {
     return groups.getFirst();
   }
 
+  private String detailOf(Resource file) {
+    return replayed(file).examples().getFirst().detail();
+  }
+
+  private long job() {
+    return production.engine.jobs().getFirst().key();
+  }
+
   private long start(String variables) {
     return ((Answer.InstanceCreated) later(createCommand("order", variables))).processInstanceKey();
   }
 
   private void complete() {
-    later(new CompleteJob(production.engine.jobs().getFirst().key(), json("{}")));
+    later(new CompleteJob(job(), json("{}")));
   }
 
   private Answer later(Command command) {

@@ -1,5 +1,7 @@
 package io.skep.analysis.replay;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.skep.domain.engine.process.deployment.Resource;
 
 /// Writes small models whose elements run in sequence.
@@ -41,6 +43,10 @@ final class OrderModels {
           <decision id='rate' name='Rate'><variable name='rate'/><literalExpression><text>%s</text></literalExpression></decision>
         </definitions>"""
             .formatted(expression));
+  }
+
+  static Resource replaced(Resource file, String old, String text) {
+    return Production.file(file.name(), new String(file.content(), UTF_8).replace(old, text));
   }
 
   static String flow(String from, String to) {

@@ -24,6 +24,7 @@ import io.skep.domain.engine.process.deployment.Resource;
 import io.skep.domain.engine.process.element.model.ProcessModel;
 import io.skep.domain.expression.Expression;
 import io.skep.domain.expression.ModelDescription;
+import io.skep.domain.expression.ModelPart;
 import io.skep.domain.expression.ProcessReader;
 import io.skep.domain.expression.ProcessReader.Reading;
 import io.skep.domain.search.Hits;
@@ -84,6 +85,11 @@ final class Production implements AutoCloseable, Queries {
         }
 
         @Override
+        public List<ModelPart> parts(byte[] file) {
+          return BPMN.parts(file);
+        }
+
+        @Override
         public Expression readExpression(String text) {
           return BPMN.readExpression(text);
         }
@@ -134,6 +140,10 @@ final class Production implements AutoCloseable, Queries {
   /// As if release 0.4 had deployed the processes, and the cluster had run 0.5 since.
   volatile boolean showsVersionsOfRelease04;
 
+  /// As if the history no longer had the published messages.
+  volatile boolean hidesMessages;
+
+  List<String> accepted = List.of();
   String workers = "{}";
   String mocks = "{}";
 
@@ -231,7 +241,13 @@ final class Production implements AutoCloseable, Queries {
   }
 
   List<Group> replay(String processId, long sinceMs, List<Long> keys, Resource... files) {
-    var groups = new ArrayList<Group>();
+    return pages(processId, sinceMs, keys, files).stream()
+        .flatMap(page -> page.groups().stream())
+        .toList();
+  }
+
+  List<Result> pages(String processId, long sinceMs, List<Long> keys, Resource... files) {
+    var pages = new ArrayList<Result>();
     String after = null;
     do {
       var request =
@@ -245,19 +261,21 @@ final class Production implements AutoCloseable, Queries {
               sinceMs,
               Long.MAX_VALUE,
               keys,
+              accepted,
               InstanceReplays.MAX_PAGE,
               after);
       Result page = replays.replay(TenantScope.OFF, request).toCompletableFuture().join();
-      groups.addAll(page.groups());
+      pages.add(page);
       after = page.endCursor();
     } while (after != null);
-    return groups;
+    return pages;
   }
 
   @Override
   public CompletionStage<Hits> search(TenantScope scope, Search search) {
     searches.incrementAndGet();
-    if (hidesDecisionDefinitions && search.entity() == Entity.DECISION_DEFINITION)
+    if ((hidesDecisionDefinitions && search.entity() == Entity.DECISION_DEFINITION)
+        || (hidesMessages && search.entity() == Entity.MESSAGE))
       return CompletableFuture.completedFuture(Hits.NONE);
     CompletionStage<Hits> found =
         once(List.of(position, search), () -> history.search(1, position, search));

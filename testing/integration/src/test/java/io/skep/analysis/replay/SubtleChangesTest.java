@@ -5,8 +5,8 @@ import static io.skep.analysis.replay.OrderModels.element;
 import static io.skep.analysis.replay.OrderModels.flow;
 import static io.skep.analysis.replay.OrderModels.model;
 import static io.skep.analysis.replay.OrderModels.order;
+import static io.skep.analysis.replay.OrderModels.replaced;
 import static io.skep.analysis.replay.OrderModels.script;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -99,7 +99,7 @@ class SubtleChangesTest {
     production.deploy(model("child", script("fee", "2")), decision("2"));
 
     assertEquals(
-        "The binding of 'call' differs. binding: LATEST instead of DEPLOYMENT; binding at 'rate': LATEST instead of DEPLOYMENT",
+        "The binding of 'call' differs. binding: LATEST instead of DEPLOYMENT; fee at 'fee' in 'child': 2 instead of 1; fee: 2 instead of 1; binding at 'rate': LATEST instead of DEPLOYMENT; rate at 'rate': 2 instead of 1",
         replay("'deployment'", "'latest'"));
   }
 
@@ -162,9 +162,5 @@ class SubtleChangesTest {
   private String replay(String old, String text) {
     Group group = production.replay("order", List.of(), replaced(original, old, text)).getFirst();
     return group.difference().description() + " " + group.examples().getFirst().detail();
-  }
-
-  private static Resource replaced(Resource file, String old, String text) {
-    return Production.file(file.name(), new String(file.content(), UTF_8).replace(old, text));
   }
 }

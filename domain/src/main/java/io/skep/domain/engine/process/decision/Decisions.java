@@ -58,7 +58,8 @@ public final class Decisions {
 
   /// Evaluates a decision with the variables that are visible to an element instance.
   public static DecisionResult evaluate(
-      DecisionDefinition decision, ElementInstance self, Turn turn) {
+      DecisionDefinition selected, ElementInstance self, Turn turn) {
+    DecisionDefinition decision = turn.evaluator().toCall(selected, turn);
     var outcome = turn.evaluator().evaluate(decision, self.key());
     var result = DecisionResult.of(turn.nextKey(), decision, outcome);
     turn.append(new DecisionEvaluated(result, JsonObject.empty(), self.place()));

@@ -162,10 +162,11 @@ public final class Elements {
   /// @param variables of the process instance
   public static void call(
       ElementInstance caller,
-      ProcessDefinition called,
+      ProcessDefinition selected,
       JsonObject variables,
       InstanceDetails details,
       Turn turn) {
+    ProcessDefinition called = turn.evaluator().toCall(selected, turn);
     long key = turn.nextKey();
     int depth = turn.state().elements().get(caller.processInstanceKey()).callDepth() + 1;
     turn.append(
