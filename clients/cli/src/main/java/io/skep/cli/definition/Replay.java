@@ -6,15 +6,13 @@ import com.fasterxml.jackson.databind.util.RawValue;
 import io.skep.api.ClientException;
 import io.skep.api.Json;
 import io.skep.api.model.ReplayResult;
-import io.skep.api.model.ReplayUnusedModel;
 import io.skep.cli.argument.ModelFolder;
 import io.skep.cli.argument.TimeArguments;
 import io.skep.cli.connection.Server;
-import io.skep.cli.names.UnknownNames;
-import io.skep.cli.output.NearestName;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
 import io.skep.cli.output.ProgressBar;
+import io.skep.cli.output.Table;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,8 +32,9 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "replay",
     description =
-        "Runs ended instances against changed BPMN and DMN files, with their recorded inputs, and"
-            + " shows what would have been different. Deploys nothing and calls no worker.")
+        "Runs ended instances with their recorded inputs in changed BPMN, DMN and form files, and"
+            + " shows what differs from the default versions and which changes no instance reached."
+            + " Deploys nothing and calls no worker.")
 public final class Replay implements Runnable {
   /// The server's largest page.
   private static final int PAGE = 1_000;
@@ -45,7 +44,7 @@ public final class Replay implements Runnable {
   @Parameters(
       arity = "1..*",
       paramLabel = "FILE",
-      description = "Changed files, or directories with .bpmn and .dmn files")
+      description = "Changed files, or directories with .bpmn, .dmn and .form files")
   private List<Path> files = List.of();
 
   @Option(
@@ -85,14 +84,21 @@ public final class Replay implements Runnable {
   @Option(
       names = "--fail-on-difference",
       description =
-          "Exit with code 1 if an instance has another outcome, or could not be compared although it followed its model")
+          "Exit with code 1 if a difference is not accepted, the ID of a model looks mistyped, or an instance could not be compared although it followed its model")
   private boolean failsOnDifference;
 
   @Option(
       names = "--strict",
       description =
-          "Like --fail-on-difference, and also fail if a named file has a new model that no instance calls")
+          "Like --fail-on-difference, and also fail if a named file has a new model that no instance calls, or if an --accept matches nothing")
   private boolean isStrict;
+
+  @Option(
+      names = "--accept",
+      paramLabel = "ID",
+      description =
+          "An intended difference, by its ID in the report; * stands for any text. Can be repeated")
+  private List<String> accepted = new ArrayList<>();
 
   @Option(
       names = "--scenario",
@@ -134,32 +140,14 @@ public final class Replay implements Runnable {
     } finally {
       progress.clear();
     }
-    if (!output.tookJson(report.json())) report.print(output);
+    if (!output.tookJson(report.json())) ReplayText.print(report, output);
+    String stale = Table.whole(String.join(", ", report.unusedAcceptances()));
+    if (!stale.isEmpty()) output.warn("Warning: --accept matches no difference: " + stale);
     if (!isGate) return;
-    report.requireNoDifference();
-    requireUse(report);
-  }
-
-  /// A model that replaces nothing is either new, or has a mistyped ID. A directory may have any
-  /// new ones.
-  private void requireUse(ReplayReport report) {
-    var untested = new ArrayList<String>();
-    var hints = new StringBuilder();
-    for (ReplayUnusedModel model : report.unusedModels()) {
-      if (!namedFiles().contains(model.fileName())) continue;
-      String hint = isStrict ? "" : hintFor(model.id());
-      if (!isStrict && hint.isEmpty()) continue;
-      untested.add("'%s' in %s".formatted(model.id(), model.fileName()));
-      hints.append(hint);
-    }
-    if (!untested.isEmpty())
-      throw new Problem(
-          "Not tested: %s. Nothing with the same ID is deployed, and no instance calls it. Check the ID.%s"
-              .formatted(String.join("; ", untested), hints));
-  }
-
-  private String hintFor(String id) {
-    return NearestName.hint(id, UnknownNames.modelsInsteadOf(id, server, tenant));
+    ReplayVerdict.requireUse(report, isStrict ? namedFiles() : List.of());
+    ReplayVerdict.requireNoDifference(report);
+    if (isStrict && !stale.isEmpty())
+      throw new Problem("Remove each --accept that matches no difference: " + stale);
   }
 
   /// The names of the files that are arguments themselves.
@@ -184,7 +172,7 @@ public final class Replay implements Runnable {
         throw new Problem.Misuse("Cannot read '%s': %s".formatted(file, ClientException.reason(e)));
       }
     }
-    if (upload.isEmpty()) throw new Problem.Misuse("Found no .bpmn or .dmn files");
+    if (upload.isEmpty()) throw new Problem.Misuse("Found no .bpmn, .dmn or .form files");
     if (scenario != null)
       stubReader
           .apply(scenario)
@@ -197,6 +185,7 @@ public final class Replay implements Runnable {
       request.put("endedFrom", TimeArguments.past("--since", since, now).toString());
     if (until != null)
       request.put("endedBefore", TimeArguments.past("--until", until, now).toString());
+    if (!accepted.isEmpty()) accepted.forEach(request.putArray("accept")::add);
     ArrayNode keys = request.putArray("processInstanceKeys");
     instances.forEach(key -> keys.add(key.toString()));
     return request;
@@ -208,6 +197,6 @@ public final class Replay implements Runnable {
 
   private static boolean isModel(Path file) {
     String name = file.getFileName().toString().toLowerCase(Locale.ROOT);
-    return name.endsWith(".bpmn") || name.endsWith(".dmn");
+    return name.endsWith(".bpmn") || name.endsWith(".dmn") || name.endsWith(".form");
   }
 }

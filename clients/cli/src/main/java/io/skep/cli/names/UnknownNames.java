@@ -90,23 +90,6 @@ public final class UnknownNames {
     }
   }
 
-  /// The IDs of the deployed processes and decisions, for an ID that none of them has. Leaves out
-  /// what the caller may not read.
-  ///
-  /// @param tenant `null` for all
-  public static Set<String> modelsInsteadOf(String id, Server server, @Nullable String tenant) {
-    var ids = new LinkedHashSet<String>();
-    for (NameKind kind : List.of(NameKind.PROCESS, NameKind.DECISION)) {
-      try {
-        ExistingNames.Others others = new ExistingNames(server, tenant, null).insteadOf(kind, id);
-        if (others != null) ids.addAll(others.names());
-      } catch (Problem.Refusal refusal) {
-        if (!refusal.isForbidden()) throw refusal;
-      }
-    }
-    return ids;
-  }
-
   private static void report(Name name, ExistingNames existing, Output output) {
     ExistingNames.Others others = existing.insteadOf(name.kind, name.text);
     if (others == null) return;

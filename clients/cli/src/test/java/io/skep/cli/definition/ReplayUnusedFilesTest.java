@@ -26,6 +26,9 @@ class ReplayUnusedFilesTest {
   private String directory;
   private String named;
 
+  /// JSON: the deployed ID that the unused models resemble.
+  private String similarId = "null";
+
   @BeforeEach
   void writeFiles(@TempDir Path folder) throws IOException {
     Path models = Files.createDirectory(folder.resolve("models"));
@@ -38,37 +41,34 @@ class ReplayUnusedFilesTest {
   private void addPage(boolean isLast, String... unused) {
     String models =
         Stream.of(unused)
-            .map("{\"fileName\":\"%1$s.bpmn\",\"id\":\"%1$s\"}"::formatted)
+            .map(
+                id ->
+                    "{\"fileName\":\"%1$s.bpmn\",\"id\":\"%1$s\",\"similarId\":%2$s}"
+                        .formatted(id, similarId))
             .collect(Collectors.joining(","));
     String page =
         """
         {"processDefinitionId":"order","endCursor":%s,"groups":[{"outcome":"SAME",
-          "obstacle":"UNUSED_FILE","description":"%s","unusedModels":[%s],"count":1,"examples":[]}]}
+          "obstacle":"UNUSED_FILE","description":"%s","count":1,"examples":[]}],"unusedModels":[%s]}
         """
             .formatted(isLast ? "null" : "\"1-1\"", List.of(unused), models);
     server.once("POST /v2/process-instances/replay", _ -> Response.json(200, page));
   }
 
   @ParameterizedTest
-  @CsvSource({"billing, 0", "names, 1"})
-  void shouldFailANamedFileOnlyIfItsIdLooksMistyped(String deployedId, int code) {
+  @CsvSource({"named, null, 0", "named, \"names\", 1", "new, null, 0", "new, \"news\", 1"})
+  void shouldFailAModelOnlyIfItsIdLooksMistyped(String id, String similar, int code) {
     // given
-    addPage(true, "named");
-    String none = "{\"items\":[],\"page\":{\"totalItems\":0}}";
-    String one =
-        "{\"items\":[{\"processDefinitionId\":\"%s\"}],\"page\":{\"totalItems\":1}}"
-            .formatted(deployedId);
-    server.on("POST /v2/*/search", _ -> Response.json(200, none));
-    server.once("POST /v2/process-definitions/search", _ -> Response.json(200, none));
-    server.once("POST /v2/process-definitions/search", _ -> Response.json(200, one));
+    similarId = similar;
+    addPage(true, id);
 
     // when
-    Shell.Result result = shell.run(List.of("replay", named, "--fail-on-difference"));
+    Shell.Result result = shell.run(List.of("replay", directory, named, "--fail-on-difference"));
 
     // then
     assertEquals(code, result.code(), result::toString);
-    assertEquals(code == 1, result.err().contains("Did you mean 'names'?"), result::err);
-    assertTrue(result.out().contains("[named]"), result::out);
+    assertEquals(code == 1, result.err().contains("Did you mean"), result::err);
+    assertTrue(result.out().contains("Not tested: '%s'".formatted(id)), result::out);
   }
 
   @Test

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.domain.cluster.Routing;
 import io.skep.harness.Await;
 import java.io.IOException;
@@ -41,30 +42,71 @@ class ReplayAcrossPartitionsTest {
 
   @RegisterExtension final CliFixture skep = new CliFixture();
 
+  @TempDir Path folder;
+
   @Test
-  void shouldLetABufferedMessagePrecedeATimerThatIsDueAtTheStart(@TempDir Path folder)
-      throws IOException {
+  void shouldLetABufferedMessagePrecedeATimerThatIsDueAtTheStart() throws IOException {
     // given
     skep.deploy(MODEL);
     // With two or three partitions, both IDs belong to the same one, while the instances take
     // turns.
-    assertTrue(runOrder("a0") || runOrder("a6"));
-    Path file = Files.writeString(folder.resolve("order.bpmn"), MODEL);
+    assertTrue(runOrder("a0", 1) || runOrder("a6", 1));
 
     // when
-    var report = skep.json("replay '" + file + "'");
+    var report = replay(MODEL);
 
     // then
     assertEquals(List.of("SAME"), report.findValuesAsText("outcome"));
     assertFalse(report.toString().contains("\"late\""), report::toString);
   }
 
-  /// @return whether the message and the instance are on different partitions
-  private boolean runOrder(String id) {
+  @Test
+  void shouldLetSeveralBufferedMessagesPrecedeADueTimer() throws IOException {
+    // given a deadline for two messages
+    String model =
+        MODEL.replace(
+            "<receiveTask id='pay' messageRef='m'/>",
+            """
+            <subProcess id='pay'>
+              <startEvent id='in'/><receiveTask id='one' messageRef='m'/><receiveTask id='two' messageRef='m'/>
+              <sequenceFlow id='g' sourceRef='in' targetRef='one'/><sequenceFlow id='h' sourceRef='one' targetRef='two'/>
+            </subProcess>""");
+    skep.deploy(model);
+    assertTrue(runOrder("a0", 2) || runOrder("a6", 2));
+
+    // when
+    var report = replay(model);
+
+    // then
+    assertEquals(List.of("SAME"), report.findValuesAsText("outcome"), report::toString);
+  }
+
+  @Test
+  void shouldLetABufferedMessagePrecedeATimerThatOnlyTheChangeMakesOverdue() throws IOException {
+    // given
+    skep.deploy(MODEL.replace("time(due)", "time(due) + duration(\"P1D\")"));
+    assertTrue(runOrder("a0", 1) || runOrder("a6", 1));
+
+    // when
+    var report = replay(MODEL);
+
+    // then
+    assertFalse(report.findValuesAsText("outcome").contains("DIFFERENT_PATH"), report::toString);
+    assertFalse(report.findValuesAsText("outcome").contains("NOT_REPLAYABLE"), report::toString);
+  }
+
+  private JsonNode replay(String model) throws IOException {
+    return skep.json("replay '" + Files.writeString(folder.resolve("order.bpmn"), model) + "'");
+  }
+
+  /// @return whether the messages and the instance are on different partitions
+  private boolean runOrder(String id, int messages) {
     String message =
         "{'name':'paid','correlationKey':'%s','timeToLive':600000,'tenantId':'<default>'}"
             .formatted(id);
-    long messageKey = skep.post("/v2/messages/publication", message).get("messageKey").asLong();
+    long messageKey = 0;
+    for (int i = 0; i < messages; i++)
+      messageKey = skep.post("/v2/messages/publication", message).get("messageKey").asLong();
     Instant due = Instant.ofEpochMilli(System.currentTimeMillis() + 1);
     Await.within(Duration.ofMinutes(1))
         .until("the due date", () -> System.currentTimeMillis() > due.toEpochMilli());

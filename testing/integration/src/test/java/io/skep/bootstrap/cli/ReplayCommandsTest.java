@@ -77,6 +77,7 @@ class ReplayCommandsTest {
     skep.start("order -s id=running");
 
     groupsByFirstDifference(keys);
+    acceptsAnIntendedDifference();
     pagesThroughAllInstances(keys);
     continuesWithTheWorkersOfAScenario();
     refusesBadRequests();
@@ -100,7 +101,11 @@ class ReplayCommandsTest {
 
         Different result: 1 instance
           The variable 'fee' differs after 'charge'.
+          ID: order/charge/variable/fee
           ################  fee: 50 instead of 200
+
+        CHANGE           ID            NAME  INSTANCES
+        element changed  order/charge        3
         """,
         masked(skep.ok("replay " + changed + " --since 30d")));
     assertTrue(skep.fails("replay " + changed + " --fail-on-difference").contains("1 instance"));
@@ -114,6 +119,23 @@ class ReplayCommandsTest {
     assertTrue(skep.ok("replay " + changed + " --tenant other").startsWith("No ended"));
     assertTrue(
         skep.ok("replay " + changed + " --limit 2").startsWith("2 instances of 'order', the"));
+  }
+
+  private void acceptsAnIntendedDifference() throws IOException {
+    String fee = order("min(amount / 10, 50)");
+    String gate = "replay --fail-on-difference --accept order/charge/variable/fee ";
+    assertTrue(skep.ok(gate + file(fee)).contains("ID: order/charge/variable/fee (accepted)"));
+
+    String mistyped = file(fee.replaceAll("type=(['\"])pay", "type=$1pya"));
+    assertTrue(skep.fails(gate + mistyped).contains("Not accepted: order/pay/job-type."));
+    skep.ok(gate + mistyped + " --accept 'order/pay/*'");
+
+    String stale = "matches no difference: order/charge/variable/fee";
+    var unchanged = skep.run(gate + file(ORDER));
+    assertEquals(0, unchanged.code());
+    assertTrue(unchanged.err().contains(stale), unchanged::toString);
+    assertTrue(skep.fails(gate + file(ORDER) + " --strict").contains(stale));
+    assertTrue(skep.fails(gate + file(ORDER) + " --accept ' '").contains("accept"));
   }
 
   private void pagesThroughAllInstances(List<String> keys) {
@@ -137,7 +159,7 @@ class ReplayCommandsTest {
 
     assertTrue(skep.ok(changed).contains("Waits at 'bill' for a job result."));
     String report = skep.ok(changed + " --scenario '" + scenario + "'");
-    assertTrue(report.contains("fee at 'charge': 1 instead of 200"), report);
+    assertTrue(report.contains("fee: 1 instead of 200"), report);
   }
 
   private void refusesBadRequests() throws IOException {
@@ -157,9 +179,10 @@ class ReplayCommandsTest {
     skep.deploy(process("child", task("pack")));
     assertTrue(skep.fails(both).contains("Did you mean 'child'?"));
 
-    // A folder may also have new processes that are unrelated.
-    assertTrue(
-        skep.ok(strict + "'" + folder + "'").contains("Not tested: 'chlid' in child.bpmn; "));
+    // A folder may have new processes, but not mistyped ones.
+    String all = strict + "'" + folder + "'";
+    assertTrue(skep.fails(all).contains("Did you mean 'child'?"));
+    assertTrue(skep.ok(all + " --accept chlid/new").contains("Not tested: 'chlid' in child.bpmn."));
 
     // No instance has reached the new call, but it is no mistake.
     String call = element("callActivity", "call", "<zeebe:calledElement processId='chlid'/>");
