@@ -33,7 +33,7 @@ const skep = useConsole({
 
 async function replay(page, xml) {
   const file = { name: 'order.bpmn', mimeType: 'text/xml', buffer: Buffer.from(xml) };
-  await page.getByLabel('Changed BPMN and DMN files').setInputFiles(file);
+  await page.getByLabel('Changed BPMN, DMN and form files').setInputFiles(file);
   await page.waitForFunction(() => document.querySelector('.replay-form input:not([type])').value === 'order');
   await page.getByRole('button', { name: 'Replay', exact: true }).click();
 }
@@ -45,8 +45,11 @@ test('should group the instances, and show a difference on both diagrams', async
   await replay(page, order(500));
 
   await page.getByText('4 instances of order.').waitFor();
-  const row = page.getByRole('row', { name: /Needs an input/ });
-  assert.match(await row.innerText(), /2\s+From 'large', goes to 'review' instead of 'end'\./);
+  assert.match(await page.getByRole('row', { name: /Needs an input/ }).innerText(), /2\s+Waits at 'review'/);
+  assert.match(
+    await page.getByRole('row', { name: /Different path/ }).innerText(),
+    /2\s+From 'large', goes to 'review' instead of 'end'\.\s+order\/large\/to\/review\/instead-of\/end/,
+  );
   const [recorded, replayed] = [0, 1].map((i) => page.locator('.replay-diagrams > div').nth(i));
   await recorded.locator('.is-taken[data-element-id="large-end"]').waitFor({ state: 'attached' });
   await replayed.locator('.is-taken[data-element-id="large-review"]').waitFor({ state: 'attached' });
@@ -61,12 +64,31 @@ test('should group the instances, and show a difference on both diagrams', async
   await replayed.locator('.is-running').waitFor({ state: 'detached' });
 });
 
+test('should show accepted differences, and the changes that no instance reached', async () => {
+  const page = await skep.open('#/replay');
+  await page.getByLabel('Accepted IDs').fill('order/large/*, order/gone');
+  const unreached =
+    '<bpmn:sequenceFlow id="never" sourceRef="large" targetRef="review"><bpmn:conditionExpression>=false</bpmn:conditionExpression></bpmn:sequenceFlow>';
+
+  await replay(page, order(500).replace('</bpmn:process>', `${unreached}</bpmn:process>`));
+
+  await page.getByText('Not tested: no instance reached 1 of 3 changes.').waitFor();
+  await page.getByText('The accepted ID order/gone matches no difference.').waitFor();
+  await page.getByRole('row', { name: /Different path.*\(accepted\)/ }).waitFor();
+  await page.getByRole('row', { name: /Flow added order\/never Not tested/ }).waitFor();
+  await page.getByRole('row', { name: /Flow changed order\/large-review 3/ }).waitFor();
+  await expectAccessible(page);
+  await screenshots(page, 'replay-untested');
+});
+
 test('should take the process ID from the files that were chosen last', async () => {
   const page = await skep.open('#/replay');
 
   for (const id of ['order', 'invoice']) {
     const buffer = Buffer.from(order(500).replaceAll('"order"', `"${id}"`));
-    await page.getByLabel('Changed BPMN and DMN files').setInputFiles({ name: 'a.bpmn', mimeType: 'text/xml', buffer });
+    await page
+      .getByLabel('Changed BPMN, DMN and form files')
+      .setInputFiles({ name: 'a.bpmn', mimeType: 'text/xml', buffer });
     await page.waitForFunction((id) => document.querySelector('.replay-form input:not([type])').value === id, id);
   }
 });

@@ -38,7 +38,7 @@ function outlineOf(file: TextFile): Outline {
     const uses = [
       ...all('calledElement[processId]', 'processId', 'process:'),
       ...all('calledDecision[decisionId]', 'decisionId', 'decision:'),
-      ...all('formDefinition[bindingType="deployment"]', 'formId', 'form:'),
+      ...all('formDefinition[formId]', 'formId', 'form:'),
     ];
     return { file, resourceIds, defines: resourceIds.map((id) => `process:${id}`), uses };
   } catch {
@@ -56,7 +56,7 @@ export function replayOf({ kind, draft, others }: Editing) {
   const rest = others.map(outlineOf);
   const needed = new Set([own]);
   for (const caller of needed) for (const other of rest) if (calls(caller, other)) needed.add(other);
-  const callers = kind === 'dmn' ? rest.filter((one) => calls(one, own)) : [];
+  const callers = kind === 'bpmn' ? [] : rest.filter((one) => calls(one, own));
   return {
     processIds: kind === 'bpmn' ? own.resourceIds : callers.flatMap((one) => one.resourceIds),
     files: [...needed].map(({ file, resourceIds }) => ({

@@ -22,7 +22,7 @@ function replayedMarksOf(group: ReplayGroup): Marks {
   return { ...marks, counts: new Map(marks.counts).set(group.stoppedAtId, stop) };
 }
 
-/** One group: its examples, and the path of the first one in the deployed and in the changed model. */
+/** One group: its examples, and the path of the first one in the default version and in the changed model. */
 export function Difference({ group, files }: { group: ReplayGroup; files: ChangedFile[] }) {
   const { processDefinitionId: processId, processDefinitionKey: definitionKey } = group;
   const file = files.find((one) => one.processIds.includes(processId));
@@ -41,9 +41,9 @@ export function Difference({ group, files }: { group: ReplayGroup; files: Change
         <div class="replay-diagrams">
           {definitionKey && (
             <div>
-              <h3>Recorded</h3>
+              <h3>Default version</h3>
               <Diagram
-                label="Recorded path"
+                label="Path in the default version"
                 definitionKey={definitionKey}
                 processId={processId}
                 {...marksOf(group, group.recordedPath, group.recordedNextId, 'leaving')}
@@ -52,8 +52,8 @@ export function Difference({ group, files }: { group: ReplayGroup; files: Change
           )}
           {changed && (
             <div>
-              <h3>Replayed</h3>
-              <Diagram label="Replayed path" processId={processId} {...changed} {...replayedMarksOf(group)} />
+              <h3>With the change</h3>
+              <Diagram label="Path with the change" processId={processId} {...changed} {...replayedMarksOf(group)} />
             </div>
           )}
         </div>

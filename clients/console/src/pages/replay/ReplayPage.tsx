@@ -18,6 +18,7 @@ export default function ReplayPage() {
   const [files, setFiles] = useState<ChangedFile[]>([]);
   const [processId, setProcessId] = useState('');
   const [days, setDays] = useState(30);
+  const [accepted, setAccepted] = useState('');
   const replay = useReplay();
 
   async function choose(chosen: File[]) {
@@ -30,22 +31,26 @@ export default function ReplayPage() {
 
   function run(event: Event) {
     event.preventDefault();
-    void replay.start(files, { processDefinitionId: processId.trim() }, days);
+    const accept = accepted
+      .split(',')
+      .map((id) => id.trim())
+      .filter(Boolean);
+    void replay.start(files, { processDefinitionId: processId.trim(), accept }, days);
   }
 
   return (
     <>
       <PageHead title="Replay">
         <p class="quiet">
-          Run ended instances against changed models to see what would have been different. Nothing is deployed, and no
-          worker is called.
+          Run ended instances against changed models to see what differs from the default versions. Nothing is deployed,
+          and no worker is called.
         </p>
       </PageHead>
       <form class="card replay-form" onSubmit={run}>
-        <Field label="Changed BPMN and DMN files">
+        <Field label="Changed BPMN, DMN and form files">
           <input
             type="file"
-            accept=".bpmn,.dmn"
+            accept=".bpmn,.dmn,.form"
             multiple
             required
             onChange={({ currentTarget: input }) =>
@@ -64,6 +69,9 @@ export default function ReplayPage() {
               </option>
             ))}
           </select>
+        </Field>
+        <Field label="Accepted IDs, separated by commas">
+          <input value={accepted} onInput={(event) => setAccepted(event.currentTarget.value)} />
         </Field>
         <Actions>
           <Button kind="primary" type="submit" busy={replay.isRunning}>

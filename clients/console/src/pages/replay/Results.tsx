@@ -1,4 +1,4 @@
-// Runs a replay, and shows its groups of instances.
+// Runs a replay, and shows its differences and what it has not tested.
 import './replay.css';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { explain } from '../../api/client';
@@ -7,9 +7,10 @@ import { Button } from '../../ui/Button';
 import { Empty } from '../../ui/Empty';
 import { count, counted } from '../../ui/format';
 import { Table } from '../../ui/Table';
+import { Changes, Warnings } from './Changes';
 import { Difference } from './Difference';
 import type { ChangedFile } from './files';
-import { OUTCOMES, replay, totalOf } from './groups';
+import { keyOf, OUTCOMES, replay, totalOf } from './groups';
 
 const DAY_MS = 86_400_000;
 
@@ -65,38 +66,60 @@ export const ReplayResults = ({
 
 function Groups({ outcome, isRunning }: { outcome: Outcome; isRunning: boolean }) {
   const [chosen, setChosen] = useState('');
-  const { groups, processDefinitionId, endCursor, files } = outcome;
-  const shown = groups.find((group) => group.description === chosen) ?? groups[0];
-  if (!shown) return <Empty title={`No ended instance of ${processDefinitionId} matches`} />;
+  const { groups, differences, changes, processDefinitionId, endCursor, files } = outcome;
+  const rest = groups.filter((group) => group.outcome === 'SAME' || group.outcome === 'NOT_REPLAYABLE');
+  const rows = [...differences, ...rest];
+  const shown = rows.find((group) => keyOf(group) === chosen) ?? rows[0];
+  if (!shown)
+    return (
+      <>
+        <Empty title={`No ended instance of ${processDefinitionId} matches`} />
+        <Warnings result={outcome} />
+      </>
+    );
+  const different = totalOf(groups) - totalOf(rest);
   return (
     <>
       <p role="status" class="user-text">
         {counted(totalOf(groups), 'instance')} of {processDefinitionId}
         {isRunning ? ' so far…' : endCursor ? '. Older ones were not replayed.' : '.'}
       </p>
-      <Table label="Groups of instances">
+      {different > 0 && (
+        <p>
+          {counted(differences.length, 'difference')} in {counted(different, 'instance')}, compared with the default
+          versions.
+        </p>
+      )}
+      {!isRunning && <Warnings result={outcome} />}
+      <Table label="Differences">
         <thead>
           <tr>
             <th>Outcome</th>
             <th class="number">Instances</th>
-            <th>First difference</th>
+            <th>Difference</th>
+            <th>ID</th>
           </tr>
         </thead>
         <tbody>
-          {groups.map((group) => (
-            <tr key={group.description}>
+          {rows.map((group) => (
+            <tr key={keyOf(group)}>
               <td>
-                <Button kind="plain" pressed={group === shown} onClick={() => setChosen(group.description)}>
+                <Button kind="plain" pressed={group === shown} onClick={() => setChosen(keyOf(group))}>
                   {OUTCOMES[group.outcome]}
                 </Button>
               </td>
               <td class="number">{count(group.count)}</td>
               <td class="user-text">{group.description}</td>
+              <td class="user-text">
+                {group.id}
+                {group.isAccepted && ' (accepted)'}
+              </td>
             </tr>
           ))}
         </tbody>
       </Table>
       <Difference group={shown} files={files} />
+      {changes.length > 0 && <Changes changes={changes} />}
     </>
   );
 }

@@ -1,6 +1,6 @@
-// Reads a replay page by page, and adds up its groups.
+// Reads a replay page by page, and adds up the pages.
 import { post } from '../../api/client';
-import type { ReplayGroup, ReplayRequest, ReplayResult } from '../../api/types';
+import type { ReplayChange, ReplayGroup, ReplayRequest, ReplayResult } from '../../api/types';
 
 const PAGE = 1_000;
 const MOST_EXAMPLES = 5;
@@ -18,28 +18,45 @@ export const OUTCOMES: Record<ReplayGroup['outcome'], string> = {
 
 export const totalOf = (groups: ReplayGroup[]) => groups.reduce((sum, group) => sum + group.count, 0);
 
-/** The groups of both lists, by outcome and then the largest first. Equal descriptions mean the same group. */
-export function added(groups: ReplayGroup[], more: ReplayGroup[]) {
-  const all = new Map(groups.map((group) => [group.description, group]));
+/** Identifies a difference or a group across pages. */
+export const keyOf = (group: ReplayGroup) => group.id ?? group.description;
+
+export const changeKey = ({ kind, type, modelId, id }: ReplayChange) => JSON.stringify([kind, type, modelId, id]);
+
+/** The groups of both lists, by outcome and then the largest first. */
+function added(groups: ReplayGroup[], more: ReplayGroup[]) {
+  const all = new Map(groups.map((group) => [keyOf(group), group]));
   for (const group of more) {
-    const known = all.get(group.description);
+    const known = all.get(keyOf(group));
     const examples = [...(known?.examples ?? []), ...group.examples].slice(0, MOST_EXAMPLES);
-    all.set(group.description, { ...(known ?? group), count: (known?.count ?? 0) + group.count, examples });
+    all.set(keyOf(group), { ...(known ?? group), count: (known?.count ?? 0) + group.count, examples });
   }
   const rank = (group: ReplayGroup) => Object.keys(OUTCOMES).indexOf(group.outcome);
   return [...all.values()].sort((a, b) => rank(a) - rank(b) || b.count - a.count);
 }
 
+function withPage(sum: ReplayResult, page: ReplayResult): ReplayResult {
+  const changes = new Map(sum.changes.map((change) => [changeKey(change), change]));
+  for (const change of page.changes)
+    changes.set(changeKey(change), { ...change, count: change.count + (changes.get(changeKey(change))?.count ?? 0) });
+  return {
+    ...page,
+    groups: added(sum.groups, page.groups),
+    differences: added(sum.differences, page.differences),
+    changes: [...changes.values()],
+    unusedModels: sum.unusedModels.filter(({ id }) => page.unusedModels.some((model) => model.id === id)),
+    unusedAcceptances: sum.unusedAcceptances.filter((id) => page.unusedAcceptances.includes(id)),
+  };
+}
+
 /** Calls `show` with the sum after each page. */
 export async function replay(request: ReplayRequest, signal: AbortSignal, show: (sum: ReplayResult) => void) {
-  let groups: ReplayGroup[] = [];
-  let after: string | null = null;
+  let sum: ReplayResult | undefined;
   do {
-    const limit = Math.min(PAGE, MOST_INSTANCES - totalOf(groups));
-    const body: ReplayRequest = { ...request, limit, ...(after ? { after } : {}) };
+    const limit = Math.min(PAGE, MOST_INSTANCES - totalOf(sum?.groups ?? []));
+    const body: ReplayRequest = { ...request, limit, ...(sum?.endCursor ? { after: sum.endCursor } : {}) };
     const page: ReplayResult = await post<ReplayResult>('process-instances/replay', body, signal);
-    groups = added(groups, page.groups);
-    after = page.endCursor;
-    show({ ...page, groups });
-  } while (after && totalOf(groups) < MOST_INSTANCES);
+    sum = sum ? withPage(sum, page) : page;
+    show(sum);
+  } while (sum.endCursor && totalOf(sum.groups) < MOST_INSTANCES);
 }
