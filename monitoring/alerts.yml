@@ -287,8 +287,8 @@ groups:
         annotations:
           summary: "{{ $value | humanize }} more open incidents than 15 minutes ago"
 
-      # Meaning: The [guard of a rollout](../docs/operate/rollouts.md#the-guard) has rolled a version back, because too many of its instances had an
-      #   incident. New instances get the default version. The running ones stay in the faulty version.
+      # Meaning: The [guard of a rollout](../docs/operate/rollout-guard.md) has rolled a version back, because too many of its instances had an
+      #   incident or stalled. New instances get the default version. The running ones stay in the faulty version.
       # Action: `skep process show-rollout PROCESS` shows the figures. Confirm with `skep process rollback PROCESS`, and add `--and-migrate` to move
       #   the running instances. The alert ends two minutes later.
       # The range keeps the alert firing while partition 1 changes its leader.

@@ -183,7 +183,7 @@ test('should show the stop of a guard until it is confirmed, and migrate the ins
   await screenshots(page, 'rollout-start');
   await button(dialog, 'Start').click();
   await page.getByText('Version 2 gets 100 % of the new instances that meet the condition =isPilot.').waitFor();
-  await page.getByText('rolls back above 62.5 % with incidents, after 3 instances').waitFor();
+  await page.getByText('rolls back if 62.5 % more instances fail or stall than in the default version').waitFor();
   const overview = await open('#/');
   await overview.getByRole('row', { name: /Rolling out claim \(blue\) Version 2 gets 100 %/ }).waitFor();
 

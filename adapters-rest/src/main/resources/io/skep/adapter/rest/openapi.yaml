@@ -6335,7 +6335,7 @@ components:
         guardStop: {oneOf: [{$ref: '#/components/schemas/RolloutGuardStop'}, {type: 'null'}]}
     RolloutGuard:
       type: object
-      description: Rolls the version back when too many of its instances have had an incident. It migrates no instances.
+      description: Rolls the version back when its instances have incidents or stall more often than those of the default version. It migrates no instances.
       required: [maxIncidentPercent, minInstances]
       properties:
         maxIncidentPercent: {type: number}
@@ -6345,14 +6345,29 @@ components:
       description: Replaces the whole guard. The new guard also applies to the instances so far.
       required: [maxIncidentPercent]
       properties:
-        maxIncidentPercent: {type: number, minimum: 0, maximum: 99.99, description: 'The guard rolls back when a higher share of the instances has had an incident. At most two decimals.'}
-        minInstances: {type: integer, format: int32, minimum: 1, default: 20, description: How many instances the version must have before the limit applies.}
+        maxIncidentPercent: {type: number, minimum: 0, maximum: 99.99, description: 'By how many percentage points the share of instances with an incident, or of stalled instances, may exceed that of the default version, in the whole process or at one element. At most two decimals.'}
+        minInstances: {type: integer, format: int32, minimum: 1, default: 20, description: How many instances of the version must have got that far before the limit applies.}
+    RolloutGuardFigures:
+      type: object
+      required: [elementId, instances, affected]
+      properties:
+        elementId: {type: [string, 'null'], description: Where the instances were counted. Null for the whole process.}
+        instances: {type: integer, format: int64, description: How many instances got that far.}
+        affected: {type: integer, format: int64, description: How many of them have had an incident there or are stalled there.}
     RolloutGuardStop:
       type: object
+      description: A stop by release 0.5 has only the date and the message.
       required: [date, message]
       properties:
         date: {type: string, format: date-time}
         message: {type: string, description: 'The reason with its figures, for people.'}
+        reason: {type: string, enum: [INCIDENTS, STALLED, NO_WORKER], description: '`STALLED` if instances wait much longer than in the default version, and `NO_WORKER` if no worker has activated a job of a new type.'}
+        processDefinitionId: {type: [string, 'null'], description: 'The process that has exceeded the guard. Null for the instances of other processes that use the decisions or forms of a release.'}
+        elementId: {type: [string, 'null'], description: 'Where the instances have failed or wait. If the figures are of the whole process, the element with the most incidents.'}
+        candidate: {$ref: '#/components/schemas/RolloutGuardFigures'}
+        baseline: {$ref: '#/components/schemas/RolloutGuardFigures'}
+        waitedMs: {type: integer, format: int64, description: How long the stalled instances have waited at least. Absent for incidents.}
+        partitionId: {type: integer, format: int32, description: 'Present if this partition has stopped the rollout by its own counts, because partition 1 did not answer.'}
     RolloutRequest:
       type: object
       properties:

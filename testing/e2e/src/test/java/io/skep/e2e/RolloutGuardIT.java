@@ -10,7 +10,6 @@ import io.skep.harness.Await;
 import io.skep.harness.ClusterSpec;
 import io.skep.harness.ProcessCluster;
 import io.skep.harness.SkepProcess;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -25,11 +24,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A faulty version gets 5 % of the instances on three brokers, and a leader is killed before the
-/// guard has seen enough of them.
+/// guard has seen enough of them. The cluster has no authentication.
 @Tag("slow")
 @Tag("replication")
 class RolloutGuardIT {
-  private static final String PASSWORD = "a-secret-of-the-test";
   private static final int CLIENTS = 4;
   private static final int MIN_INSTANCES = 10;
 
@@ -58,10 +56,7 @@ class RolloutGuardIT {
   @Test
   void shouldRollBackAFaultyVersionAlthoughALeaderIsKilled(@TempDir Path directory)
       throws Exception {
-    // There is no audit log without authentication.
-    String user = "root:administer::" + DirectoryIT.quickHash(PASSWORD);
-    Path users = Files.writeString(directory.resolve("users"), user).toAbsolutePath();
-    var spec = ClusterSpec.in(directory).brokers(3).with("skep.access.users=" + users);
+    var spec = ClusterSpec.in(directory).brokers(3);
     try (var brokers = new ProcessCluster(spec)) {
       // given
       cluster = brokers.start();
@@ -89,7 +84,7 @@ class RolloutGuardIT {
   /// Returns the node ID of the killed broker, after the guard has rolled back.
   private int rollOutAndKillLeader(Orders orders, int partitionId) {
     int leader = leaderOf(partitionId);
-    gateway = new RestApi(cluster.restPort((leader + 1) % 3)).as("root", PASSWORD);
+    gateway = new RestApi(cluster.restPort((leader + 1) % 3));
     deploy(orders.process, "work", false);
     deploy(orders.process, "=missing", true);
     String terms =
@@ -163,12 +158,18 @@ class RolloutGuardIT {
     int faulty = orders.faulty.get();
     assertTrue(faulty >= MIN_INSTANCES && faulty < 50, faulty + " instances");
 
+    JsonNode stop = rollout.get("guardStop");
+    assertEquals("INCIDENTS", stop.get("reason").asText());
+    assertEquals("task", stop.get("elementId").asText());
+    assertEquals(0, stop.at("/baseline/affected").asInt());
+
+    String message = stop.get("message").asText();
     String filter =
         "{'filter':{'actorId':'rollout guard','entityKey':'%s'}}".formatted(orders.process);
     assertEquals(
         List.of(
-            "rollback by the guard: %s of %s instances of version 2 had an incident, and the limit is 20 %%"
-                .formatted(rollout.get("withIncidents"), rollout.get("instances"))),
+            "rollback by the guard"
+                + message.substring(message.indexOf(':'), message.length() - 1)),
         call("POST", "audit-logs/search", filter).findValuesAsText("entityDescription"));
     PATIENTLY.untilAsserted(() -> assertEquals(List.of("1.0"), stopMetrics(orders)));
   }
@@ -237,7 +238,7 @@ class RolloutGuardIT {
   }
 
   private boolean leads(int nodeId, int partitionId) {
-    var monitoring = new RestApi(cluster.monitoringPort(nodeId)).as("root", PASSWORD);
+    var monitoring = new RestApi(cluster.monitoringPort(nodeId));
     JsonNode replicas = patiently(() -> monitoring.get("/actuator/partitions")).json();
     return replicas.at("/" + partitionId + "/role").asText().equals("LEADER");
   }

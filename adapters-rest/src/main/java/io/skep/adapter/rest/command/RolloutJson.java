@@ -169,16 +169,7 @@ final class RolloutJson {
       out.texts(
           "changedDates",
           rollout.changedAtMs().stream().map(ms -> Instant.ofEpochMilli(ms).toString()).toList());
-    Rollout.GuardStop stop = rollout.stop();
-    if (stop == null || guard == null) return out.nothing("guardStop");
-    String message =
-        "The guard has rolled back version %d: %d of %d instances had an incident, and the limit is %s."
-            .formatted(
-                rollout.version(),
-                stop.figures().withIncidents(),
-                stop.figures().instances(),
-                Rollout.percent(guard.maxShare()));
-    return out.open("guardStop").time("date", stop.atMs()).text("message", message).close();
+    return GuardStopJson.write(rollout, out);
   }
 
   private static byte[] percent(int share) {

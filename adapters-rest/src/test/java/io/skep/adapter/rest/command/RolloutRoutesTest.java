@@ -11,6 +11,7 @@ import io.skep.domain.engine.Answer.InstanceCreated;
 import io.skep.domain.engine.Answer.ResourcesDeployed;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.process.deployment.DeploymentCommand.DeployResources;
+import io.skep.domain.engine.process.deployment.rollout.GuardFinding;
 import io.skep.domain.engine.process.deployment.rollout.ListedVersion;
 import io.skep.domain.engine.process.deployment.rollout.ReleaseStatus;
 import io.skep.domain.engine.process.deployment.rollout.Rollout;
@@ -34,6 +35,19 @@ class RolloutRoutesTest {
   private static final String TENANT = "<default>";
   private static final String ORDER = " /v2/rollouts/order";
   private static final RolloutFigures FIGURES = new RolloutFigures(20, 7);
+  private static final GuardFinding FINDING =
+      new GuardFinding(
+          GuardFinding.Reason.NO_WORKER,
+          "order",
+          2,
+          "charge",
+          false,
+          new GuardFinding.Rate(20, 13),
+          new GuardFinding.Rate(30, 1),
+          "pay",
+          60_000,
+          new RolloutGuard(250, 20),
+          3);
   private static final ReleaseStatus STOPPED =
       new ReleaseStatus(
           TENANT,
@@ -53,7 +67,7 @@ class RolloutRoutesTest {
                   null,
                   0,
                   List.of())
-              .stopped(new Rollout.GuardStop(2_000, FIGURES)),
+              .stopped(new Rollout.GuardStop(2_000, FIGURES, FINDING)),
           FIGURES,
           List.of());
 
@@ -160,7 +174,12 @@ class RolloutRoutesTest {
             + "'percent':100,'condition':'=vip','guard':{'maxIncidentPercent':2.5,'minInstances':20},"
             + "'startDate':'1970-01-01T00:00:01.000Z','instances':20,'withIncidents':7,"
             + "'guardStop':{'date':'1970-01-01T00:00:02.000Z',"
-            + "'message':'The guard has rolled back version 2: 7 of 20 instances had an incident, and the limit is 2.5 %.'}},"
+            + "'message':'The guard has stopped the rollout: 13 of 20 instances of version 2 of order that reached 'charge' "
+            + "have waited for a worker for more than 1 minute, against 1 of 30 in the default version at 'pay', "
+            + "and the limit is 2.5 % (counted on partition 3 alone).',"
+            + "'reason':'NO_WORKER','processDefinitionId':'order','elementId':'charge',"
+            + "'candidate':{'elementId':'charge','instances':20,'affected':13},"
+            + "'baseline':{'elementId':'pay','instances':30,'affected':1},'waitedMs':60000,'partitionId':3}},"
             + "'warnings':[]}";
 
     assertEquals("200 " + status, call("GET" + ORDER, ""));

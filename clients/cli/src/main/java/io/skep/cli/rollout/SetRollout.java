@@ -52,7 +52,7 @@ public final class SetRollout implements Runnable {
       paramLabel = "PERCENT",
       converter = Percent.class,
       description =
-          "Set or replace the guard: roll back when a higher share of the version's instances has had an incident")
+          "Set or replace the guard: roll back when this share of the version's instances fails or stalls, beyond the default version's share")
   private @Nullable BigDecimal guard;
 
   @Option(

@@ -71,7 +71,7 @@ record StatusReport(RolloutStatus status) {
   }
 
   private static String text(RolloutGuard guard) {
-    return "rolls back above %s with incidents, after %s"
+    return "rolls back if %s more instances fail or stall than in the default version, after %s"
         .formatted(
             Percent.text(guard.maxIncidentPercent()),
             Operation.counted(guard.minInstances(), "instance"));

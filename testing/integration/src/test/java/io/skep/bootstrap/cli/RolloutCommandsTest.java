@@ -161,7 +161,7 @@ class RolloutCommandsTest {
                 Default:     version 1
                 Rollout:     version 2 (beta) gets 50 % of the new instances that meet the condition
                 Condition:   =amount>10
-                Guard:       rolls back above 2.5 % with incidents, after 50 instances
+                Guard:       rolls back if 2.5 % more instances fail or stall than in the default version, after 50 instances
                 Since:       ####-##-## ##:##:## UTC
                 Instances:   1, of which 0 had an incident
                 """,
