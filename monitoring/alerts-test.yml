@@ -260,6 +260,8 @@ tests:
         values: "_x10 1x5 stale"
       - series: 'skep_rollout_stopped{instance="a",process="refund",tenant="eu",version="7"}'
         values: "0x7 stale"
+      - series: 'skep_rollout_stopped{instance="a",process="release 17",tenant="eu",version="0"}'
+        values: "_x30 1x3"
     alert_rule_test:
       - {eval_time: 1m, alertname: SkepRolloutStopped, exp_alerts: []}
       - eval_time: 4m30s
@@ -273,6 +275,11 @@ tests:
           - exp_labels: {severity: warning, process: order, tenant: eu, version: "2"}
             exp_annotations: {summary: The guard has rolled back version 2 of process order}
       - {eval_time: 11m, alertname: SkepRolloutStopped, exp_alerts: []}
+      - eval_time: 16m
+        alertname: SkepRolloutStopped
+        exp_alerts:
+          - exp_labels: {severity: warning, process: release 17, tenant: eu, version: "0"}
+            exp_annotations: {summary: The guard has rolled back release 17}
 
   - name: a clock is wrong for four minutes, and the time of a partition is ahead
     interval: 1m

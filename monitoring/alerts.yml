@@ -296,7 +296,7 @@ groups:
         expr: max by (job, namespace, cluster, tenant, process, version) (max_over_time(skep_rollout_stopped[2m])) == 1
         labels: {severity: warning}
         annotations:
-          summary: "The guard has rolled back version {{ $labels.version }} of process {{ $labels.process }}"
+          summary: 'The guard has rolled back {{ if ne $labels.version "0" }}version {{ $labels.version }} of process {{ end }}{{ $labels.process }}'
 
       # ---- History
 

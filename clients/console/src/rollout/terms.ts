@@ -9,4 +9,5 @@ export const describeShare = ({ percent: share, condition }: Rollout) =>
   `${percent(share)} of the new instances${condition ? ` that meet the condition ${condition}` : ''}`;
 
 export const describeGuard = ({ maxIncidentPercent, minInstances }: RolloutGuard) =>
-  `rolls back if ${percent(maxIncidentPercent)} more instances fail or stall than in the default version, after ${counted(minInstances, 'instance')}`;
+  `rolls back if ${percent(maxIncidentPercent)} more instances fail or stall than in the default version, ` +
+  `after ${counted(minInstances, 'instance')}`;

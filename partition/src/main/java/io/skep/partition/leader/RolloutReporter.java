@@ -3,11 +3,13 @@ package io.skep.partition.leader;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.process.deployment.rollout.ProcessRelease;
+import io.skep.domain.engine.process.deployment.rollout.Release;
 import io.skep.domain.engine.process.deployment.rollout.Rollout;
 import io.skep.domain.engine.process.deployment.rollout.Rollouts;
 import io.skep.port.out.PartitionMetrics;
 import io.skep.port.out.PartitionMetrics.RolloutState;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 
 /// Reports the rollouts as metrics while this replica leads partition 1. They come from the state,
@@ -47,18 +49,24 @@ public final class RolloutReporter implements LeaderDuty {
     if (!isLeading) return;
     reported = now;
     var states = new ArrayList<RolloutState>();
+    var releasesOfProcesses = new HashSet<Long>();
     for (ProcessRelease process : now.processes()) {
       Rollout rollout = process.rollout();
       if (rollout == null) continue;
-      double share = rollout.isRunning() ? (double) rollout.share() / Rollout.ALL : 0;
-      states.add(
-          new RolloutState(
-              process.tenantId(),
-              process.bpmnProcessId(),
-              rollout.version(),
-              share,
-              !rollout.isRunning()));
+      states.add(stateOf(process.tenantId(), process.bpmnProcessId(), rollout));
+      releasesOfProcesses.add(rollout.deploymentKey());
+    }
+    // A release of decisions or forms alone needs its own series, or its stop would raise no alert.
+    for (Release release : now.releases()) {
+      Rollout rollout = release.rollout();
+      if (rollout != null && !releasesOfProcesses.contains(release.deploymentKey()))
+        states.add(stateOf(release.tenantId(), "release " + release.deploymentKey(), rollout));
     }
     metrics.rollouts(List.copyOf(states));
+  }
+
+  private static RolloutState stateOf(String tenantId, String name, Rollout rollout) {
+    double share = rollout.isRunning() ? (double) rollout.share() / Rollout.ALL : 0;
+    return new RolloutState(tenantId, name, rollout.version(), share, !rollout.isRunning());
   }
 }

@@ -4,8 +4,11 @@ import static io.skep.partition.replica.SimulatedPartition.TENANT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.skep.domain.engine.Answer;
+import io.skep.domain.engine.FakeDecisions;
 import io.skep.domain.engine.process.deployment.DeploymentCommand.DeployResources;
+import io.skep.domain.engine.process.deployment.Resource;
 import io.skep.domain.engine.process.deployment.rollout.RolloutCommand.RollBackToVersion;
+import io.skep.domain.engine.process.deployment.rollout.RolloutCommand.RollOutRelease;
 import io.skep.domain.engine.process.deployment.rollout.RolloutCommand.RollOutVersion;
 import io.skep.domain.engine.process.deployment.rollout.RolloutGuard;
 import io.skep.domain.engine.process.job.JobCommand.FailJob;
@@ -59,6 +62,25 @@ class RolloutReporterTest {
 
     partition.run(new RollBackToVersion(TENANT, "order", 0, 0));
     assertEquals(List.of(), reported);
+  }
+
+  @Test
+  void shouldReportAReleaseOfADecisionAlone() {
+    // given
+    partition.run(new RollBackToVersion(TENANT, "order", 0, 0));
+    Resource rules = world.resources.file("rules.dmn", FakeDecisions.decisions("rules", "rate"));
+    partition.run(new DeployResources(List.of(rules), TENANT));
+    Resource next = world.resources.file("rules.dmn", FakeDecisions.tagged("rules", "2", "rate"));
+    var staged =
+        (Answer.ResourcesDeployed)
+            partition.run(new DeployResources(List.of(next), TENANT, true, List.of(), true, false));
+
+    // when
+    partition.run(new RollOutRelease(staged.deploymentKey(), 500, "", false, null, false));
+
+    // then
+    String name = "release " + staged.deploymentKey();
+    assertEquals(List.of(new RolloutState(TENANT, name, 0, 0.05, false)), reported);
   }
 
   @Test

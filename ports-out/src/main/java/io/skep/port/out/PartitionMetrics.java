@@ -35,7 +35,8 @@ public interface PartitionMetrics {
   ///   worker is expected to activate them now
   record JobBacklog(String tenantId, String type, long waiting, long unservedMs) {}
 
-  /// The rollout of one process.
+  /// The rollout of one process. A release without one has the process ID `release KEY` and the
+  /// version 0.
   ///
   /// @param share of the new instances that meet its condition, from 0 to 1; 0 if it is stopped
   /// @param isStopped whether the guard has rolled the version back

@@ -17,7 +17,8 @@ final class RolloutMeters {
     share =
         MultiGauge.builder("skep_rollout_share")
             .description(
-                "The share of new instances that a rollout gives to its version, from 0 to 1. With a condition, of those that meet it")
+                "The share of new instances that a rollout gives to its version, from 0 to 1. With a condition, of those that meet it."
+                    + " A release of decisions or forms alone has `release KEY` as its process, and the version 0")
             .register(registry);
     stopped =
         MultiGauge.builder("skep_rollout_stopped")

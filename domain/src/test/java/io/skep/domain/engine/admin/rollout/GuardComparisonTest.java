@@ -13,17 +13,25 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Each;
 import io.skep.domain.engine.EngineFixture;
 import io.skep.domain.engine.Events;
+import io.skep.domain.engine.FakeDecisions;
 import io.skep.domain.engine.ModelBuilder;
+import io.skep.domain.engine.process.deployment.Binding;
+import io.skep.domain.engine.process.deployment.DeploymentCommand.DeployResources;
+import io.skep.domain.engine.process.deployment.Resource;
 import io.skep.domain.engine.process.deployment.rollout.GuardFinding;
 import io.skep.domain.engine.process.deployment.rollout.GuardFinding.Rate;
 import io.skep.domain.engine.process.deployment.rollout.GuardFinding.Reason;
 import io.skep.domain.engine.process.deployment.rollout.GuardTable;
 import io.skep.domain.engine.process.deployment.rollout.Rollout;
+import io.skep.domain.engine.process.deployment.rollout.RolloutCommand.RollOutRelease;
 import io.skep.domain.engine.process.deployment.rollout.RolloutCommand.RollOutVersion;
 import io.skep.domain.engine.process.deployment.rollout.RolloutCounts;
+import io.skep.domain.engine.process.deployment.rollout.RolloutGuard;
+import io.skep.domain.engine.process.deployment.rollout.Rollouts;
 import io.skep.domain.engine.process.element.task.Assignment;
 import io.skep.domain.engine.process.instance.SuspensionCommand.SuspendProcessInstance;
 import io.skep.domain.engine.process.job.ActivatedJob;
@@ -308,6 +316,29 @@ class GuardComparisonTest {
     // then
     assertRunning();
     assertEquals(Long.MAX_VALUE, partition.engine().nextDueAtMs());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldCompareTheInstancesThatUseAReleasedDecision(boolean isOutage) {
+    // given: the decision fails without the variable x
+    cluster.deploy(cluster.first().file("rules.dmn", FakeDecisions.decisions("rules", "rate")));
+    cluster.deploy(process().task("wait").decision("decide", "rate", Binding.LATEST, "rate"));
+    Resource next = cluster.first().file("rules.dmn", FakeDecisions.tagged("rules", "2", "rate"));
+    var stage =
+        new DeployResources(List.of(next), EngineFixture.TENANT, true, List.of(), true, false);
+    long key = ((Answer.ResourcesDeployed) cluster.send(stage)).deploymentKey();
+    var guard = new RolloutGuard(LIMIT, MINIMUM);
+    cluster.change(new RollOutRelease(key, isOutage ? HALF : Rollout.ALL, "", false, guard, false));
+    start(60);
+
+    // when
+    for (ActivatedJob job : partition.activate("wait", 24)) partition.complete(job, "{}");
+    pass(ofSeconds(2));
+
+    // then
+    assertEquals(24, partition.incidents().size());
+    assertEquals(!isOutage, Rollouts.of(partition.state()).release(key).isStopped());
   }
 
   /// Returns the rollout's ID, after partition 2 has stopped it without partition 1.

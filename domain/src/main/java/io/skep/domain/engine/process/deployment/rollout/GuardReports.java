@@ -78,18 +78,13 @@ public final class GuardReports {
       turn.append(new WatchChanged(watch.sent(number, turn.machineMs())));
   }
 
-  /// Stops a rollout and the others of its release on this partition, if its counts exceed the
-  /// guard and it is not stopped yet.
+  /// Stops a rollout on this partition, if its counts exceed the guard and it is not stopped yet.
   private static boolean stopsHere(Rollout rollout, Turn turn) {
     RolloutCounts counts = RolloutCounts.of(turn.state());
     if (counts.isStoppedHere(rollout.id())) return false;
     GuardFinding finding = GuardVerdict.of(rollout, turn);
     if (finding == null) return false;
-    for (Rollout each : Rollouts.of(turn.state()).running())
-      if (each.id() == rollout.id()
-          || (each.deploymentKey() != 0 && each.deploymentKey() == rollout.deploymentKey()))
-        counts = counts.with(counts.tally(each.id()).stoppedBy(finding));
-    counts.save(turn);
+    counts.with(counts.tally(rollout.id()).stoppedBy(finding)).save(turn);
     return true;
   }
 
