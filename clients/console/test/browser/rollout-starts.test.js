@@ -30,7 +30,7 @@ async function stage(files) {
   const form = new FormData();
   for (const [name, text] of Object.entries(files)) form.append('resources', new Blob([text]), name);
   form.append('staged', 'true');
-  await api('POST', 'deployments', form);
+  return api('POST', 'deployments', form);
 }
 
 /** Deploys version 1 with the field `country`, stages version 2, and returns the key of version 1. */
@@ -113,4 +113,15 @@ test('should draw both versions by the share, each with its own form', async () 
   }
 
   assert.deepEqual([...seen].sort(), ['1 country false', '2 region false']);
+});
+
+test('should show and start the form of a release, until it is rolled back', async () => {
+  await deploy(skep.broker, filesOf('released', 'Same', 'country'));
+  const { deploymentKey } = await stage(filesOf('released', 'Same', 'region'));
+
+  await api('PATCH', `releases/${deploymentKey}/rollout`, { percent: 100 });
+  assert.equal(await submit(await openOnTasks('released'), 'region', 'x'), 2);
+
+  await api('POST', `releases/${deploymentKey}/rollback`, {});
+  assert.equal(await submit(await openOnTasks('released'), 'country', 'x'), 1);
 });
