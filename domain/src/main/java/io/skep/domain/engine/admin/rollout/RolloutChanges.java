@@ -59,7 +59,7 @@ public final class RolloutChanges {
             yield null;
           }
           case ReportMappingFallbacks report -> {
-            MappingFallbacks.note(report, turn);
+            MappingFallbacks.of(turn.state()).with(report).save(turn);
             yield null;
           }
         };

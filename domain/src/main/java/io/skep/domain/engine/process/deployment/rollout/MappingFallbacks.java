@@ -35,25 +35,25 @@ public record MappingFallbacks(List<ReportMappingFallbacks> counts) {
       if (each.rolloutId() == rollout.id() && each.partitionId() == partitionId)
         count += each.count();
     var report = new ReportMappingFallbacks(rollout.id(), partitionId, count);
-    note(report, turn);
+    of(turn.state()).with(report).save(turn);
     if (partitionId != Routing.DEPLOYMENT_PARTITION
         && Long.bitCount(count) == 1
         && !turn.isDryRun()) Mail.deliver(Routing.DEPLOYMENT_PARTITION, report, turn);
   }
 
-  /// Stores the count of a partition, unless its rollout has ended.
-  public static void note(ReportMappingFallbacks report, Turn turn) {
-    var all = new ArrayList<>(of(turn.state()).counts);
+  /// A copy with a count in place of its partition's earlier one.
+  public MappingFallbacks with(ReportMappingFallbacks report) {
+    var all = new ArrayList<>(counts);
     all.removeIf(
         each ->
             each.rolloutId() == report.rolloutId() && each.partitionId() == report.partitionId());
     all.add(report);
-    saveRunning(all, turn);
+    return new MappingFallbacks(List.copyOf(all));
   }
 
   /// Deletes the counts of the rollouts that no longer run.
   public static void dropEnded(Turn turn) {
-    saveRunning(of(turn.state()).counts, turn);
+    of(turn.state()).save(turn);
   }
 
   /// A lower bound for all partitions, as partition 1 knows it.
@@ -64,11 +64,13 @@ public record MappingFallbacks(List<ReportMappingFallbacks> counts) {
         .sum();
   }
 
-  private static MappingFallbacks of(State state) {
+  /// The counts of a partition.
+  public static MappingFallbacks of(State state) {
     return state.settings().get(SETTING);
   }
 
-  private static void saveRunning(List<ReportMappingFallbacks> counts, Turn turn) {
+  /// Makes these the counts of the partition, without those of rollouts that have ended.
+  public void save(Turn turn) {
     Rollouts rollouts = Rollouts.of(turn.state());
     var left =
         new MappingFallbacks(
