@@ -78,9 +78,11 @@ final class MantelHaenszel {
 
   /// Adds a stratum. A group has at most as many hits as instances.
   void add(long firstHits, long firstInstances, long secondHits, long secondInstances) {
-    if (firstInstances == 0 || secondInstances == 0) return;
+    var table = new Table(firstInstances, firstHits + secondHits, firstInstances + secondInstances);
+    boolean isCertain = table.hits() == 0 || table.hits() == table.all();
+    if (firstInstances == 0 || secondInstances == 0 || isCertain) return;
     observed += firstHits;
-    tables.add(new Table(firstInstances, firstHits + secondHits, firstInstances + secondInstances));
+    tables.add(table);
   }
 
   /// The probability, from 0 to 1, of at least the first group's hits if the groups do not differ.

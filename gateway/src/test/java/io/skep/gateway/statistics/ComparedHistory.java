@@ -6,6 +6,7 @@ import io.skep.domain.engine.process.deployment.rollout.ListedVersion;
 import io.skep.domain.search.ConditionCheck;
 import io.skep.domain.search.ExpectedBins;
 import io.skep.domain.search.Hits;
+import io.skep.domain.search.Page;
 import io.skep.domain.search.Search;
 import io.skep.domain.search.Tally;
 import io.skep.domain.view.ElementInstanceFields;
@@ -15,6 +16,7 @@ import io.skep.domain.view.ProcessInstanceFields;
 import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Field;
 import io.skep.domain.view.field.Hit;
+import io.skep.domain.view.field.Operator;
 import io.skep.port.in.TenantScope;
 import io.skep.port.in.query.Queries;
 import java.util.ArrayList;
@@ -37,6 +39,7 @@ final class ComparedHistory implements Queries {
   private final long nowMs;
   private final Map<Entity, List<Hit>> items = new EnumMap<>(Entity.class);
   private final Map<Condition.Related, Set<Object>> relatedKeys = new HashMap<>();
+  private final Map<Search, List<Hit>> knownMatches = new HashMap<>();
   private long lastKey;
 
   ComparedHistory(long nowMs) {
@@ -122,8 +125,23 @@ final class ComparedHistory implements Queries {
     return items.computeIfAbsent(entity, _ -> new ArrayList<>());
   }
 
+  /// Most searches begin with the same conditions, so the matches of those are kept.
   private List<Hit> matches(Entity entity, Condition condition) {
-    return itemsOf(entity).stream().filter(predicate(condition)).toList();
+    if (!(condition instanceof Condition.All(var all)) || all.size() < 2)
+      return itemsOf(entity).stream().filter(predicate(condition)).toList();
+    var first =
+        new Search(
+            entity,
+            new Condition.All(all.subList(0, all.size() - 1)),
+            List.of(),
+            Page.first(1),
+            false);
+    List<Hit> known = knownMatches.get(first);
+    if (known == null) {
+      known = matches(entity, first.condition());
+      knownMatches.put(first, known);
+    }
+    return known.stream().filter(predicate(all.getLast())).toList();
   }
 
   private Predicate<Hit> predicate(Condition condition) {
@@ -137,6 +155,8 @@ final class ComparedHistory implements Queries {
         Set<Object> keys = keysOf(related);
         yield item -> keys.contains(item.value(related.ours()));
       }
+      case Condition.Compare(var field, var operator, var values) when operator == Operator.EQUAL ->
+          item -> values.getFirst().equals(item.value(field));
       case Condition.Compare(var field, var operator, var values) ->
           item -> ConditionCheck.compare(item.value(field), operator, values);
       case Condition.Member _ -> throw new UnsupportedOperationException();

@@ -16,11 +16,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// How often the comparison is right about simulated rollouts with outages and changing shares.
-/// `-Dseeds=N` sets the number of runs, and `-Dseed=N` the first seed.
+/// How often the comparison is right about simulated rollouts with outages and changing shares. The
+/// seeds are fixed, because a rate in 100 runs varies by chance. `-Druns=N` measures it better.
 class SimulatedComparisonsTest {
-  private static final int RUNS = Integer.getInteger("seeds", 100);
-  private static final long FIRST_SEED = Long.getLong("seed", 1);
+  private static final int RUNS = Integer.getInteger("runs", 100);
   private static final long HOUR_MS = 3_600_000;
   private static final double[] SHARES = {0.05, 0.1, 0.25, 0.5, 0.9};
   private static final Set<Verdict> DIFFERENCES =
@@ -65,7 +64,7 @@ class SimulatedComparisonsTest {
   }
 
   private static List<Long> seedsWhere(LongPredicate test) {
-    return LongStream.range(FIRST_SEED, FIRST_SEED + RUNS).filter(test).boxed().toList();
+    return LongStream.rangeClosed(1, RUNS).filter(test).boxed().toList();
   }
 
   /// An outage of the task's worker. Its jobs either fail and are retried afterward, or wait.

@@ -34,16 +34,20 @@ class StoredComparisonTest {
   private static final String MANY_RECORDS =
       "<task id='task'><multiInstanceLoopCharacteristics isSequential='true'><extensionElements><zeebe:loopCharacteristics inputCollection='=for i in 1..5000 return i'/></extensionElements></multiInstanceLoopCharacteristics></task>";
 
+  /// Enough instances of each version of the process `pay` for verdicts.
+  private static final int PAIRS = 16;
+
   /// The process instances that [#run] ends, with the called one.
-  private static final int ENDED = 8;
+  private static final int ENDED = 8 + 2 * PAIRS;
 
   /// By version: instances, running, completed, canceled, with incidents and migrated, then the
-  /// incident types and the end events.
+  /// incident types and the end events. The last line is a verdict.
   private static final List<String> FIGURES =
       List.of(
           "1: 3 1 1 1 0 0 [] [end1 1]",
           "2: 5 1 2 2 4 3 [EXTRACT_VALUE_ERROR 3, JOB_NO_RETRIES 1] [end1 1, end2 1]",
-          "3: 1 0 0 1 1 0 [EXTRACT_VALUE_ERROR 1] []");
+          "3: 1 0 0 1 1 0 [EXTRACT_VALUE_ERROR 1] []",
+          "Version 2 has a higher share at task");
 
   @TempDir Path directory;
   private Api api;
@@ -119,6 +123,16 @@ class StoredComparisonTest {
     change(migrated.get(1), "cancellation", "{}");
 
     change(start(3, "{}"), "cancellation", "{}");
+    runSideBySide();
+  }
+
+  private void runSideBySide() {
+    deploy("pay", JOB, "end1");
+    deploy("pay", JOB, "end2");
+    for (int i = 0; i < PAIRS; i++) {
+      completeJobOf(start("pay", 1, "{'type':'work'}"));
+      completeJobOf(repaired(start("pay", 2, "{}")));
+    }
   }
 
   private String deploy(String id, String task, String end) {
@@ -139,9 +153,13 @@ class StoredComparisonTest {
   }
 
   private String start(int version, String variables) {
+    return start("order", version, variables);
+  }
+
+  private String start(String id, int version, String variables) {
     String body =
-        "{'processDefinitionId':'order','processDefinitionVersion':%d,'variables':%s}"
-            .formatted(version, variables);
+        "{'processDefinitionId':'%s','processDefinitionVersion':%d,'variables':%s}"
+            .formatted(id, version, variables);
     return post("process-instances", body).get("processInstanceKey").asText();
   }
 
@@ -181,7 +199,12 @@ class StoredComparisonTest {
     return List.of(
         text(second.get("baseline")),
         text(second.get("candidate")),
-        text(compare(3).get("candidate")));
+        text(compare(3).get("candidate")),
+        api.get("rollouts/pay/comparison")
+            .json()
+            .at("/measures/0/text")
+            .asText()
+            .replaceAll(":.*", ""));
   }
 
   private static String text(JsonNode side) {
