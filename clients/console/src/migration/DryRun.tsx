@@ -56,7 +56,9 @@ function Outdated({ groups, onRecreate }: { groups: OutdatedJobs[] } & Pick<DryR
         </p>
       ))}
       {stuck.length > 0 && onRecreate && (
-        <Button onClick={() => onRecreate(stuck)}>Recreate jobs without a worker</Button>
+        <div>
+          <Button onClick={() => onRecreate(stuck)}>Recreate jobs without a worker</Button>
+        </div>
       )}
     </>
   );

@@ -246,6 +246,8 @@ test('should offer to recreate jobs whose type has no worker when it migrates ba
   await expectAccessible(page);
   await screenshots(page, 'rollout-stuck-jobs');
   await button(dialog, 'Recreate jobs without a worker').click();
+  await button(dialog, 'Keep the jobs').click();
+  await button(dialog, 'Recreate jobs without a worker').click();
   await dialog.getByText('Job created: 2').waitFor();
   await button(dialog, 'Continue').click();
   await button(dialog, 'Migrate 2 instances').click();
