@@ -32,6 +32,7 @@ import io.skep.domain.engine.operation.modification.ModificationCommand.MigrateP
 import io.skep.domain.engine.operation.modification.ModificationCommand.ModifyProcessInstance;
 import io.skep.domain.engine.process.deployment.DeploymentCommand.DeleteResource;
 import io.skep.domain.engine.process.deployment.DeploymentCommand.DeployResources;
+import io.skep.domain.engine.process.deployment.rollout.RolloutCommand;
 import io.skep.domain.engine.process.element.PartKind;
 import io.skep.domain.engine.process.element.adhoc.AdHocCommand.ActivateActivities;
 import io.skep.domain.engine.process.element.adhoc.AdHocCommand.Activity;
@@ -137,7 +138,14 @@ class RestrictedCommandTest {
     var work = BatchWork.of(BatchType.CANCEL_PROCESS_INSTANCE);
     var create = new CreateBatch(1, 0, work, List.of(new BatchItem(failing, failing)));
     long batch = ((Answer.Done) process(create, OWN)).key();
+    var file =
+        partition.file("b.bpmn", ModelBuilder.process("new").start("start").end("end").build());
+    Answer staged = partition.process(new DeployResources(List.of(file), "a").asRelease()).answer();
+    long release = assertInstanceOf(ResourcesDeployed.class, staged).deploymentKey();
     return List.of(
+        new RolloutCommand.RollOutRelease(release, 500, "", false, null, false),
+        new RolloutCommand.PromoteRelease(release),
+        new RolloutCommand.RollBackRelease(release),
         new UpdateJobRetries(job, 3),
         new UpdateJobTimeout(job, 60_000),
         new UpdateJob(job, 3, 60_000),

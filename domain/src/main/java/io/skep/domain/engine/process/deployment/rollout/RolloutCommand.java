@@ -204,6 +204,7 @@ public sealed interface RolloutCommand extends Command {
                 act("" + c.deploymentKey(), action + ReleaseChoices.describe(c, state)),
             c -> act("" + c.deploymentKey(), action),
             (c, state) -> new Context.OfSetting(ReleaseChoices.tenantOf(c, state), ""))
+        .byKey()
         .needing(Feature.RELEASES);
   }
 
