@@ -156,7 +156,7 @@ final class KnownContent {
         version = file.line.newest(each -> isGuarded(file.line, each) && file.isIn(each));
         if (version != null && withheld == null && file.line.isWithheld(version)) {
           withheld = file;
-          withheldAs = version;
+          withheldAs = closest(file, version);
         } else if (version != null && first == null) first = file.line.current();
       }
       if (version != null) known.add(version);
@@ -179,6 +179,17 @@ final class KnownContent {
         "process '%s' has a staging policy".formatted(policyOf));
   }
 
+  /// Several releases can have one file. The one that agrees with the other files is meant.
+  private Version closest(File file, Version newest) {
+    Version agreeing =
+        file.line.newest(
+            each ->
+                file.line.isWithheld(each)
+                    && isOfProtected(each)
+                    && agreesWith(each.deploymentKey()));
+    return agreeing != null ? agreeing : newest;
+  }
+
   /// Whether a version is withheld by a protected release, or a promotion has just replaced it.
   private boolean isGuarded(VersionLine line, Version version) {
     if (line.isWithheld(version)) return isOfProtected(version);
@@ -195,7 +206,7 @@ final class KnownContent {
     boolean isSuperseded =
         ReleaseMembers.of(key, state).stream().anyMatch(ReleaseMember::isSuperseded);
     String override =
-        isSuperseded
+        isSuperseded || !agreesWith(key)
             ? "stage them with 'skep release stage', and promote that release"
             : now == ReleaseState.STOPPED_BY_GUARD
                 ? "run 'skep release rollback %d' to confirm the stop, and then 'skep release promote %d'"
