@@ -12,9 +12,11 @@ import io.skep.bootstrap.training.ClassPreloader;
 import io.skep.bootstrap.training.WarmUp;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.process.deployment.DeploymentCommand.DeployResources;
 import io.skep.domain.engine.process.deployment.Resource;
+import io.skep.domain.engine.process.deployment.rollout.ReleaseNotice;
 import io.skep.domain.engine.process.instance.InstanceCommand.CreateProcessInstance;
 import io.skep.domain.engine.process.message.MessageCommand.PublishMessage;
 import io.skep.domain.engine.process.signal.SignalCommand.BroadcastSignal;
@@ -93,10 +95,18 @@ public final class EmbeddedBroker implements AutoCloseable {
   ///
   /// @param files contents by name
   /// @return the deployment's key
+  /// @throws IllegalStateException also if a release or a staging policy keeps the files from
+  ///   becoming the default
   public long deploy(Map<String, byte[]> files) {
     var resources = new ArrayList<Resource>();
     files.forEach((name, content) -> resources.add(new Resource(name, content)));
-    return ((Answer.ResourcesDeployed) run(new DeployResources(resources, TENANT))).deploymentKey();
+    var command = new DeployResources(resources, TENANT);
+    boolean hasReleases = broker.gateway().supports(Feature.RELEASES);
+    var answer = (Answer.ResourcesDeployed) run(hasReleases ? command.withNotices() : command);
+    for (ReleaseNotice notice : answer.notices())
+      if (notice.kind() != ReleaseNotice.Kind.ROLLOUT_ENDED)
+        throw new IllegalStateException(notice.message());
+    return answer.deploymentKey();
   }
 
   /// What deploys again all that any client has deployed from the last purge until now.

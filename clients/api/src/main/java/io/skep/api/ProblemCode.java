@@ -7,7 +7,8 @@ public enum ProblemCode {
   HISTORY_DISABLED,
   INSTANCE_CANCELED,
   JOB_LEASED,
-  UNMAPPED_ELEMENT;
+  UNMAPPED_ELEMENT,
+  UPGRADE_PENDING;
 
   /// Whether the body of a refusal has this code, or means the same on a server without codes.
   public boolean isCodeOf(JsonNode problem) {

@@ -36,6 +36,36 @@ public final class CommandNames {
               "definition.Replay",
               "Shows what changed models would have done to ended instances"),
           command("convert", "move.Convert", "Converts Camunda 7 and Operaton models"),
+          command("release list", "rollout.ListReleases", "Lists releases, newest first"),
+          command(
+              "release show",
+              "rollout.ShowRelease",
+              "Shows the members and the rollout of a release, and compares versions"),
+          command(
+              "release stage",
+              "definition.StageRelease",
+              "Deploys files as a release that gets no instances yet"),
+          command(
+              "release roll-out",
+              "rollout.RollOutRelease",
+              "Gives a release a share of the new instances"),
+          command("release promote", "rollout.PromoteRelease", "Makes a release the default"),
+          command(
+              "release rollback",
+              "rollout.RollBackRelease",
+              "Withholds a release or a plain deployment, and ends its rollout"),
+          command(
+              "release list-policies",
+              "rollout.StagingPolicies$ListAll",
+              "Lists the processes whose plain deployments are staged"),
+          command(
+              "release add-policy",
+              "rollout.StagingPolicies$Add",
+              "Stages the plain deployments of a process"),
+          command(
+              "release remove-policy",
+              "rollout.StagingPolicies$Remove",
+              "Removes the staging policy of a process"),
           command("process list", "definition.Processes", "Lists deployed processes")
               .formerly("processes"),
           command(

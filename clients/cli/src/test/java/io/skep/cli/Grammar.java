@@ -27,6 +27,7 @@ final class Grammar {
 
   static final Set<String> NOUNS =
       Set.of(
+          "release",
           "process",
           "decision",
           "instance",
@@ -58,6 +59,8 @@ final class Grammar {
           "retry",
           "restart",
           "migrate",
+          "stage",
+          "roll",
           "promote",
           "rollback",
           "modify",

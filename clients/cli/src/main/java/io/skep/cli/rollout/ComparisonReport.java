@@ -1,11 +1,13 @@
 package io.skep.cli.rollout;
 
+import io.skep.api.ProblemCode;
 import io.skep.api.model.ComparedIncidentType;
 import io.skep.api.model.ComparedMeasure;
 import io.skep.api.model.ComparedVersion;
 import io.skep.api.model.VersionComparison;
 import io.skep.cli.argument.TimeSpans;
 import io.skep.cli.output.Output;
+import io.skep.cli.output.Problem;
 import io.skep.cli.output.Table;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -34,6 +36,14 @@ final class ComparisonReport {
     output.table(new ComparisonReport(comparison).filled());
     output.say("%s", Table.whole(comparison.summary()));
     StatusReport.warn(comparison.warnings(), output);
+  }
+
+  /// Whether the server has refused a comparison because it has nothing to compare or no history,
+  /// or because the user may not read the instances.
+  static boolean isUnavailable(Problem.Refusal refusal) {
+    return refusal.isOtherState()
+        || refusal.isForbidden()
+        || refusal.hasCode(ProblemCode.HISTORY_DISABLED);
   }
 
   /// Whether the candidate is clearly worse than the baseline in any measure.

@@ -66,21 +66,19 @@ final class FollowUpMigration {
   }
 
   /// Does the dry runs for one process, and prints them.
-  ///
-  /// @param targetKey the process definition key of its default version
-  void tryOut(OtherVersions others, String targetKey) {
+  void tryOut(OtherVersions others) {
     for (VersionStatistics version : others.versions()) {
-      Part part = tried(others, version, request(others, version, targetKey));
+      Part part = tried(others, version, request(others, version));
       if (options.recreatesJobs()) part = recreatingJobs(part);
       parts.add(part);
       print(part);
     }
   }
 
-  private ObjectNode request(OtherVersions others, VersionStatistics version, String targetKey) {
+  private ObjectNode request(OtherVersions others, VersionStatistics version) {
     String id = others.process().id();
     var source = new MigrationPlan.Version(version.processDefinitionKey(), id);
-    var target = new MigrationPlan.Version(targetKey, id);
+    var target = new MigrationPlan.Version(others.destination().key(), id);
     Map<String, String> mappings =
         MigrationPlan.applicable(source, target, options.mappings(), server);
     unusedMappings.keySet().removeAll(mappings.keySet());
@@ -109,7 +107,7 @@ final class FollowUpMigration {
     if (output.isJson()) return;
     output.say(
         "%s. Dry run of the migration to version %d:",
-        OtherVersions.describe(part.version()), part.others().target());
+        part.others().describe(part.version()), part.others().target());
     DryRunReport.ofEffects(part.dryRun(), output);
   }
 
@@ -159,7 +157,7 @@ final class FollowUpMigration {
       try {
         migrate(part, keyboard != null);
       } catch (Problem e) {
-        failures.add("%s: %s".formatted(nameOf(part), e.getMessage()));
+        failures.add("%s: %s".formatted(part.others().nameOf(part.version()), e.getMessage()));
       }
     }
     if (failures.length() == 0) {
@@ -168,11 +166,6 @@ final class FollowUpMigration {
     }
     if (stuckJobs().exist()) failures.add(stuckText());
     throw new Problem(failures.toString());
-  }
-
-  private String nameOf(Part part) {
-    String version = "Version " + part.version().processDefinitionVersion();
-    return processes().size() == 1 ? version : version + " of " + part.others().process().id();
   }
 
   private void offerToRecreateJobs(Keyboard keyboard) {
@@ -211,7 +204,7 @@ final class FollowUpMigration {
 
   /// A dry run selects no instances that have ended, but also none that the user may not change.
   private void requireEnded(OtherVersions others, int version) {
-    var now = OtherVersions.read(others.process(), others.direction(), others.target(), server);
+    var now = OtherVersions.read(others.destination(), server);
     if (now.versions().stream().anyMatch(each -> each.processDefinitionVersion() == version))
       throw new Problem("The dry run selected none of its instances. Check your permissions");
   }

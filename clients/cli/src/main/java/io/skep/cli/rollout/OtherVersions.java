@@ -17,14 +17,13 @@ import java.util.List;
 
 /// The versions that a promotion or rollback leaves, and that still have running instances.
 ///
-/// @param target the new default version
 /// @param versions newest first
-record OtherVersions(
-    ProcessName process, Direction direction, int target, List<VersionStatistics> versions) {
+record OtherVersions(MigrationTarget destination, List<VersionStatistics> versions) {
   private static final String PATH = "/process-definitions/statistics/process-instances-by-version";
   private static final int PAGE = 1_000;
 
-  static OtherVersions read(ProcessName process, Direction direction, int target, Server server) {
+  static OtherVersions read(MigrationTarget destination, Server server) {
+    ProcessName process = destination.process();
     var all = new ArrayList<VersionStatistics>();
     ObjectNode body = Json.object().set("filter", process.filter());
     List<VersionStatistics> page;
@@ -34,9 +33,9 @@ record OtherVersions(
       all.addAll(page);
     } while (page.size() == PAGE);
     if (all.isEmpty()) requireReadable(process, server);
-    all.removeIf(each -> !direction.leaves(each.processDefinitionVersion(), target));
+    all.removeIf(each -> !destination.leaves().test(each.processDefinitionVersion()));
     all.sort(Comparator.comparingInt(VersionStatistics::processDefinitionVersion).reversed());
-    return new OtherVersions(process, direction, target, List.copyOf(all));
+    return new OtherVersions(destination, List.copyOf(all));
   }
 
   /// The counts leave out what the user may not read, whereas the comparison refuses that user.
@@ -48,28 +47,36 @@ record OtherVersions(
     }
   }
 
+  ProcessName process() {
+    return destination.process();
+  }
+
+  /// The number of the new default version.
+  int target() {
+    return destination.version();
+  }
+
   /// Prints how many instances run in each version, and the commands that migrate them.
   void offerMigration(Output output) {
-    if (versions.isEmpty()) {
-      output.progress(
-          "No instances are running in %s versions"
-              .formatted(direction == Direction.PROMOTION ? "earlier" : "later"));
-      return;
-    }
     for (VersionStatistics each : versions) output.progress(describe(each));
     output.progress("To migrate them (add --dry-run for a preview):");
     output.progress(migrateCommands());
     adviseRetry(output);
   }
 
-  static String describe(VersionStatistics version) {
+  String describe(VersionStatistics version) {
     long withIncidents = version.activeInstancesWithIncidentCount();
     long running = withIncidents + version.activeInstancesWithoutIncidentCount();
-    return "Version %d has %s%s"
+    return "%s has %s%s"
         .formatted(
-            version.processDefinitionVersion(),
+            nameOf(version),
             Operation.counted(running, "running instance"),
             withIncidents == 0 ? "" : ", %,d with incidents".formatted(withIncidents));
+  }
+
+  String nameOf(VersionStatistics version) {
+    String name = "Version " + version.processDefinitionVersion();
+    return destination.isMember() ? name + " of " + process().id() : name;
   }
 
   /// One indented line for each version.
@@ -77,21 +84,21 @@ record OtherVersions(
     return versions.stream()
         .map(
             each ->
-                "--version %d --to-version %d".formatted(each.processDefinitionVersion(), target))
-        .map(options -> "  " + process.command("instance migrate --process", options))
+                "--version %d --to-version %d".formatted(each.processDefinitionVersion(), target()))
+        .map(options -> "  " + process().command("instance migrate --process", options))
         .collect(joining("\n"));
   }
 
   /// The indented command that recreates stuck jobs after their instances were migrated.
   String recreateCommand() {
-    String options = "--version %1$d --to-version %1$d %2$s".formatted(target, StuckJobs.OPTION);
-    return "  " + process.command("instance migrate --process", options);
+    String options = "--version %1$d --to-version %1$d %2$s".formatted(target(), StuckJobs.OPTION);
+    return "  " + process().command("instance migrate --process", options);
   }
 
   /// Names the command that retries the incidents, if the instances had any.
   void adviseRetry(Output output) {
     if (versions.stream().allMatch(each -> each.activeInstancesWithIncidentCount() == 0)) return;
     output.progress("Migrated instances keep their incidents. To retry them:");
-    output.progress("  " + process.command("incident retry --process", "--version " + target));
+    output.progress("  " + process().command("incident retry --process", "--version " + target()));
   }
 }

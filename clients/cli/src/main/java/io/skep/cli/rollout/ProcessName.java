@@ -21,6 +21,12 @@ record ProcessName(String id, String tenant) {
         .formatted(Endpoint.encoded(id), rest, Endpoint.encoded(tenant));
   }
 
+  /// The path of its staging policy, with a query.
+  String policyPath() {
+    return "/staging-policies/%s?tenantId=%s"
+        .formatted(Endpoint.encoded(id), Endpoint.encoded(tenant));
+  }
+
   RolloutStatus status(Server server) {
     return new RolloutStatus(server.get(path("")));
   }

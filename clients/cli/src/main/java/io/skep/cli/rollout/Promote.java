@@ -11,7 +11,7 @@ import picocli.CommandLine.Option;
     name = "promote",
     description = {
       "Makes a newer version the default, and ends the rollout. Then counts the running instances of earlier versions.",
-      DefaultChange.EXIT_CODE
+      MigrationStep.EXIT_CODE
     })
 public final class Promote implements Runnable {
   @Option(

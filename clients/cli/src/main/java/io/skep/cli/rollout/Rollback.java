@@ -11,7 +11,7 @@ import picocli.CommandLine.Option;
     name = "rollback",
     description = {
       "Ends the rollout, confirms a rollback by the guard, or makes an earlier version the default. Then counts the running instances of later versions.",
-      DefaultChange.EXIT_CODE
+      MigrationStep.EXIT_CODE
     })
 public final class Rollback implements Runnable {
   @Option(

@@ -2,7 +2,6 @@ package io.skep.cli.rollout;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.api.Endpoint;
-import io.skep.api.ProblemCode;
 import io.skep.api.model.RolloutStatus;
 import io.skep.api.model.VersionComparison;
 import io.skep.cli.argument.TimeArguments;
@@ -70,9 +69,7 @@ public final class ShowRollout implements Runnable {
         ComparisonReport.print(comparison, output);
       }
     } catch (Problem.Refusal e) {
-      boolean isUnavailable =
-          e.isOtherState() || e.isForbidden() || e.hasCode(ProblemCode.HISTORY_DISABLED);
-      if (!isUnavailable || !choice.isEmpty()) throw e;
+      if (!ComparisonReport.isUnavailable(e) || !choice.isEmpty()) throw e;
       output.warn("Warning: cannot compare versions. " + e.getMessage());
     } finally {
       output.tookJson(result);

@@ -2,6 +2,7 @@ package io.skep.cli.rollout;
 
 import static java.util.stream.Collectors.joining;
 
+import io.skep.api.model.ReleaseRollout;
 import io.skep.api.model.Rollout;
 import io.skep.api.model.RolloutGuard;
 import io.skep.api.model.RolloutStatus;
@@ -42,29 +43,57 @@ record StatusReport(RolloutStatus status) {
     else line("Rollout", "none", output);
     line("Staged", withheld("STAGED"), output);
     line("Rolled back", withheld("ROLLED_BACK"), output);
-    if (status.rollout().hasGuardStop()) {
-      var process = new ProcessName(status.processDefinitionId(), status.tenantId());
-      output.say("To confirm the rollback, which ends its alert:");
-      output.say("  %s", process.command("process rollback", ""));
-    }
+    if (status.rollout().hasGuardStop()) adviseConfirmation(rollbackCommand(), output);
     warn(status.warnings(), output);
   }
 
+  private String rollbackCommand() {
+    if (status.rollout().isOfRelease())
+      return "skep release rollback " + status.rollout().deploymentKey();
+    return new ProcessName(status.processDefinitionId(), status.tenantId())
+        .command("process rollback", "");
+  }
+
+  static void adviseConfirmation(String command, Output output) {
+    output.say("To confirm the rollback, which ends its alert:");
+    output.say("  %s", command);
+  }
+
   private void print(Rollout rollout, Output output) {
-    String version = version(rollout.version(), rollout.versionTag());
+    // It has all properties of a release's rollout.
+    var common = new ReleaseRollout(rollout.json());
+    if (rollout.isOfRelease())
+      line(
+          "Release",
+          "%1$s, see 'skep release show %1$s'".formatted(rollout.deploymentKey()),
+          output);
+    printTerms(version(rollout.version(), rollout.versionTag()), common, output);
+    printInstances("Instances", common, output);
+    printStop(common, output);
+  }
+
+  /// @param candidate names what is rolled out
+  static void printTerms(String candidate, ReleaseRollout rollout, Output output) {
+    boolean isRunning = rollout.state().equals("RUNNING");
     String share =
         "%s of the new instances%s"
             .formatted(
                 Percent.text(rollout.percent()),
                 rollout.hasCondition() ? " that meet the condition" : "");
-    line("Rollout", version + (isRunning() ? " gets " : " no longer gets ") + share, output);
+    line("Rollout", candidate + (isRunning ? " gets " : " no longer gets ") + share, output);
     line("Condition", rollout.condition(), output);
     line("Guard", rollout.hasGuard() ? text(rollout.guard()) : "none", output);
     line("Since", Output.time(rollout.startDate()), output);
+  }
+
+  static void printInstances(String label, ReleaseRollout rollout, Output output) {
     line(
-        "Instances",
+        label,
         "%,d, of which %,d had an incident".formatted(rollout.instances(), rollout.withIncidents()),
         output);
+  }
+
+  static void printStop(ReleaseRollout rollout, Output output) {
     if (!rollout.hasGuardStop()) return;
     line("Stopped", Output.time(rollout.guardStop().date()), output);
     line("Reason", rollout.guardStop().message(), output);
@@ -97,7 +126,7 @@ record StatusReport(RolloutStatus status) {
     return "version " + number + (tag.isEmpty() ? "" : " (" + tag + ")");
   }
 
-  private static void line(String label, String text, Output output) {
+  static void line(String label, String text, Output output) {
     if (!text.isEmpty()) output.say("%-13s%s", label + ":", Table.whole(text));
   }
 

@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
     name = "delete-versions",
     description = {
       "Deletes the old versions of processes. Their ended instances stay in the history.",
-      "A version stays if it is the default, staged, rolled back or in a rollout, has running instances, or is called by a remaining version with the binding type deployment or versionTag. You must be allowed to read all processes that may call it, and their instances."
+      "A version stays if it is the default, staged, rolled back or in a rollout, is the one that a promoted release has replaced, has running instances, or is called by a remaining version with the binding type deployment or versionTag. You must be allowed to read all processes that may call it, and their instances."
     })
 public final class DeleteVersions implements ModelCommand, Keyboard.User, Runnable {
   @Option(

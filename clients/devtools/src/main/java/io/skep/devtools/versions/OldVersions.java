@@ -1,9 +1,14 @@
 package io.skep.devtools.versions;
 
+import io.skep.api.Endpoint;
 import io.skep.api.Json;
+import io.skep.api.ProblemCode;
 import io.skep.api.Search;
 import io.skep.api.model.DeployedFile;
+import io.skep.api.model.Release;
+import io.skep.api.model.RolloutStatus;
 import io.skep.cli.connection.Server;
+import io.skep.cli.output.Problem;
 import io.skep.devtools.RunningInstances;
 import io.skep.domain.engine.process.deployment.Binding;
 import java.util.ArrayDeque;
@@ -59,7 +64,28 @@ final class OldVersions {
     running.forEach(
         (key, count) ->
             reasonsToStay.put(key, count + " running instance" + (count == 1 ? "" : "s")));
+    for (var processes : released.values())
+      for (List<DeployedFile> versions : processes.values())
+        if (versions.size() > 1 && isUnused(versions.get(1)))
+          keepIfReplaced(versions.get(1), server);
     if (oldByKey.values().stream().anyMatch(this::isUnused)) keepCalledVersions();
+  }
+
+  /// Keeps the version before the default if a promotion of a release has replaced it. Without it,
+  /// that release could not be rolled back, and an old replica's files would become the default.
+  private void keepIfReplaced(DeployedFile previous, Server server) {
+    String path =
+        "/rollouts/%s?tenantId=%s"
+            .formatted(
+                Endpoint.encoded(previous.resourceId()), Endpoint.encoded(previous.tenantId()));
+    try {
+      String key = new RolloutStatus(server.get(path)).defaultVersion().deploymentKey();
+      if (!key.isEmpty() && new Release(server.get("/releases/" + key)).isProtected())
+        reasonsToStay.put(previous.resourceKey(), "just replaced by release " + key);
+    } catch (Problem.Refusal e) {
+      // The cluster has no releases yet.
+      if (!e.isNotFound() && !e.hasCode(ProblemCode.UPGRADE_PENDING)) throw e;
+    }
   }
 
   /// A search for all versions of processes.

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.skep.adapter.rest.contract.ResponseValidation;
+import io.skep.bootstrap.EmbeddedBroker;
 import io.skep.bootstrap.command.CommandWiring;
 import io.skep.bootstrap.permission.Provider;
 import io.skep.cli.Shell;
@@ -84,6 +85,10 @@ final class CliFixture implements BeforeEachCallback, AfterEachCallback {
     proxy.close();
     if (ownSettings != null && broker != null) broker.close();
     if (!invalidPatches.isEmpty()) throw invalidPatches.getFirst();
+  }
+
+  EmbeddedBroker embedded() {
+    return broker.broker;
   }
 
   Provider provider() {
@@ -193,13 +198,15 @@ final class CliFixture implements BeforeEachCallback, AfterEachCallback {
 
   /// Calls the REST API for something that has no command, such as activating a job.
   JsonNode post(String path, String body) {
+    return post(path, "application/json", parse(body).toString());
+  }
+
+  JsonNode post(String path, String contentType, String body) {
     String credentials = TestBroker.ADMIN + ":" + TestBroker.ADMIN;
     String authorization =
         "Basic " + Base64.getEncoder().encodeToString(credentials.getBytes(UTF_8));
     try {
-      Response response =
-          broker.send(
-              new Request("POST", path, authorization, "application/json", parse(body).toString()));
+      Response response = broker.send(new Request("POST", path, authorization, contentType, body));
       assertEquals(2, response.status() / 100, response::toString);
       return parse(response.body());
     } catch (IOException e) {

@@ -62,21 +62,36 @@ class RolloutCommandsTest {
         List.of(
             "DEPLOYED VERSION KEY",
             "order 2 ################ staged",
-            "Staged version 2 of order, which gets no instances yet. Next:",
-            " skep process set-rollout order --version 2 --percent 5"),
+            "Staged version 2 of order, which gets no instances yet",
+            "Next:",
+            " skep release roll-out ################ --percent 5"),
         rows(changed));
     assertContains("Nothing new was staged: version 2 of order has the same files", repeated);
+    assertEquals(changed.lines().toList().getLast(), repeated.lines().toList().getLast());
     assertEquals(1, startedVersion(""));
+    skep.ok(changed.lines().toList().getLast().replace("skep ", ""));
+    assertContains("  skep release show ", skep.ok(staging(TAGGED)));
+    assertTrue(skep.json(staging(TAGGED)).get("isStaged").asBoolean());
+  }
+
+  @Test
+  void shouldNameTheCommandsForProcessesIfTheServerHasNoReleases() throws IOException {
+    stageSecondVersion();
+    String key = skep.single("release list", "deploymentKey");
+    skep.proxy.on("GET /v2/releases/" + key, _ -> Response.problem(404, "No such route"));
+
+    assertContains(
+        "Next:\n  skep process set-rollout order --version 2 --percent 5\n",
+        skep.ok(staging(TAGGED)));
     skep.ok("process set-rollout order --version 2 --percent 5");
     assertContains("  skep process show-rollout order\n", skep.ok(staging(TAGGED)));
-    assertTrue(skep.json(staging(TAGGED)).get("isStaged").asBoolean());
   }
 
   @Test
   void shouldAdviseAPromotionForAProcessWithoutADefaultVersion() throws IOException {
     String out = skep.ok(staging(Models.ORDER) + " --tenant eu");
 
-    assertContains("  skep process promote order --version 1 --tenant eu\n", out);
+    assertContains("  skep release promote " + skep.single("release list", "deploymentKey"), out);
     assertEquals(
         List.of(
             "PROCESS DEFAULT ROLLOUT INSTANCES WITH INCIDENTS STAGED TENANT", "order none 1 eu"),
@@ -115,26 +130,40 @@ class RolloutCommandsTest {
     skep.ok("process show-rollout order --check");
     Result ending = deployPlain(third, " --json");
 
+    assertEquals(1, ending.err().lines().count(), ending::err);
+    assertContains("has ended the rollout of version 2 of process 'order'", ending.err());
+    assertEquals(4, startedVersion(""));
+    skep.ok("release rollback " + parse(ending.out()).get("deploymentKey").asText());
+    assertEquals(1, startedVersion(""));
+  }
+
+  @Test
+  void shouldFindTheEndedRolloutItselfIfTheServerHasNoReleases() throws IOException {
+    stageSecondVersion();
+    skep.ok("process set-rollout order --percent 5");
+    skep.proxy.on("GET /v2/staging-policies", _ -> Response.problem(404, "No such route"));
+    skep.proxy.once("POST /v2/deployments", skep.patched("{'warnings':[]}"));
+
     assertEquals(
         """
-        Warning: this deployment has ended the rollout of version 2 of order. Version 4 gets all new instances. To return to the earlier default:
+        Warning: this deployment has ended the rollout of version 2 of order. Version 3 gets all new instances. To return to the earlier default:
           skep process rollback order --to-version 1
         """,
-        ending.err());
-    assertTrue(parse(ending.out()).has("deploymentKey"));
-    assertEquals(4, startedVersion(""));
-    skep.ok(ending.err().lines().toList().getLast().replace("skep ", ""));
-    assertEquals(1, startedVersion(""));
-    assertEquals("", deployPlain(third, "").err());
+        deployPlain(process("order", task("bill")), "").err());
   }
 
   @Test
   void shouldDeployIfTheServerCannotListRollouts() throws IOException {
+    skep.proxy.on("GET /v2/staging-policies", _ -> Response.problem(404, "No such route"));
     skep.proxy.once("GET /v2/rollouts", _ -> Response.problem(404, "No such route"));
-
     assertEquals("", deployPlain(Models.ORDER, "").err());
 
-    assertEquals(1, startedVersion(""));
+    skep.proxy.once("GET /v2/rollouts", _ -> Response.problem(503, "No leader"));
+    assertContains(
+        "cannot tell whether this deployment has ended a rollout. No leader",
+        deployPlain(TAGGED, "").err());
+
+    assertEquals(2, startedVersion(""));
   }
 
   @Test

@@ -39,6 +39,7 @@ final class TestBroker implements AutoCloseable {
       Path users = Files.writeString(directory.resolve("users"), admin + "\n");
       var settings = new HashMap<String, String>();
       settings.put("zeebe.broker.gateway.multiTenancy.enabled", "true");
+      settings.put("skep.gateway.engineRest.enabled", "true");
       settings.put("skep.broker.purge.enabled", "true");
       settings.put("skep.access.users", users.toString());
       String security = "camunda.security.";
