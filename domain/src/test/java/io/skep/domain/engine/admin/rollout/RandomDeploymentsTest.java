@@ -196,6 +196,8 @@ class RandomDeploymentsTest {
         var guard = random.nextBoolean() ? new RolloutGuard(0, 1) : null;
         int share = random.nextInt(1, 5) * Rollout.ALL / 4;
         if (repeated(new RollOutRelease(key, share, "", true, guard, false))) offered.add(key);
+        // The guard seldom stops for failures that both versions have, so one comes at once.
+        if (guard != null && random.nextBoolean()) first.create("report");
         assertEquals(formerKeys, defaultKeys(first.state()));
         return;
       }
