@@ -9,6 +9,8 @@ export class Problem extends Error {
     readonly status: number,
     readonly title: string,
     detail: string,
+    /** Such as `UPGRADE_PENDING`. */
+    readonly code?: string,
   ) {
     super(detail || title);
   }
@@ -87,11 +89,12 @@ export async function send(method: string, path: string, { body, signal, text, a
     throw new Problem(0, 'No connection', t.shell.offline);
   }
   if (response.ok) return response;
-  const { title, detail } = await response.json().catch(() => ({}));
+  const { title, detail, code } = await response.json().catch(() => ({}));
   throw new Problem(
     response.status,
     String(title ?? (response.statusText || `Status ${response.status}`)),
     String(detail ?? ''),
+    code,
   );
 }
 

@@ -105,6 +105,24 @@ export const ROUTES = new Map<string, Route>([
     },
   ],
   [
+    'releases',
+    {
+      title: 'Releases',
+      load: () => import('../pages/rollout/ReleasesPage'),
+      needs: [needs.READ_PROCESS],
+      under: 'processes',
+    },
+  ],
+  [
+    'release',
+    {
+      title: 'Release',
+      load: () => import('../pages/rollout/ReleasePage'),
+      needs: [needs.READ_PROCESS],
+      under: 'processes',
+    },
+  ],
+  [
     'tasks',
     {
       title: 'Tasks',

@@ -1,10 +1,11 @@
 // The parts of an entry that all lists of the audit log show alike.
 import type { AuditLog } from '../api/types';
 import { to } from '../app/address';
+import { releaseLink } from '../rollout/releases';
 import { counted } from '../ui/format';
 import { PageLink } from '../ui/PageLink';
 import { UserName } from '../ui/UserName';
-import { outcome } from './wording';
+import { outcome, releaseKey } from './wording';
 
 /** @param isNamed whether to show the display name of a user */
 export const Actor = ({ entry, isNamed }: { entry: AuditLog; isNamed?: boolean }) => (
@@ -29,3 +30,9 @@ export const OperationLink = ({ entry }: { entry: AuditLog }) =>
       {entry.entityType === 'BATCH' ? entry.batchOperationKey : 'batch operation'}
     </PageLink>
   ) : null;
+
+/** A link to the release that an entry is about. */
+export function ReleaseLink({ entry }: { entry: AuditLog }) {
+  const key = releaseKey(entry);
+  return key ? <PageLink href={releaseLink(key)}>release {key}</PageLink> : null;
+}

@@ -31,17 +31,31 @@ const PAUSABLE = new Map([
 const pausedThing = ({ operationType, entityDescription }: AuditLog) =>
   ['SUSPEND', 'RESUME'].includes(operationType) ? PAUSABLE.get(entityDescription ?? '') : undefined;
 
-/** The changes of a process's default version, by the first word of their description. */
-const RELEASES = new Map([
+/** The entries about releases and rollouts, by the start of their description. The first that matches applies. */
+const RELEASES = [
+  ['rollout of the release', 'Roll out release'],
+  ['promotion of the release', 'Promote release'],
+  ['rollback of the release', 'Roll back release'],
   ['rollout', 'Roll out process'],
   ['promotion', 'Promote process'],
   ['rollback', 'Roll back process'],
-]);
+  ['staging policy added', 'Add staging policy'],
+  ['staging policy removed', 'Remove staging policy'],
+  ['The deployment has changed nothing', 'Ignore deployment'],
+  ['The deployment was staged', 'Stage deployment instead'],
+  ['The deployment has ended', 'End rollout by deployment'],
+] as const;
 
-const release = ({ entityType, operationType, entityDescription }: AuditLog) =>
-  entityType === 'RESOURCE' && operationType === 'UPDATE'
-    ? RELEASES.get(entityDescription?.split(/[: ]/)[0] ?? '')
-    : undefined;
+/** The key of the release that an entry is about. A process ID cannot be a number. */
+export const releaseKey = (entry: AuditLog) =>
+  release(entry) && /^\d+$/.test(entry.entityKey) ? entry.entityKey : null;
+
+function release({ entityType, entityKey, operationType, entityDescription }: AuditLog) {
+  if (entityType !== 'RESOURCE' || operationType !== 'UPDATE') return undefined;
+  const name = RELEASES.find(([start]) => entityDescription?.startsWith(start))?.[1];
+  // The guard's entry has no process if instances of other processes have stopped a release.
+  return name === 'Roll back process' && /^\d*$/.test(entityKey) ? 'Roll back release' : name;
+}
 
 const thing = (type: string) => THINGS[type] ?? words(type).toLowerCase();
 
@@ -77,6 +91,8 @@ export function details(entry: AuditLog, isErasure = false) {
   const own = labelled(entry);
   if (own) return [entityType === 'AUTHORIZATION' && entityKey, own.rest].filter(Boolean).join(' · ');
   if (pausedThing(entry)) return entityKey;
+  if (releaseKey(entry)) return entityDescription?.replace(/^\w+ of the release ?/, '') ?? '';
+  if (release(entry)?.endsWith('policy')) return entityKey;
   const isClusterVariable = entityType === 'VARIABLE' && entityDescription === 'cluster variable';
   const hasId = isClusterVariable || release(entry) || (entry.category === 'ADMIN' && entityType !== 'AUTHORIZATION');
   const related = relatedEntityType && (relations()[entityType] ?? thing(relatedEntityType));

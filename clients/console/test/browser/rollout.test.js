@@ -59,6 +59,7 @@ const rowOf = (page, section, name) => region(page, section).getByRole('row', { 
 const fileOf = (name, content) => ({ name, mimeType: 'text/xml', buffer: Buffer.from(content) });
 const pathOf = (id, tenantId, part = '') => `rollouts/${id}${part}?tenantId=${encodeURIComponent(tenantId)}`;
 const statusOf = (id, tenantId = DEFAULT) => api('GET', pathOf(id, tenantId));
+const stage = (files, tenantId) => deploy(skep.broker, files, tenantId, { staged: true });
 const isScrolling = (page, table) =>
   page.getByRole('group', { name: table }).evaluate((box) => box.scrollWidth > box.clientWidth);
 const total = async (filter) => (await api('POST', 'process-instances/search', { filter })).page.totalItems;
@@ -110,16 +111,15 @@ test('should edit, check, replay, stage, roll out to 5 %, compare and promote', 
   await dialog.getByLabel(STAGE).check();
   await screenshots(page, 'rollout-stage');
   await button(dialog, 'Stage').click();
-  await page.getByRole('heading', { name: 'Rollout of Order' }).waitFor();
-  await page.getByText('Version 1 is the default, and gets all new instances.').waitFor();
-  await rowOf(page, 'Versions', /Version 2 Staged/).waitFor();
+  await page.getByRole('heading', { name: /^Release \d+ Staged$/ }).waitFor();
+  await rowOf(page, 'Members', 'order Process 2 Differs from version 1').waitFor();
   await rowOf(page, 'Changes in the model', /=amount =amount \+ 5/).waitFor();
 
   // Roll out.
-  await button(page, 'Start rollout').click();
+  await button(page, 'Roll out').click();
   await dialog.getByLabel('Share in %').fill('5');
   await button(dialog, 'Start').click();
-  await page.getByText('Version 2 gets 5 % of the new instances.').waitFor();
+  await page.getByText('This release gets 5 % of the new instances.').waitFor();
   await start('order', 100, { variables: { amount: 10 } });
   const candidates = await total({ processDefinitionId: 'order', processDefinitionVersion: 2 });
   // Each of the three partitions gives its own share.
@@ -130,7 +130,7 @@ test('should edit, check, replay, stage, roll out to 5 %, compare and promote', 
   await rowOf(page, 'Comparison', /Instances with incidents 0 0 Too few instances to tell/).waitFor();
   await region(page, 'Changes in the model').locator('.is-changed[data-element-id="price"]').first().waitFor();
   await rowOf(page, 'Comparison', `Reached end event “Done” ${100 - candidates}`).waitFor();
-  await page.getByText(new RegExp(`^${candidates} instances?, of which 0 had an incident`)).waitFor();
+  await rowOf(page, 'Members', `Differs from version 1 ${candidates} 0`).waitFor();
   await expectAccessible(page);
   await screenshots(page, 'rollout');
   await region(page, 'Comparison').getByRole('link', { name: 'Instances' }).last().click();
@@ -141,17 +141,20 @@ test('should edit, check, replay, stage, roll out to 5 %, compare and promote', 
   });
   await region(page, 'Diagram').getByRole('link', { name: 'Rollout' }).click();
 
+  await page.getByText(new RegExp(`^${candidates} instances?, of which 0 had an incident`)).waitFor();
+  assert.equal(await button(page, 'Promote').count(), 0);
+  await page.getByRole('link', { name: 'Open the release of version 2' }).click();
+
   // Promote.
   await button(page, 'Promote').click();
-  await dialog.getByText('Version 2 replaces version 1 as the default').waitFor();
-  await dialog.getByText('Too few instances to tell').waitFor();
+  await dialog.getByText('Process order: version 2 instead of version 1').waitFor();
   await screenshots(page, 'rollout-promote');
-  await button(dialog, 'Promote version 2').click();
+  await button(dialog, 'Promote release').click();
   await dialog.getByText('1 instance still runs in version 1.').waitFor();
   await button(dialog, 'Migrate instances').click();
   await migrate(page, 1, /version 2$/);
 
-  await page.getByText('Version 2 is the default, and gets all new instances.').waitFor();
+  await rowOf(page, 'Members', 'order Process 2 Default').waitFor();
   await start('order', 5, { variables: { amount: 10 } });
   assert.equal(await total({ processDefinitionId: 'order', processDefinitionVersion: 2 }), candidates + 1 + 5);
   assert.equal((await statusOf('order')).rollout, null);
@@ -160,12 +163,9 @@ test('should edit, check, replay, stage, roll out to 5 %, compare and promote', 
 test('should show the stop of a guard until it is confirmed, and migrate the instances back', async () => {
   await deploy(skep.broker, { 'claim.bpmn': waiting('claim', 'Pay') }, BLUE);
   await deploy(skep.broker, { 'claim.bpmn': waiting('claim', 'Pay') });
-  const page = await open('#/processes');
+  await stage({ 'claim.bpmn': waiting('claim', 'Pay twice') }, BLUE);
+  const page = await open('#/rollout/claim?tenant=blue');
   const dialog = page.getByRole('dialog');
-  await page.getByLabel('Deploy to tenant').selectOption(BLUE);
-  await page.getByLabel(STAGE).check();
-  await page.getByLabel('Stage files').setInputFiles(fileOf('claim.bpmn', waiting('claim', 'Pay twice')));
-  await page.waitForURL(/#\/rollout\/claim\?tenant=blue$/);
 
   await button(page, 'Start rollout').click();
   await dialog.getByLabel('Share in %').fill('100');
@@ -317,13 +317,8 @@ test('should say what staging does, and not overwrite a rollout that has changed
 
   await upload.setInputFiles(fileOf('report.bpmn', first));
   await page.getByText('Nothing was staged, because the files equal the default versions').waitFor();
-  await until(async () => !(await upload.inputValue()));
-  await upload.setInputFiles([
-    fileOf('report.bpmn', waiting('report', 'Write', timer)),
-    fileOf('fresh.bpmn', waiting('fresh', 'Begin')),
-  ]);
-  await page.getByText('report.bpmn, fresh.bpmn staged').waitFor();
-  await page.getByRole('link', { name: 'Roll out fresh' }).click();
+  await stage({ 'report.bpmn': waiting('report', 'Write', timer), 'fresh.bpmn': waiting('fresh', 'Begin') });
+  await page.goto(`${skep.broker.url}#/rollout/fresh`);
   await page.getByText('The process has no default version.').waitFor();
   assert.match(await button(page, 'Start rollout').getAttribute('title'), /^Promote a version first/);
   await button(page, 'Promote').click();
@@ -364,10 +359,7 @@ test('should apply a rollout to the starts of a process without a start form', a
   const page = await open('#/processes');
   const dialog = page.getByRole('dialog');
   const inCandidate = () => total({ processDefinitionId: 'refund', processDefinitionVersion: 2 });
-  await page.getByLabel('Deploy to tenant').selectOption(DEFAULT);
-  await page.getByLabel(STAGE).check();
-  await page.getByLabel('Stage files').setInputFiles(fileOf('refund.bpmn', waiting('refund', 'Pay back')));
-  await rowOf(page, 'Versions', /Version 2 Staged/).waitFor();
+  await stage({ 'refund.bpmn': waiting('refund', 'Pay back') });
   await api('PATCH', pathOf('refund', DEFAULT), { percent: 100 });
 
   await page.goto(`${skep.broker.url}#/processes`);
@@ -387,7 +379,8 @@ test('should warn before an upload ends a running rollout', async () => {
   await deploy(skep.broker, { 'quote.bpmn': waiting('quote', 'Ask') }, BLUE);
   const page = await open('#/processes');
   const dialog = page.getByRole('dialog');
-  async function upload(tenantId, taskName, { label = 'Deploy files', encoding = 'utf8' } = {}) {
+  async function upload(tenantId, taskName, { encoding = 'utf8' } = {}) {
+    const label = 'Deploy files';
     const text = waiting('quote', taskName).replace(/^<\?xml.*?\?>/, '\uFEFF');
     await page.getByLabel('Deploy to tenant').selectOption(tenantId);
     await until(async () => !(await page.getByLabel(label).inputValue()));
@@ -397,10 +390,7 @@ test('should warn before an upload ends a running rollout', async () => {
     const { defaultVersion, rollout, withheldVersions } = await statusOf('quote', BLUE);
     return [defaultVersion.version, rollout?.version, withheldVersions.length];
   };
-  await page.getByLabel(STAGE).check();
-  await upload(BLUE, 'Ask twice', { label: 'Stage files' });
-  await rowOf(page, 'Versions', /Version 2 Staged/).waitFor();
-  await page.goto(`${skep.broker.url}#/processes`);
+  await stage({ 'quote.bpmn': waiting('quote', 'Ask twice') }, BLUE);
   await api('PATCH', pathOf('quote', BLUE), { percent: 5 });
 
   await upload(DEFAULT, 'Ask elsewhere');
@@ -416,7 +406,7 @@ test('should warn before an upload ends a running rollout', async () => {
   await upload(BLUE, 'Ask again');
   await dialog.getByLabel(STAGE).check();
   await button(dialog, 'Stage').click();
-  await rowOf(page, 'Versions', /Version 3 Staged/).waitFor();
+  await rowOf(page, 'Members', 'quote Process 3 Differs from version 1').waitFor();
   assert.deepEqual(await versions(), [1, 2, 2]);
 
   await page.goto(`${skep.broker.url}#/processes`);

@@ -140,12 +140,13 @@ async function start(settings, roles, files) {
   return { url, folder: project, api, text, stop, log, readyMs: performance.now() - started };
 }
 
-/** Deploys files, given as contents by their names. */
-export function deploy(broker, files, tenantId = '<default>') {
+/** Deploys files, given as contents by their names. With `staged`, each process can be rolled out by itself. */
+export function deploy(broker, files, tenantId = '<default>', { staged = false, path = 'deployments' } = {}) {
   const body = new FormData();
+  if (staged) body.append('staged', 'true');
   body.append('tenantId', tenantId);
   for (const [name, content] of Object.entries(files)) body.append('resources', new Blob([content]), name);
-  return broker.api('POST', 'deployments', body);
+  return broker.api('POST', path, body);
 }
 
 /** Takes jobs of a type and does something with each. */

@@ -124,6 +124,8 @@ export async function viewsOf(path, route, broker) {
     'decision-definition': async () => ({ '': `/${(await first('decision-definitions')).decisionDefinitionKey}` }),
     replay: () => ({ '': '' }),
     rollout: () => ({ '': '/travel-claim' }),
+    releases: () => ({ '': '' }),
+    release: async () => ({ '': `/${(await broker.api('GET', 'releases')).items[0].deploymentKey}` }),
     workers: () => ({ '': '', type: '?type=pay' }),
     analysis: () => ({ '': '', process: `?${OF_CLAIMS}&heat=waiting&group=covered` }),
   };

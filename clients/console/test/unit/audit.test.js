@@ -33,6 +33,18 @@ test('should name a change of the default version, with its process', () => {
   assert.equal(entry('rollback by the guard: 3 of 20 instances')[0], 'Roll back process');
 });
 
+test('should name what has happened to a release, a staging policy or a deployment', () => {
+  const entry = (entityKey, entityDescription) =>
+    shown({ operationType: 'UPDATE', entityType: 'RESOURCE', entityDescription, entityKey });
+  const ended = "The deployment has ended the rollout of version 2 of process 'order'.";
+
+  assert.deepEqual(entry('17', 'rollout of the release to 5 %, no guard'), ['Roll out release', 'to 5 %, no guard']);
+  assert.deepEqual(entry('17', 'promotion of the release'), ['Promote release', '']);
+  assert.equal(entry('', 'rollback by the guard: 3 of 20 instances')[0], 'Roll back release');
+  assert.deepEqual(entry('order', 'staging policy added'), ['Add staging policy', 'order']);
+  assert.deepEqual(entry('order', ended), ['End rollout by deployment', `order · ${ended}`]);
+});
+
 test('should name the pause of jobs and start timers as the buttons do', () => {
   const entry = (operationType, entityType, entityDescription) =>
     shown({ operationType, entityType, entityDescription, entityKey: 'order', category: 'DEPLOYED_RESOURCES' });

@@ -7,7 +7,7 @@ import { useLive } from '../../app/live';
 import { zone } from '../../app/preferences';
 import { user } from '../../app/user';
 import { useErasures } from '../../audit/erasures';
-import { Actor, OperationLink, Outcome } from '../../audit/parts';
+import { Actor, OperationLink, Outcome, ReleaseLink } from '../../audit/parts';
 import { action, details } from '../../audit/wording';
 import { FilterBar, switchesOf } from '../../search/FilterBar';
 import { understood } from '../../search/query';
@@ -140,7 +140,8 @@ function EntryTable({ entries }: { entries: AuditLog[] }) {
               <Outcome entry={entry} />
             </td>
             <td class="audit-details user-text">
-              {details(entry, isErasure(entry))} <OperationLink entry={entry} />{' '}
+              {details(entry, isErasure(entry))} <OperationLink entry={entry} />
+              <ReleaseLink entry={entry} />{' '}
               {entry.userTaskKey && <PageLink href={to('tasks', { task: entry.userTaskKey })}>Open task</PageLink>}
             </td>
             <td class="user-text">

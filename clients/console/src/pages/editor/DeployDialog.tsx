@@ -1,8 +1,9 @@
 // Deploys a draft, and other drafts with it, after it has said which versions they follow.
 import { useState } from 'preact/hooks';
-import { call, explain } from '../../api/client';
+import { explain } from '../../api/client';
 import type { Deployment, RolloutStatus } from '../../api/types';
 import { go, to } from '../../app/address';
+import { useLive } from '../../app/live';
 import { notify } from '../../app/notice';
 import { user } from '../../app/user';
 import { LazyDifference } from '../../difference/LazyDifference';
@@ -15,14 +16,8 @@ import { Field } from '../../ui/Field';
 import { when } from '../../ui/format';
 import { outcome } from '../processes/DeployArea';
 import { DeploymentWarnings } from '../processes/DeploymentWarnings';
-import {
-  EndingRollouts,
-  openRollout,
-  RolloutLinks,
-  rolloutsOf,
-  StageChoice,
-  stagedProcesses,
-} from '../processes/staging';
+import { deploymentEffects, Effects } from '../processes/effects';
+import { heldBack, openRelease, ReleaseOutcome, sendFiles, StageChoice } from '../processes/staging';
 import { mayRead, type Succession, successionsOf } from './deployed';
 import { discardDraft, findDraft } from './drafts';
 import { bytesOf, idsOf, isChanged, linkOfVersion, type ModelFile } from './file';
@@ -67,23 +62,24 @@ async function deploy(files: ModelFile[], isStaged: boolean) {
   const body = new FormData();
   for (const file of files) body.append('resources', new Blob([bytesOf(file)]), file.name);
   body.append('tenantId', first.tenantId);
-  if (isStaged) body.append('staged', 'true');
-  const deployment = await call<Deployment>('POST', 'deployments', { body });
+  const deployment = await sendFiles(body, isStaged);
+  const isIgnored = deployment.release?.outcome === 'IGNORED';
   // Another tab may have changed a draft meanwhile.
-  const finished = files.filter(({ id, text }) => (findDraft(id)?.text ?? text) === text);
+  const finished = files.filter(({ id, text }) => !isIgnored && (findDraft(id)?.text ?? text) === text);
   if (finished.includes(first)) go(linkAfter(first, deployment), true);
   for (const { id } of finished) discardDraft(id);
   const hasWarnings = Boolean(deployment.warnings?.length);
-  if (openRollout(deployment) || !(hasWarnings || stagedProcesses(deployment).length))
-    return notify(outcome(files, deployment));
+  if (openRelease(deployment) || !(hasWarnings || deployment.release)) return notify(outcome(files, deployment));
   show(
     <Dialog
-      title={`${deployment.isStaged ? 'Staged' : 'Deployed'}${hasWarnings ? ' with warnings' : ''}`}
+      title={
+        heldBack(deployment) ?? `${deployment.isStaged ? 'Staged' : 'Deployed'}${hasWarnings ? ' with warnings' : ''}`
+      }
       wide={hasWarnings}
     >
       <p class="user-text">{outcome(files, deployment)}</p>
+      <ReleaseOutcome deployment={deployment} />
       <DeploymentWarnings deployment={deployment} />
-      <RolloutLinks deployment={deployment} />
     </Dialog>,
   );
 }
@@ -94,8 +90,12 @@ export function DeployDialog({ files }: { files: ModelFile[] }) {
   const [chosen, setChosen] = useState([first]);
   const [known, setKnown] = useState<Map<ModelFile, Succession[]>>();
   const [isStaged, setStaged] = useState(false);
-  const processes = chosen.filter((file) => file.kind === 'bpmn');
-  const rollouts = useRollouts(processes.length > 0);
+  const rollouts = useRollouts(chosen.some((file) => file.kind === 'bpmn'));
+  const effects = useLive(() => deploymentEffects(chosen, first.tenantId), [chosen], {
+    concerns: () => false,
+    poll: true,
+    quiet: true,
+  });
   async function look() {
     const now = new Map(await Promise.all(files.map(async (file) => [file, await successionsOf(file)] as const)));
     setKnown(now);
@@ -112,7 +112,7 @@ export function DeployDialog({ files }: { files: ModelFile[] }) {
 
   const compared = known?.get(first)?.find((one) => one.latestText);
   const lossOf = (file: ModelFile) => isChanged(file) && file.loss;
-  const ending = isStaged ? [] : rolloutsOf(rollouts, first.tenantId, processes.flatMap(idsOf));
+  const ending = isStaged ? [] : (effects.data ?? []);
   const isRisky =
     ending.length > 0 ||
     chosen.some((file) => lossOf(file) || known?.get(file)?.some((one) => one.state === 'outdated'));
@@ -133,7 +133,7 @@ export function DeployDialog({ files }: { files: ModelFile[] }) {
       confirm={isRisky ? `${verb} anyway` : verb}
       danger={isRisky}
       wide={!!compared}
-      disabled={!known}
+      disabled={!known || !(effects.data ?? effects.error)}
       onConfirm={confirm}
     >
       {failure ? <p class="problem user-text">{explain(failure)}</p> : known ? <div>{facts(first)}</div> : <Loading />}
@@ -164,8 +164,8 @@ export function DeployDialog({ files }: { files: ModelFile[] }) {
           ))}
         </fieldset>
       )}
-      {(isStaged || processes.length > 0) && <StageChoice isStaged={isStaged} onChange={setStaged} />}
-      <EndingRollouts statuses={ending} />
+      <StageChoice isStaged={isStaged} onChange={setStaged} />
+      <Effects effects={ending} />
     </Dialog>
   );
 }

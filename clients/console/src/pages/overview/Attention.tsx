@@ -1,5 +1,5 @@
 // Everything that is paused, limited, stuck or without a worker. None of it raises an incident.
-import type { RolloutStatus } from '../../api/types';
+import type { Releasing } from '../../rollout/releases';
 import { OfTenant } from '../../ui/Exact';
 import { counted } from '../../ui/format';
 import { Section } from '../../ui/Page';
@@ -14,7 +14,7 @@ const shown = (findings: Finding[]): Finding[] =>
     ? [...findings.slice(0, MOST_SHOWN), { name: `and ${counted(findings.length - MOST_SHOWN, 'other')}` }]
     : findings;
 
-export function Attention({ rollouts }: { rollouts: RolloutStatus[] }) {
+export function Attention({ rollouts }: { rollouts: Releasing }) {
   const kinds = useFindings(rollouts);
   if (!kinds.some((kind) => kind.findings.length)) return null;
   return (

@@ -1,16 +1,18 @@
 // What an empty cluster offers. It is loaded only then, because it contains the example.
 import form from '../../../../../examples/expense/approval.form' with { type: 'text' };
 import model from '../../../../../examples/expense/expense.bpmn' with { type: 'text' };
-import { call, post } from '../../api/client';
+import { post } from '../../api/client';
 import type { CreatedProcessInstance } from '../../api/types';
 import { go, to } from '../../app/address';
 import { useCommand } from '../../app/command';
 import { mayOpen } from '../../app/entrance';
 import { CREATE_INSTANCE, DEPLOY } from '../../app/needs';
 import { lacks, may } from '../../app/user';
+import { releaseLink } from '../../rollout/releases';
 import { Button } from '../../ui/Button';
 import { Empty } from '../../ui/Empty';
 import { chosenTenant, TenantChoice } from '../../ui/TenantChoice';
+import { sendFiles } from '../processes/staging';
 
 const PROCESS = 'expense';
 
@@ -20,7 +22,11 @@ async function runExample() {
   body.append('resources', new Blob([model]), 'expense.bpmn');
   body.append('resources', new Blob([form]), 'approval.form');
   body.append('tenantId', tenantId);
-  await call('POST', 'deployments', { body });
+  const { release } = await sendFiles(body, false);
+  if (release) {
+    go(releaseLink(release.deploymentKey));
+    throw new Error(release.message);
+  }
   const { processInstanceKey } = await post<CreatedProcessInstance>('process-instances', {
     processDefinitionId: PROCESS,
     tenantId,

@@ -8,7 +8,8 @@ import { useLive, useNow } from '../../app/live';
 import { READ_PROCESS } from '../../app/needs';
 import { may } from '../../app/user';
 import { GuardStop } from '../../rollout/GuardStop';
-import { rolloutLink, useRollouts } from '../../rollout/statuses';
+import { releaseLink, useReleasing } from '../../rollout/releases';
+import { rolloutLink } from '../../rollout/statuses';
 import { OfTenant } from '../../ui/Exact';
 import { count, counted, lasted } from '../../ui/format';
 import { PageHead } from '../../ui/Page';
@@ -44,20 +45,23 @@ export default function OverviewPage() {
     [],
     { concerns: about('user-tasks', 'jobs') },
   ).data?.page;
-  const rollouts = useRollouts();
+  const rollouts = useReleasing();
   const FirstSteps = useFirstSteps(processes?.length === 0 && latest.data?.items.length === 0);
   const stopped = processes?.reduce((sum, one) => sum + one.activeInstancesWithIncidentCount, 0);
   const running = processes?.reduce((sum, one) => sum + runningIn(one), 0);
   return (
     <>
       <PageHead title="Overview" actions={<Health />} />
-      {rollouts.map((status) => (
-        <GuardStop key={rolloutLink(status)} status={status}>
-          <a class="button" href={rolloutLink(status)}>
-            Review and confirm
-          </a>
-        </GuardStop>
-      ))}
+      {[...rollouts.releases, ...rollouts.processes].map((status) => {
+        const link = 'members' in status ? releaseLink(status.deploymentKey) : rolloutLink(status);
+        return (
+          <GuardStop key={link} status={status}>
+            <a class="button" href={link}>
+              Review and confirm
+            </a>
+          </GuardStop>
+        );
+      })}
       <div class="figures">
         <Figure value={stopped} label="with an incident" href={to('incidents')} isTrouble />
         <Figure value={running} label="running" href={to('instances', { state: 'active' })} />

@@ -1,18 +1,10 @@
 // Reads what needs attention, as far as the user may open the page where it is resolved.
 import { get, search, unlessForbidden } from '../../api/client';
-import type {
-  BatchOperation,
-  Cluster,
-  JobTypeSetting,
-  ProcessUsage,
-  RolloutStatus,
-  Task,
-  Webhooks,
-  Workers,
-} from '../../api/types';
+import type { BatchOperation, Cluster, JobTypeSetting, ProcessUsage, Task, Webhooks, Workers } from '../../api/types';
 import { to } from '../../app/address';
 import { mayOpen } from '../../app/entrance';
 import { useLive } from '../../app/live';
+import { memberIds, releaseLink, type Releasing } from '../../rollout/releases';
 import { rolloutLink } from '../../rollout/statuses';
 import { describeShare } from '../../rollout/terms';
 import { batchName } from '../../ui/BatchLine';
@@ -54,7 +46,7 @@ const usePolled = <T>(page: string, read: (signal: AbortSignal) => Promise<T>) =
   }).data;
 
 /** Faults come first. */
-export function useFindings(rollouts: RolloutStatus[]): Kind[] {
+export function useFindings(rollouts: Releasing): Kind[] {
   const kinds = [
     ...useCluster(),
     ...useRestraints(),
@@ -68,14 +60,20 @@ export function useFindings(rollouts: RolloutStatus[]): Kind[] {
 }
 
 /** A rollout waits for a decision. One that its guard has stopped is shown above all findings. */
-function rollingOut(statuses: RolloutStatus[]): Kind {
-  const findings = statuses.flatMap((status) => {
+function rollingOut({ processes, releases }: Releasing): Kind {
+  const ofProcesses = processes.flatMap((status) => {
     const { processDefinitionId: name, tenantId, rollout } = status;
     if (rollout?.state !== 'RUNNING') return [];
     const detail = `Version ${rollout.version} gets ${describeShare(rollout)}`;
     return [{ name, href: rolloutLink(status), tenantId, detail }];
   });
-  return { state: 'Rolling out', all: to('processes'), findings };
+  const ofReleases = releases.flatMap((release) => {
+    const { deploymentKey, tenantId, rollout } = release;
+    if (rollout?.state !== 'RUNNING') return [];
+    const detail = `Release ${deploymentKey} gets ${describeShare(rollout)}`;
+    return [{ name: memberIds(release), href: releaseLink(deploymentKey), tenantId, detail }];
+  });
+  return { state: 'Rolling out', all: to('releases'), findings: [...ofReleases, ...ofProcesses] };
 }
 
 const waiting = (jobs: number) => counted(jobs, 'job is waiting', 'jobs are waiting');

@@ -1,21 +1,21 @@
 import { useState } from 'preact/hooks';
-import { call, unlessForbidden } from '../../api/client';
 import { decode } from '../../api/encoding';
-import type { Deployment, RolloutStatus } from '../../api/types';
+import type { Deployment } from '../../api/types';
 import { act } from '../../app/command';
 import { DEPLOY } from '../../app/needs';
 import { notify } from '../../app/notice';
 import { lacks } from '../../app/user';
-import { executableProcessIds } from '../../diagram/model';
-import { readRollouts } from '../../rollout/statuses';
 import { Dialog, show } from '../../ui/Dialog';
 import { counted } from '../../ui/format';
 import { chosenTenant, TenantChoice } from '../../ui/TenantChoice';
 import { DeploymentWarnings } from './DeploymentWarnings';
-import { EndingRollouts, openRollout, RolloutLinks, rolloutsOf, StageChoice } from './staging';
+import { deploymentEffects, Effects } from './effects';
+import { heldBack, openRelease, ReleaseOutcome, sendFiles, StageChoice } from './staging';
 
 /** Such as "a.bpmn deployed; b.form unchanged". */
-export function outcome(files: { name: string }[], { deployments, unchangedKeys = [], isStaged }: Deployment) {
+export function outcome(files: { name: string }[], deployment: Deployment) {
+  const { deployments, unchangedKeys = [], isStaged } = deployment;
+  if (heldBack(deployment)) return `${heldBack(deployment)}: ${files.map((file) => file.name).join(', ')}`;
   if (isStaged === false) return 'Nothing was staged, because the files equal the default versions';
   const unchanged = new Set<string>();
   const changed = new Set<string>();
@@ -40,29 +40,24 @@ async function deploy(files: File[], tenantId: string, isStaged: boolean, onDepl
   const body = new FormData();
   for (const file of files) body.append('resources', file, file.name);
   body.append('tenantId', tenantId);
-  if (isStaged) body.append('staged', 'true');
-  const deployment = await call<Deployment>('POST', 'deployments', { body });
+  const deployment = await sendFiles(body, isStaged);
   onDeployed(deployment);
-  notify(outcome(files, deployment));
-  openRollout(deployment);
+  notify(outcome(files, deployment), Boolean(heldBack(deployment)));
+  openRelease(deployment);
 }
 
-/** Empty for a file that cannot be read, which the server then rejects. */
-const processIdsOf = (file: File) =>
-  file
+/** The text is empty for a file that cannot be read, which the server then rejects. */
+async function textFileOf(file: File) {
+  const text = await file
     .arrayBuffer()
-    .then((bytes) => executableProcessIds(decode(new Uint8Array(bytes)).text))
-    .catch(() => []);
-
-async function rolloutsEndedBy(files: File[], tenantId: string) {
-  const models = files.filter(({ name }) => /\.(bpmn|xml)$/i.test(name));
-  const ids = (await Promise.all(models.map(processIdsOf))).flat();
-  return ids.length ? rolloutsOf(await unlessForbidden(readRollouts(), []), tenantId, ids) : [];
+    .then((bytes) => decode(new Uint8Array(bytes)).text)
+    .catch(() => '');
+  return { name: file.name, text };
 }
 
 interface WarningProps {
   files: File[];
-  ending: RolloutStatus[];
+  ending: string[];
   onConfirm: (isStaged: boolean) => Promise<void>;
 }
 
@@ -75,7 +70,7 @@ function RolloutWarning({ files, ending, onConfirm }: WarningProps) {
       danger={!isStaged}
       onConfirm={() => onConfirm(isStaged)}
     >
-      <EndingRollouts statuses={ending} />
+      <Effects effects={ending} />
       <StageChoice isStaged={isStaged} onChange={setStaged} />
     </Dialog>
   );
@@ -88,7 +83,7 @@ async function upload(files: File[], isStaged: boolean, onDeployed: OnDeployed) 
   const send = (asStaged: boolean) => deploy(files, tenantId, asStaged, onDeployed);
   onDeployed(undefined);
   await act('', async () => {
-    const ending = isStaged ? [] : await rolloutsEndedBy(files, tenantId);
+    const ending = isStaged ? [] : await deploymentEffects(await Promise.all(files.map(textFileOf)), tenantId);
     if (ending.length) show(<RolloutWarning files={files} ending={ending} onConfirm={send} />);
     else await send(isStaged);
   });
@@ -130,7 +125,7 @@ export function DeployArea() {
           deployment.
         </span>
       </label>
-      {deployed && <RolloutLinks deployment={deployed} />}
+      {deployed && <ReleaseOutcome deployment={deployed} />}
       {deployed && <DeploymentWarnings deployment={deployed} />}
     </>
   );

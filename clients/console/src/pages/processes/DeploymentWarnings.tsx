@@ -47,12 +47,25 @@ function ProcessWarnings({ processId, definitionKey, warnings }: Props) {
   );
 }
 
-export function DeploymentWarnings({ deployment: { deployments, warnings = [] } }: { deployment: Deployment }) {
+export function DeploymentWarnings({
+  deployment: { deployments, release, warnings = [] },
+}: {
+  deployment: Deployment;
+}) {
   const definitions = deployments.map((one) => one.processDefinition);
-  const ofProcesses = warnings.filter((one) => !one.decisionDefinitionId);
+  const ofProcesses = warnings.filter((one) => one.processDefinitionId && !one.decisionDefinitionId);
   const ofDecisions = warnings.filter((one) => one.decisionDefinitionId);
+  // `ReleaseOutcome` shows the message of the release.
+  const general = warnings.filter(
+    (one) => !one.processDefinitionId && !one.decisionDefinitionId && one.message !== release?.message,
+  );
   return (
     <>
+      {general.map(({ message }) => (
+        <p key={message} class="problem user-text" role="status">
+          {message}
+        </p>
+      ))}
       {[...new Set(ofProcesses.map((one) => one.processDefinitionId))].map((id) => (
         <ProcessWarnings
           key={id}

@@ -3,6 +3,7 @@ import { explain, get, post, request, search } from '../../api/client';
 import type { DecisionDefinition, DeployedFile, ProcessDefinition } from '../../api/types';
 import { go, to } from '../../app/address';
 import { mayOpen } from '../../app/entrance';
+import { useLive } from '../../app/live';
 import { CREATE_INSTANCE, deleteResource, READ_DECISION, READ_PROCESS, READ_RESOURCE } from '../../app/needs';
 import { notify } from '../../app/notice';
 import { lacks, may } from '../../app/user';
@@ -13,6 +14,7 @@ import { Button } from '../../ui/Button';
 import { download } from '../../ui/csv';
 import { Dialog, show } from '../../ui/Dialog';
 import { Field } from '../../ui/Field';
+import { deletionEffects, Effects } from './effects';
 import { fileOf, isDeleted, type Kind, nameOf } from './files';
 
 const titleOf = (file: DeployedFile) => `${nameOf(file)}, version ${file.version}`;
@@ -83,6 +85,11 @@ const HISTORIES: Partial<Record<Kind, string>> = {
 };
 
 function Deletion({ file }: { file: DeployedFile }) {
+  const { data: effects, error } = useLive((signal) => deletionEffects(file.resourceKey, signal), [file.resourceKey], {
+    concerns: () => false,
+    poll: true,
+    quiet: true,
+  });
   const remove = (form: HTMLFormElement) =>
     post(`resources/${file.resourceKey}/deletion`, {
       deleteHistory: new FormData(form).has('history'),
@@ -94,9 +101,13 @@ function Deletion({ file }: { file: DeployedFile }) {
       confirm="Delete this version"
       done={`${titleOf(file)} deleted`}
       danger
+      disabled={!effects && !error}
       onConfirm={remove}
     >
       <p>{CONSEQUENCES[file.kind]} A deletion cannot be undone.</p>
+      <Effects
+        effects={effects ?? (error ? [`Whether this ends a rollout could not be checked. ${explain(error)}`] : [])}
+      />
       {HISTORIES[file.kind] && (
         <Field label={HISTORIES[file.kind]} inline>
           <input type="checkbox" name="history" />

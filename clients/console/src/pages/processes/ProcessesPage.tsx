@@ -51,6 +51,11 @@ export default function ProcessesPage() {
               aria-label="Filter by name"
               onInput={(event) => setSought(event.currentTarget.value)}
             />
+            {mayOpen('releases') && (
+              <a class="button" href={to('releases')}>
+                Releases
+              </a>
+            )}
             {mayOpen('usage') && (
               <a class="button" href={to('usage')}>
                 Usage

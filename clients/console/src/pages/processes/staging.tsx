@@ -1,67 +1,55 @@
-// Staging as an option of a deployment, and the way from a staged deployment to its rollout.
-import type { Deployment, RolloutStatus } from '../../api/types';
+// Staging as an option of a deployment, and the way from a deployment to its release.
+import { call } from '../../api/client';
+import type { Deployment } from '../../api/types';
 import { go } from '../../app/address';
 import { mayOpen } from '../../app/entrance';
-import { READ_PROCESS } from '../../app/needs';
-import { may } from '../../app/user';
-import { rolloutLink } from '../../rollout/statuses';
+import { releaseLink } from '../../rollout/releases';
 import { Field } from '../../ui/Field';
 import { Actions } from '../../ui/Page';
 
 export const StageChoice = ({ isStaged, onChange }: { isStaged: boolean; onChange: (isStaged: boolean) => void }) => (
   <Field
     label="Stage for a gradual rollout"
-    hint="The new version gets no instances until you roll it out or promote it."
+    hint="The files become a release, which gets no instances until you roll it out or promote it."
     inline
   >
     <input type="checkbox" checked={isStaged} onChange={() => onChange(!isStaged)} />
   </Field>
 );
 
-/** The running rollouts that end if new versions of these processes are deployed without staging. */
-export const rolloutsOf = (statuses: RolloutStatus[], tenantId: string, processIds: string[]) =>
-  statuses.filter(
-    (one) =>
-      one.rollout?.state === 'RUNNING' && one.tenantId === tenantId && processIds.includes(one.processDefinitionId),
-  );
+export const sendFiles = (body: FormData, isStaged: boolean) =>
+  call<Deployment>('POST', isStaged ? 'releases' : 'deployments', { body });
 
-export const EndingRollouts = ({ statuses }: { statuses: RolloutStatus[] }) => (
-  <>
-    {statuses.map(({ processDefinitionId: id, rollout }) => (
-      <p key={id} class="problem user-text">
-        Unless you stage it, a new version of {id} gets all new instances, and ends the rollout of version{' '}
-        {rollout?.version}.
-      </p>
-    ))}
-  </>
-);
+const HELD_BACK = { STAGED: undefined, STAGED_INSTEAD: 'Staged instead of deployed', IGNORED: 'Not deployed' };
 
-/** The staged processes whose rollout page is open to the user. */
-export const stagedProcesses = ({ isStaged, deployments }: Deployment) =>
-  isStaged && mayOpen('rollout')
-    ? deployments
-        .flatMap((one) => one.processDefinition ?? [])
-        .filter((one) => may(READ_PROCESS, one.processDefinitionId))
-    : [];
+/** What has happened to a plain deployment that has not made its files the default; otherwise undefined. */
+export const heldBack = ({ release }: Deployment) => release && HELD_BACK[release.outcome];
 
-/** Opens the rollout of the only staged process, unless there are warnings to read first. Returns whether it has. */
-export function openRollout(deployment: Deployment) {
-  const [process, other] = stagedProcesses(deployment);
-  if (!process || other || deployment.warnings?.length) return false;
-  go(rolloutLink(process));
+/** Opens the release that was staged as requested, unless there are warnings to read first. Returns whether it has. */
+export function openRelease({ release, warnings }: Deployment) {
+  if (release?.outcome !== 'STAGED' || warnings?.length || !mayOpen('release')) return false;
+  go(releaseLink(release.deploymentKey));
   return true;
 }
 
-export function RolloutLinks({ deployment }: { deployment: Deployment }) {
-  const processes = stagedProcesses(deployment);
-  if (!processes.length) return null;
+/** Says why a deployment was held back, if it was, and links to its release. */
+export function ReleaseOutcome({ deployment }: { deployment: Deployment }) {
+  const { release } = deployment;
+  if (!release) return null;
   return (
-    <Actions>
-      {processes.map((one) => (
-        <a key={one.processDefinitionKey} class="button" href={rolloutLink(one)}>
-          Roll out {one.processDefinitionId}
-        </a>
-      ))}
-    </Actions>
+    <>
+      {heldBack(deployment) && (
+        <p class="problem user-text" role="alert">
+          {release.message}
+        </p>
+      )}
+      {mayOpen('release') && (
+        <Actions>
+          <a class="button" href={releaseLink(release.deploymentKey)}>
+            Open release {release.deploymentKey}
+          </a>
+        </Actions>
+      )}
+    </>
   );
 }

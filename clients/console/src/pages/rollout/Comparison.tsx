@@ -16,10 +16,17 @@ import { VersionField } from './VersionField';
 
 const PARTS = ['baselineVersion', 'candidateVersion'] as const;
 
-/** There are at least two `versions`, the newest first. */
-export function Comparison({ status, versions }: { status: RolloutStatus; versions: RolloutVersion[] }) {
+interface ComparisonProps {
+  status: RolloutStatus;
+  /** At least two, the newest first. */
+  versions: RolloutVersion[];
+  /** The versions to compare, in place of those in the address. */
+  fixed?: Record<string, string>;
+}
+
+export function Comparison({ status, versions, fixed }: ComparisonProps) {
   const address = useAddress();
-  const named = Object.fromEntries([...address.query].filter(([name]) => PARTS.some((part) => part === name)));
+  const named = fixed ?? Object.fromEntries([...address.query].filter(([name]) => PARTS.some((part) => part === name)));
   const lack = lacks(READ_INSTANCE, status.processDefinitionId);
   const { data, error } = useLive(
     async (signal) => (lack ? null : readComparison(status, named, signal)),

@@ -1,6 +1,7 @@
 // Starts a rollout, or changes its share, condition and guard.
+import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
-import type { Rollout, RolloutStatus, RolloutVersion } from '../../api/types';
+import type { ReleaseRollout, ReleaseRolloutRequest, RolloutStatus, RolloutVersion } from '../../api/types';
 import { useConflictCheck } from '../../app/conflict';
 import { describeGuard, describeShare } from '../../rollout/terms';
 import { Dialog } from '../../ui/Dialog';
@@ -19,20 +20,46 @@ function required(label: string, text: string | undefined, min: number, max: num
   return value;
 }
 
-function describe(rollout: Rollout | null) {
+function describe(rollout: ReleaseRollout | null) {
   if (!rollout) return 'ended';
   if (rollout.guardStop) return 'stopped by its guard';
   const guard = rollout.guard ? `the guard ${describeGuard(rollout.guard)}` : 'there is no guard';
-  return `version ${rollout.version} gets ${describeShare(rollout)}, and ${guard}`;
+  return `${'version' in rollout ? `version ${rollout.version}` : 'the release'} gets ${describeShare(rollout)}, and ${guard}`;
 }
 
 /** The first of the `candidates` is selected. */
 export function RolloutDialog({ status, candidates }: { status: RolloutStatus; candidates: RolloutVersion[] }) {
-  const running = status.rollout?.state === 'RUNNING' ? status.rollout : undefined;
   const [version, setVersion] = useState(candidates[0]!.version);
+  return (
+    <TermsDialog
+      title={status.rollout?.state === 'RUNNING' ? 'Change the rollout' : 'Start a rollout'}
+      rollout={status.rollout}
+      read={async () => (await readStatus(status)).rollout}
+      send={(terms) => changeRollout(status, { version, ...terms })}
+    >
+      <VersionField label="Version" status={status} versions={candidates} value={version} onChange={setVersion} />
+      {status.rollout && status.rollout.version !== version && (
+        <p>This ends the rollout of version {status.rollout.version}.</p>
+      )}
+    </TermsDialog>
+  );
+}
+
+interface TermsProps {
+  title: string;
+  /** As the page showed it when the dialog was opened. */
+  rollout: ReleaseRollout | null;
+  read: () => Promise<ReleaseRollout | null>;
+  send: (terms: ReleaseRolloutRequest) => Promise<unknown>;
+  /** Say what is rolled out. */
+  children: ComponentChildren;
+}
+
+/** For the rollout of a process or a release. */
+export function TermsDialog({ title, rollout, read, send, children }: TermsProps) {
+  const running = rollout?.state === 'RUNNING' ? rollout : undefined;
   const [isGuarded, setGuarded] = useState(Boolean(running?.guard));
-  const read = async () => (await readStatus(status)).rollout;
-  const checkUnchanged = useConflictCheck('The rollout', status.rollout, read, describe);
+  const checkUnchanged = useConflictCheck('The rollout', rollout, read, describe);
 
   async function save(form: HTMLFormElement) {
     const typed = Object.fromEntries(new FormData(form)) as Record<string, string>;
@@ -44,20 +71,17 @@ export function RolloutDialog({ status, candidates }: { status: RolloutStatus; c
         }
       : null;
     await checkUnchanged();
-    await changeRollout(status, { version, percent, condition: typed.condition?.trim() || null, guard });
+    await send({ percent, condition: typed.condition?.trim() || null, guard });
   }
 
   return (
     <Dialog
-      title={running ? 'Change the rollout' : 'Start a rollout'}
+      title={title}
       confirm={running ? 'Save' : 'Start'}
       done={running ? 'Rollout saved' : 'Rollout started'}
       onConfirm={save}
     >
-      <VersionField label="Version" status={status} versions={candidates} value={version} onChange={setVersion} />
-      {status.rollout && status.rollout.version !== version && (
-        <p>This ends the rollout of version {status.rollout.version}.</p>
-      )}
+      {children}
       <Field label={SHARE} hint="Of the new instances. The same business ID always gets the same version.">
         <input {...numberInput('percent', running?.percent ?? 5)} />
       </Field>

@@ -1,40 +1,41 @@
 // Which version of a process gets new instances: `#/rollout/PROCESS_ID?tenant=blue`.
 import { about } from '../../api/changes';
 import { unlessMissing } from '../../api/client';
-import type { RolloutStatus, RolloutVersion } from '../../api/types';
+import type { Release, RolloutStatus, RolloutVersion } from '../../api/types';
 import { to, useAddress } from '../../app/address';
-import { useCommand } from '../../app/command';
 import { useLive } from '../../app/live';
 import { DEPLOY } from '../../app/needs';
 import type { PageProps } from '../../app/routes';
 import { useTitle } from '../../app/title';
 import { lacks } from '../../app/user';
 import { GuardStop } from '../../rollout/GuardStop';
-import { describeGuard, describeShare } from '../../rollout/terms';
+import { readReleases, releaseLink } from '../../rollout/releases';
+import { describeShare } from '../../rollout/terms';
 import { Button } from '../../ui/Button';
 import { show } from '../../ui/Dialog';
 import { Empty, Loading } from '../../ui/Empty';
 import { OfTenant } from '../../ui/Exact';
-import { count, counted } from '../../ui/format';
-import { PageHead, Section } from '../../ui/Page';
+import { PageHead } from '../../ui/Page';
 import { DEFAULT_TENANT } from '../../ui/TenantChoice';
-import { Time } from '../../ui/Time';
 import { Progress } from '../instances/batch';
 import { readDefinitions, readStatus, versionsOf } from './calls';
 import { Comparison } from './Comparison';
-import { PromotionDialog, rollBack, RollbackDialog } from './decisions';
+import { Confirmation, PromotionDialog, rollBack, RollbackDialog } from './decisions';
+import { NewInstances } from './NewInstances';
 import { RolloutDialog } from './RolloutDialog';
+import { StagingPolicy } from './StagingPolicy';
 import { Versions } from './Versions';
 
 export default function RolloutPage({ id }: PageProps) {
   const tenantId = useAddress().query.get('tenant') || DEFAULT_TENANT;
   const process = { processDefinitionId: id, tenantId };
   const concerns = about('process-definitions');
-  const { data: status, error } = useLive(
-    async (signal) => (id ? unlessMissing(readStatus(process, signal), null) : null),
+  const { data, error } = useLive(
+    (signal) => Promise.all([id ? unlessMissing(readStatus(process, signal), null) : null, readReleases(signal)]),
     [id, tenantId],
     { concerns, poll: true },
   );
+  const [status, releases = []] = data ?? [];
   const { data: definitions = [] } = useLive((signal) => readDefinitions(process, signal), [id, tenantId], {
     concerns,
   });
@@ -51,18 +52,21 @@ export default function RolloutPage({ id }: PageProps) {
             <OfTenant id={tenantId} />
           </>
         }
-        actions={status && <Decisions status={status} versions={versions} />}
+        actions={status && <Decisions status={status} versions={versions} releases={releases} />}
       />
       {status === undefined && !error && <Loading />}
       {status === null && <Empty title="This process is not deployed" />}
       {status && (
         <>
           <GuardStop status={status}>
-            <Confirmation status={status} />
+            {!status.rollout?.isOfRelease && (
+              <Confirmation rollBack={() => rollBack(status, status.defaultVersion!.version)} />
+            )}
           </GuardStop>
           <Progress />
-          <NewInstances status={status} />
+          <Share status={status} />
           <Versions status={status} versions={versions} />
+          <StagingPolicy process={status} />
           {versions.length > 1 && <Comparison status={status} versions={versions} />}
         </>
       )}
@@ -77,11 +81,35 @@ function candidatesOf({ defaultVersion, withheldVersions, rollout }: RolloutStat
   return rollout?.state === 'RUNNING' ? [rollout, ...others] : others;
 }
 
-function Decisions({ status, versions }: { status: RolloutStatus; versions: RolloutVersion[] }) {
+/** Whether only the requests for releases can release a version. A rollout of its own is confirmed on this page. */
+function isOfRelease({ withheldVersions, rollout }: RolloutStatus, releases: Release[], version: number) {
+  if (rollout?.version === version && (rollout.isOfRelease || rollout.guardStop)) return Boolean(rollout.isOfRelease);
+  const key = withheldVersions.find((one) => one.version === version)?.deploymentKey;
+  return releases.some((one) => one.deploymentKey === key && one.isProtected && one.state !== 'PARTLY_RELEASED');
+}
+
+const ReleaseButton = ({ of: { deploymentKey = '', version } }: { of: RolloutVersion }) => (
+  <a class="button primary" href={releaseLink(deploymentKey)}>
+    Open the release of version {version}
+  </a>
+);
+
+interface DecisionsProps {
+  status: RolloutStatus;
+  versions: RolloutVersion[];
+  releases: Release[];
+}
+
+function Decisions({ status, versions, releases }: DecisionsProps) {
   const { defaultVersion, rollout } = status;
-  const candidates = candidatesOf(status);
+  if (rollout?.isOfRelease) return <ReleaseButton of={rollout} />;
+  const isFree = ({ version }: RolloutVersion) => !isOfRelease(status, releases, version);
+  const candidates = candidatesOf(status).filter(isFree);
+  const bound = candidatesOf(status).find((one) => !isFree(one));
   const current = defaultVersion?.version ?? 0;
-  const earlier = versions.filter(({ version }) => version < current || (rollout && version === current));
+  const earlier = versions
+    .filter(isFree)
+    .filter(({ version }) => version < current || (rollout && version === current));
   const isNewestStaged = candidates.length > 0 && status.withheldVersions[0]?.state === 'STAGED';
   const lack = lacks(DEPLOY, '*');
   const noCandidate = rollout?.guardStop ? 'Confirm the rollback first.' : 'Stage a new version first.';
@@ -95,39 +123,34 @@ function Decisions({ status, versions }: { status: RolloutStatus; versions: Roll
       >
         Roll back
       </Button>
-      <Button
-        kind={isNewestStaged && current && !rollout ? 'primary' : undefined}
-        disabled={obstacle || (!current && 'Promote a version first. A rollout needs a default version.')}
-        onClick={() => show(<RolloutDialog status={status} candidates={candidates} />)}
-      >
-        {rollout?.state === 'RUNNING' ? 'Change rollout' : 'Start rollout'}
-      </Button>
-      <Button disabled={obstacle} onClick={() => show(<PromotionDialog status={status} versions={candidates} />)}>
-        Promote
-      </Button>
+      {(!bound || candidates.length > 0) && (
+        <>
+          <Button
+            kind={isNewestStaged && current && !rollout && !bound ? 'primary' : undefined}
+            disabled={obstacle || (!current && 'Promote a version first. A rollout needs a default version.')}
+            onClick={() => show(<RolloutDialog status={status} candidates={candidates} />)}
+          >
+            {rollout?.state === 'RUNNING' ? 'Change rollout' : 'Start rollout'}
+          </Button>
+          <Button disabled={obstacle} onClick={() => show(<PromotionDialog status={status} versions={candidates} />)}>
+            Promote
+          </Button>
+        </>
+      )}
+      {bound && <ReleaseButton of={bound} />}
     </>
   );
 }
 
-function Confirmation({ status }: { status: RolloutStatus }) {
-  const { run, busy } = useCommand();
-  return (
-    <Button
-      title="Ends the alert, and offers to migrate the version’s running instances"
-      busy={busy}
-      disabled={lacks(DEPLOY, '*')}
-      onClick={() => run('', () => rollBack(status, status.defaultVersion!.version))}
-    >
-      Confirm rollback
-    </Button>
-  );
-}
-
-function NewInstances({ status }: { status: RolloutStatus }) {
+function Share({ status }: { status: RolloutStatus }) {
   const { defaultVersion, rollout, warnings } = status;
   const isRunning = rollout?.state === 'RUNNING';
   return (
-    <Section title="New instances" card>
+    <NewInstances
+      rollout={rollout}
+      countsLabel={isRunning ? `Version ${rollout.version} has` : undefined}
+      warnings={warnings}
+    >
       <p class="user-text">
         {rollout && isRunning && (
           <strong>
@@ -141,33 +164,6 @@ function NewInstances({ status }: { status: RolloutStatus }) {
       {!rollout && !candidatesOf(status).length && (
         <p class="quiet">To release a change gradually, select “Stage for a gradual rollout” when you deploy it.</p>
       )}
-      {rollout && (
-        <dl class="facts">
-          <div>
-            <dt>Rollout started</dt>
-            <dd>
-              <Time iso={rollout.startDate} />
-            </dd>
-          </div>
-          {isRunning && (
-            <div>
-              <dt>Version {rollout.version} has</dt>
-              <dd>
-                {counted(rollout.instances, 'instance')}, of which {count(rollout.withIncidents)} had an incident
-              </dd>
-            </div>
-          )}
-          <div>
-            <dt>Guard</dt>
-            <dd>{rollout.guard ? describeGuard(rollout.guard) : 'none'}</dd>
-          </div>
-        </dl>
-      )}
-      {warnings.map((warning) => (
-        <p key={warning} class="problem offline user-text">
-          {warning}
-        </p>
-      ))}
-    </Section>
+    </NewInstances>
   );
 }

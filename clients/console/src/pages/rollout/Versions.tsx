@@ -4,6 +4,7 @@ import type { RolloutStatus, RolloutVersion } from '../../api/types';
 import { to } from '../../app/address';
 import { useCommand } from '../../app/command';
 import { useLive } from '../../app/live';
+import { releaseLink } from '../../rollout/releases';
 import { markOf } from '../../rollout/statuses';
 import { Button } from '../../ui/Button';
 import { count } from '../../ui/format';
@@ -67,6 +68,11 @@ export function Versions({ status, versions }: { status: RolloutStatus; versions
                   >
                     Migrate to version {defaultVersion.version}
                   </Button>
+                )}
+                {one.deploymentKey && (
+                  <a class="button plain" href={releaseLink(one.deploymentKey)}>
+                    Whole deployment
+                  </a>
                 )}
               </td>
             </tr>

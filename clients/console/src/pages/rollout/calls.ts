@@ -1,7 +1,10 @@
-// The requests of the rollout page.
+// The requests of the rollout and release pages.
 import { call, type Found, get, post, searchAll, unlessForbidden } from '../../api/client';
 import type {
   ProcessDefinition,
+  Release,
+  ReleaseMemberVersion,
+  ReleaseRolloutRequest,
   RolloutRequest,
   RolloutStatus,
   RolloutVersion,
@@ -31,6 +34,23 @@ export const changeRollout = (seen: RolloutStatus, terms: RolloutRequest) =>
 
 export const makeDefault = (seen: RolloutStatus, how: 'promotion' | 'rollback', version: number) =>
   post<RolloutStatus>(pathOf(seen, `/${how}`), { version, ...expecting(seen) });
+
+export const setPolicy = ({ processDefinitionId: id, tenantId }: NamedProcess, isOn: boolean) =>
+  call(isOn ? 'PUT' : 'DELETE', `staging-policies/${encodeURIComponent(id)}?${new URLSearchParams({ tenantId })}`);
+
+export const readRelease = (key: string, signal?: AbortSignal) => get<Release>(`releases/${key}`, signal);
+
+export const rollOutRelease = (key: string, body: ReleaseRolloutRequest) =>
+  call<Release>('PATCH', `releases/${key}/rollout`, { body });
+
+export const decideRelease = (key: string, how: 'promotion' | 'rollback') =>
+  post<Release>(`releases/${key}/${how}`, {});
+
+export const versionOfMember = ({ version, key }: ReleaseMemberVersion): RolloutVersion => ({
+  version,
+  processDefinitionKey: key,
+  versionTag: null,
+});
 
 /** The versions that are not deleted, the newest first. Empty without the history. */
 export async function readDefinitions({ processDefinitionId, tenantId }: NamedProcess, signal: AbortSignal) {

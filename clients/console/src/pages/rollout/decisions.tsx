@@ -1,10 +1,12 @@
 // Promotion and rollback, which decide the default version.
 import { useState } from 'preact/hooks';
 import type { RolloutStatus, RolloutVersion } from '../../api/types';
+import { useCommand } from '../../app/command';
 import { useLive } from '../../app/live';
-import { READ_INSTANCE } from '../../app/needs';
-import { may } from '../../app/user';
+import { DEPLOY, READ_INSTANCE } from '../../app/needs';
+import { lacks, may } from '../../app/user';
 import { markOf } from '../../rollout/statuses';
+import { Button } from '../../ui/Button';
 import { Dialog } from '../../ui/Dialog';
 import { makeDefault, readComparison } from './calls';
 import { Summary } from './Figures';
@@ -19,12 +21,12 @@ interface DecisionProps {
 
 async function promote(seen: RolloutStatus, version: number) {
   const status = await makeDefault(seen, 'promotion', version);
-  await offerMigration(status, `Version ${version} is the default`, (other) => other < version);
+  await offerMigration([{ status, isReplaced: (other) => other < version }], `Version ${version} is the default`);
 }
 
 export async function rollBack(seen: RolloutStatus, version: number) {
   const status = await makeDefault(seen, 'rollback', version);
-  await offerMigration(status, `Rolled back to version ${version}`, (other) => other > version);
+  await offerMigration([{ status, isReplaced: (other) => other > version }], `Rolled back to version ${version}`);
 }
 
 /** The server's verdict on a version against the default, if it has one. */
@@ -73,5 +75,20 @@ export function RollbackDialog({ status, versions }: DecisionProps) {
         instances. Running instances stay in their version until you migrate them.
       </p>
     </Dialog>
+  );
+}
+
+/** Confirms a stop by the guard. */
+export function Confirmation({ rollBack }: { rollBack: () => Promise<void> }) {
+  const { run, busy } = useCommand();
+  return (
+    <Button
+      title="Ends the alert, and offers to migrate the running instances"
+      busy={busy}
+      disabled={lacks(DEPLOY, '*')}
+      onClick={() => run('', rollBack)}
+    >
+      Confirm rollback
+    </Button>
   );
 }
