@@ -355,22 +355,22 @@ test('should say what staging does, and not overwrite a rollout that has changed
 });
 
 test('should apply a rollout to the starts of a process without a start form', async () => {
-  await deploy(skep.broker, { 'refund.bpmn': waiting('refund', 'Pay') });
+  await deploy(skep.broker, { 'voucher.bpmn': waiting('voucher', 'Pay') });
   const page = await open('#/processes');
   const dialog = page.getByRole('dialog');
-  const inCandidate = () => total({ processDefinitionId: 'refund', processDefinitionVersion: 2 });
-  await stage({ 'refund.bpmn': waiting('refund', 'Pay back') });
-  await api('PATCH', pathOf('refund', DEFAULT), { percent: 100 });
+  const inCandidate = () => total({ processDefinitionId: 'voucher', processDefinitionVersion: 2 });
+  await stage({ 'voucher.bpmn': waiting('voucher', 'Pay back') });
+  await api('PATCH', pathOf('voucher', DEFAULT), { percent: 100 });
 
   await page.goto(`${skep.broker.url}#/processes`);
-  await button(page.getByRole('row', { name: /refund/ }).first(), 'Start').click();
+  await button(page.getByRole('row', { name: /voucher/ }).first(), 'Start').click();
   await button(dialog, 'Start').click();
   await until(async () => (await inCandidate()) === 1);
 
   await page.waitForURL(/#\/instance\/\d+/);
   await page.goto(`${skep.broker.url}#/tasks`);
   await button(page, 'Start a process').click();
-  await page.getByRole('button', { name: /^Start refund/ }).click();
+  await page.getByRole('button', { name: /^Start voucher/ }).click();
   await button(dialog, 'Start').click();
   await until(async () => (await inCandidate()) === 2);
 });

@@ -91,15 +91,15 @@ export function TermsDialog({ title, rollout, read, send, children }: TermsProps
       >
         <input name="condition" class="mono" defaultValue={running?.condition ?? ''} autocomplete="off" />
       </Field>
-      <Field label="Guard: roll back when too many instances have incidents" inline>
+      <Field label="Guard: roll back when too many instances fail or stall" inline>
         <input type="checkbox" checked={isGuarded} onChange={() => setGuarded(!isGuarded)} />
       </Field>
       {isGuarded && (
         <>
-          <Field label={LIMIT} hint="Counts the version’s instances that have had an incident, resolved or not.">
+          <Field label={LIMIT} hint="Percentage points above the default version, for instances that fail or stall.">
             <input {...numberInput('limit', running?.guard?.maxIncidentPercent ?? 10)} />
           </Field>
-          <Field label={MINIMUM} hint="The limit applies once the version has this many.">
+          <Field label={MINIMUM} hint="The limit applies once this many have got that far.">
             <input {...numberInput('minimum', running?.guard?.minInstances ?? 20)} />
           </Field>
         </>
