@@ -458,6 +458,18 @@ class PinnedMessagesTest {
     }
   }
 
+  @Test
+  void shouldWriteAndReadRolloutsWithoutReleasesAsEver() {
+    byte[] request = HexFormat.of().parseHex(PINNED.get("ReadRollouts@17"));
+    byte[] answer = HexFormat.of().parseHex(PINNED.get("RolloutsRead@17"));
+
+    var read = Message.read(answer, 0, answer.length, Origin.OWN, AnswerCodec::decode);
+
+    assertPinned("RolloutsRead@17", Scratch.encode(read, AnswerCodec::encode));
+    assertPinned(
+        "ReadRollouts@17", CommandCodec.encode(CommandCodec.decodeRequest(request, Origin.PEER)));
+  }
+
   private static void assertPinned(String name, byte[] bytes) {
     String hex = HexFormat.of().formatHex(bytes);
     assertNotNull(

@@ -77,8 +77,9 @@ public final class GuardChecks {
     Context.OfSetting owner = RolloutChanges.stop(rollout, why, turn);
     // The guard is not a caller, so neither authentication nor a gateway's audit settings apply.
     if (rollout.audited() == 0 && !turn.has(Feature.COMPARING_GUARD)) return;
+    String id = rollout.version() == 0 ? "" + rollout.deploymentKey() : owner.bpmnProcessId();
     Act act =
-        Act.on(Subject.RESOURCE, Verb.UPDATE, owner.bpmnProcessId())
+        Act.on(Subject.RESOURCE, Verb.UPDATE, id)
             .described("rollback by the guard: " + why.describe(rollout));
     turn.append(new AuditEvent(new Attempt(GUARD, act, null, 1), owner, 0, null));
   }

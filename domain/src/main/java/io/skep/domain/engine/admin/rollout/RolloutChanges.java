@@ -181,11 +181,12 @@ public final class RolloutChanges {
     Rollout rollout = process.rollout();
     Rollout.GuardStop stop =
         rollout == null || rollout.version() != version ? null : rollout.stop();
-    if (stop == null) return null;
+    // The commands of a release have their own advice.
+    if (rollout == null || stop == null || rollout.deploymentKey() != 0) return null;
     // A script that raises the share step by step must not release the faulty version again.
     return conflict(
-        "The guard has rolled back version %d of process '%s', because %d of %d instances had an incident. Confirm the rollback before you release this version again."
-            .formatted(version, id, stop.figures().withIncidents(), stop.figures().instances()));
+        "The guard has rolled back version %d of process '%s', because %s. Confirm the rollback before you release this version again."
+            .formatted(version, id, stop.describe(rollout)));
   }
 
   private static @Nullable Rejection rollOut(

@@ -20,7 +20,7 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /// Compares the files of a deployment with the default versions and with protected releases. The
-/// engine cannot tell a restarting application from a deliberate deployment, so the content
+/// engine cannot distinguish a restarting application from a deliberate deployment, so the content
 /// decides.
 @NullMarked
 final class KnownContent {

@@ -216,7 +216,7 @@ class RandomDeploymentsTest {
       if (members.isEmpty()) return;
       ReleaseMember member = members.get(random.nextInt(members.size()));
       // Without a released version, nothing would start.
-      if (member.isDefault() && member.otherKey() == 0) return;
+      if (member.otherKey() == 0) return;
       Resource file =
           member.isProcess()
               ? first.state().processes().get(member.key()).deployed().resource()

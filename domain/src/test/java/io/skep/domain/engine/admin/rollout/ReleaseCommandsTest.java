@@ -216,6 +216,7 @@ class ReleaseCommandsTest {
     cluster.stage(shop.order());
     assertRefused("version 2 in a rollout, and version 3 staged", Releases.promote(0));
     assertRefused("version 2 in a rollout, and version 3 staged", Releases.rollOut(5_000));
+    cluster.change(Releases.rollOut(0));
     cluster.change(Releases.promote(2));
   }
 

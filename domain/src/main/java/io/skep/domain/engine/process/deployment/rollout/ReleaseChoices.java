@@ -45,6 +45,12 @@ public final class ReleaseChoices {
     if (command.version() != 0 || command instanceof RollBackToVersion) return null;
     String id = command.bpmnProcessId();
     ProcessRelease process = Rollouts.of(state).process(id, command.tenantId());
+    // Holding back the running rollout releases nothing, and may be urgent.
+    if (command instanceof RollOutVersion change && process.running() instanceof Rollout running) {
+      Terms terms = termsOf(change, running);
+      if (terms.share() <= running.share() && terms.condition().equals(running.condition()))
+        return null;
+    }
     for (ListedVersion each : state.processes().listed(id, command.tenantId()).reversed()) {
       WithheldVersion entry = process.find(each.version(), each.deploymentKey());
       if (entry == null || each.version() < version) break;
