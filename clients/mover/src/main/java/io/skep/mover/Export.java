@@ -10,6 +10,7 @@ import io.skep.mover.source.DocumentReferences;
 import io.skep.mover.source.InstanceTree;
 import io.skep.mover.source.Notes;
 import io.skep.mover.source.Source;
+import io.skep.mover.source.StagingPolicy;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
@@ -144,6 +145,8 @@ public final class Export {
           case ALL -> source.deployments();
         };
     for (Deployment deployment : deployments) out.deployment(deployment);
+    for (StagingPolicy policy : Needs.policiesOf(deployments, source.stagingPolicies()))
+      out.stagingPolicy(policy);
     out.end();
     if (withLosses > MAX_TOLD)
       losses.add("%,d more instances have such losses".formatted(withLosses - MAX_TOLD));

@@ -154,16 +154,21 @@ public final class Move {
     var timers = new StartTimers(target.api(), journal, options.has(Flag.START_TIMERS), isTrial);
     long total = needed.stream().mapToLong(deployment -> deployment.resources().size()).sum();
     var done = new long[1];
-    new Deployer(target.api(), target::tenant, journal, timers, isTrial)
-        .deploy(
-            all,
-            needed,
-            file -> {
-              renaming.add(file);
-              placed.accept(file);
-              observer.progress(isTrial ? "Comparing models" : "Deploying", ++done[0], total);
-            });
-    if (isTrial == isDryRun) summary.heldStartTimers = timers.held();
+    List<String> differences =
+        new Deployer(target.api(), target::tenant, journal, timers, isTrial)
+            .deploy(
+                all,
+                needed,
+                Needs.policiesOf(needed, source.stagingPolicies()),
+                file -> {
+                  renaming.add(file);
+                  placed.accept(file);
+                  observer.progress(isTrial ? "Comparing models" : "Deploying", ++done[0], total);
+                });
+    if (isTrial == isDryRun) {
+      summary.heldStartTimers = timers.held();
+      summary.losses.addAll(differences);
+    }
     return renaming;
   }
 

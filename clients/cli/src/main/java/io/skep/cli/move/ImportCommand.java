@@ -3,10 +3,8 @@ package io.skep.cli.move;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.skep.cli.connection.Server;
-import io.skep.cli.output.Controls;
 import io.skep.cli.output.Problem;
 import io.skep.cli.output.ProgressBar;
-import io.skep.cli.rollout.RunningRollouts;
 import io.skep.mover.Move;
 import io.skep.mover.MoveOptions;
 import io.skep.mover.MoveOptions.Flag;
@@ -190,11 +188,8 @@ public final class ImportCommand implements Runnable {
     var report =
         new ImportReport(
             command.commandLine().getOut(), progress, options, json, verbose || dryRun);
-    var rollouts = dryRun ? RunningRollouts.NONE : RunningRollouts.read(server);
     Summary summary = new Move(source, target, options, report).run();
     report.end(summary, source);
-    for (String warning : rollouts.endedByImport(server))
-      command.commandLine().getErr().println(Controls.shown(warning));
     if (summary.isWhole()) return;
     throw new Problem(
         summary.problems().isEmpty()

@@ -7,7 +7,6 @@ import io.skep.api.model.RolloutStatusList;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
-import java.util.ArrayList;
 import java.util.List;
 
 /// The rollouts that run before a plain deployment to a cluster with release 0.5, whose response
@@ -40,27 +39,6 @@ public record RunningRollouts(List<RolloutStatus> statuses, String failure) {
       if (e instanceof Problem.Refusal refusal && refusal.isUnauthenticated()) throw e;
       return false;
     }
-  }
-
-  /// Returns a warning for each of these rollouts that no longer runs after an import.
-  public List<String> endedByImport(Server server) {
-    var warnings = new ArrayList<String>();
-    for (RolloutStatus before : statuses) {
-      var process = new ProcessName(before.processDefinitionId(), before.tenantId());
-      RolloutStatus after;
-      try {
-        after = process.status(server);
-      } catch (Problem _) {
-        // The import reports a lost server itself.
-        continue;
-      }
-      int version = before.rollout().version();
-      if (after.defaultVersion().version() > version && !new StatusReport(after).isRunning())
-        warnings.add(
-            "Warning: this import has ended the rollout of version %d of %s, because it has deployed the process. To continue, stage the files of that version again"
-                .formatted(version, process.id()));
-    }
-    return warnings;
   }
 
   /// Prints a warning for each rollout whose process has a new default version.

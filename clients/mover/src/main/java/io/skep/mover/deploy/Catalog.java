@@ -8,9 +8,12 @@ import io.skep.api.Search;
 import io.skep.api.model.DeployedFile;
 import io.skep.mover.deploy.Name.Kind;
 import io.skep.mover.source.Deployment;
+import io.skep.mover.source.ReleaseState;
 import io.skep.mover.source.Resource;
+import io.skep.mover.source.StagingPolicy;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -42,7 +45,9 @@ public final class Catalog {
   private final Endpoint api;
   private final List<Entry> entries = new ArrayList<>();
   private final Map<Name, List<Entry>> versions = new HashMap<>();
+  private final Map<Integer, List<Entry>> byDeployment = new LinkedHashMap<>();
   private final Map<Long, byte[]> contents = new HashMap<>();
+  private final ClusterReleases releases;
 
   /// The rules of all versions, if the cluster is too old to report them.
   private final String rulesOfRelease;
@@ -52,6 +57,7 @@ public final class Catalog {
   private Catalog(Endpoint api, String rulesOfRelease) {
     this.api = api;
     this.rulesOfRelease = rulesOfRelease;
+    releases = new ClusterReleases(api);
   }
 
   /// Lists all versions. Their files are fetched when they are needed.
@@ -86,6 +92,7 @@ public final class Catalog {
               catalog.rulesOf(name, item));
       together.add(entry);
       catalog.entries.add(entry);
+      catalog.byDeployment.computeIfAbsent(deployment, _ -> new ArrayList<>()).add(entry);
       catalog.versions.computeIfAbsent(name, _ -> new ArrayList<>()).add(entry);
       before = item;
     }
@@ -154,69 +161,56 @@ public final class Catalog {
         && (last.name.kind() == Kind.DECISIONS || key == last.key + 1);
   }
 
-  /// With their files, the oldest first. Staged and rolled-back files come before all others, so
-  /// that a cluster which deploys them in this order gets the same default versions.
+  /// With their files and states, the oldest first.
   public List<Deployment> deployments() {
-    return inOrder().stream().map(this::deploymentOf).toList();
+    return byDeployment.values().stream().map(this::deploymentOf).toList();
   }
 
-  /// Says what becomes of the withheld process versions, because an import withholds none.
+  public List<StagingPolicy> stagingPolicies() {
+    return releases.policies();
+  }
+
+  ClusterReleases releases() {
+    return releases;
+  }
+
+  /// The state of the deployment that has made a version.
+  ReleaseState stateOf(Entry one) {
+    return releases.stateOf(deployedWith(one), this);
+  }
+
+  /// Says what an import cannot restore of the rollouts.
   ///
   /// @param chosen the deployments that are imported
   public List<String> losses(List<Deployment> chosen) {
-    var imported = new HashSet<Version>();
-    for (Deployment each : chosen)
-      for (Resource file : each.resources()) imported.addAll(Version.of(each.tenantId(), file));
-    var last = new LinkedHashMap<Name, Entry>();
-    for (List<Entry> together : inOrder()) for (Entry entry : together) last.put(entry.name, entry);
     var losses = new ArrayList<String>();
-    for (Entry newest : last.values()) {
-      Name name = newest.name;
-      if (name.kind() != Kind.PROCESS) continue;
-      var earlier = new ArrayList<String>();
-      for (Entry entry : versions(name)) {
-        if (!entry.isWithheld || !imported.contains(new Version(name, entry.version))) continue;
-        if (entry.key != newest.key) earlier.add(Integer.toString(entry.version));
-      }
-      if (newest.isWithheld && imported.contains(new Version(name, newest.version)))
-        losses.add(
-            "Version %d of process '%s' is staged or rolled back at the source, but an import makes it the default version"
-                .formatted(newest.version, name.id()));
-      if (!earlier.isEmpty())
-        losses.add(
-            "Process '%s' has staged or rolled-back versions at the source (%s). An import makes them ordinary earlier versions without a rollout, for which the latest forms and decisions are those of the default version"
-                .formatted(name.id(), String.join(", ", earlier)));
-    }
+    for (String what : releases.unread())
+      losses.add(
+          "Warning: %s at the source could not be read, and are not carried".formatted(what));
+    var imported = new HashSet<Name>();
+    for (Deployment each : chosen)
+      for (Resource file : each.resources())
+        imported.addAll(Contents.of(each.tenantId(), file).defined());
+    for (List<Entry> together : byDeployment.values())
+      together.stream()
+          .filter(each -> imported.contains(each.name) && releases.isStopped(each))
+          .findFirst()
+          .ifPresent(
+              each ->
+                  losses.add(
+                      "The guard has stopped version %d of %s at the source. An import makes it a rolled-back version, without the guard's alert"
+                          .formatted(
+                              each.version, Name.label(each.name.tenantId(), each.name.id()))));
+    releases
+        .running()
+        .forEach(
+            (rollout, members) -> {
+              if (!Collections.disjoint(members, imported))
+                losses.add(
+                    "The rollout of %s at the source starts again after an import: its guard counts from zero, and business IDs and running callers are assigned again"
+                        .formatted(rollout));
+            });
     return losses;
-  }
-
-  private List<List<Entry>> inOrder() {
-    var grouped = new LinkedHashMap<Integer, List<Entry>>();
-    for (Entry entry : entries)
-      grouped.computeIfAbsent(entry.deployment, _ -> new ArrayList<>()).add(entry);
-    var first = new ArrayList<List<Entry>>();
-    var then = new ArrayList<List<Entry>>();
-    for (List<Entry> together : grouped.values()) {
-      List<Entry> withheld = separable(together);
-      List<Entry> rest = together.stream().filter(entry -> !withheld.contains(entry)).toList();
-      if (!withheld.isEmpty()) first.add(withheld);
-      if (!rest.isEmpty()) then.add(rest);
-    }
-    first.addAll(then);
-    return first;
-  }
-
-  /// The withheld versions of a deployment that can be deployed without its other versions.
-  private List<Entry> separable(List<Entry> together) {
-    var released = new HashSet<String>();
-    for (Entry entry : together) if (!entry.isWithheld) released.add(entry.fileName);
-    List<Entry> withheld =
-        together.stream().filter(entry -> !released.contains(entry.fileName)).toList();
-    if (withheld.isEmpty() || released.isEmpty()) return withheld;
-    Deployment whole = deploymentOf(together);
-    boolean isBound =
-        whole.resources().stream().anyMatch(file -> Contents.of(whole.tenantId(), file).isBound());
-    return isBound ? List.of() : withheld;
   }
 
   /// `null` if there is no version with that key.
@@ -231,7 +225,7 @@ public final class Catalog {
 
   /// All versions of the deployment that has made a version.
   List<Entry> deployedWith(Entry one) {
-    return entries.stream().filter(entry -> entry.deployment == one.deployment).toList();
+    return byDeployment.getOrDefault(one.deployment, List.of());
   }
 
   private Deployment deploymentOf(List<Entry> together) {
@@ -254,8 +248,8 @@ public final class Catalog {
       if (entry.name.kind() == Kind.PROCESS || entry.name.kind() == Kind.FORM)
         file.versions().put(entry.name.id(), entry.version);
     }
-    boolean isWithheld = together.stream().allMatch(Entry::isWithheld);
-    return new Deployment(together.getFirst().name.tenantId(), files, isWithheld);
+    Entry first = together.getFirst();
+    return new Deployment(first.name.tenantId(), files, stateOf(first));
   }
 
   /// `null` if the processes of the file have different rules, which only their properties select.

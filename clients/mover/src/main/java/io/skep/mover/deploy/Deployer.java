@@ -1,16 +1,23 @@
 package io.skep.mover.deploy;
 
+import static java.util.Objects.requireNonNullElse;
+
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import io.skep.api.Endpoint;
+import io.skep.api.Json;
 import io.skep.api.Multipart;
 import io.skep.api.Refusal;
+import io.skep.api.Request;
 import io.skep.api.model.Deployed;
+import io.skep.api.model.ReleaseOutcome;
 import io.skep.mover.deploy.Catalog.Entry;
 import io.skep.mover.deploy.Name.Kind;
 import io.skep.mover.deploy.Placement.State;
 import io.skep.mover.journal.Journal;
 import io.skep.mover.source.Deployment;
+import io.skep.mover.source.ReleaseState;
 import io.skep.mover.source.Resource;
+import io.skep.mover.source.StagingPolicy;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -20,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Deploys the files of a source in their order, as far as the cluster does not have them.
@@ -27,6 +35,9 @@ import org.jspecify.annotations.Nullable;
 /// A file is here if a version has its bytes and rules, and is not older than the version that the
 /// file before it has become. So a run that is repeated finds all of them, and the source's order
 /// holds whatever was here before.
+///
+/// What this run deploys is staged, rolled back or rolled out as at the source. The versions that
+/// were here keep their state, and the target's policies and protected releases apply.
 public final class Deployer {
   /// In the journal: the key of a version that has to be made the newest again.
   private static final String NEWEST = "newest";
@@ -47,6 +58,22 @@ public final class Deployer {
   /// The highest version of what this run has deployed, or would have.
   private final Map<Name, Integer> added = new HashMap<>();
 
+  /// The version here of each process's default version at the source.
+  private final Map<Name, Integer> defaults = new HashMap<>();
+
+  /// The deployments of this run that have their state, apart from a rollout, by key.
+  private final Map<String, Releaser> settled = new LinkedHashMap<>();
+
+  private final ReleaseReport report;
+  private boolean hasSent;
+
+  /// What a request has deployed.
+  ///
+  /// @param isNew whether it has created the versions
+  /// @param heldBack the response's `release` if a policy or a protected release has intervened
+  private record Sent(
+      String key, Map<Name, Integer> versions, boolean isNew, @Nullable ReleaseOutcome heldBack) {}
+
   /// @param api at `/v2`
   public Deployer(
       Endpoint api,
@@ -60,13 +87,21 @@ public final class Deployer {
     this.timers = timers;
     this.isDryRun = isDryRun;
     catalog = Catalog.ofTarget(api);
+    report = new ReleaseReport(catalog, isDryRun);
   }
 
   /// Deploys the needed files, and reports the outcome for each.
   ///
   /// @param all all deployments of the source
   /// @param needed those to be deployed, the oldest first
-  public void deploy(List<Deployment> all, List<Deployment> needed, Consumer<Placement> placed) {
+  /// @param policies those of the source's processes among them
+  /// @return sentences about versions that are not released as at the source, and about the
+  ///   target's rollouts that end
+  public List<String> deploy(
+      List<Deployment> all,
+      List<Deployment> needed,
+      List<StagingPolicy> policies,
+      Consumer<Placement> placed) {
     for (Deployment deployment : all)
       for (Resource file : deployment.resources())
         ofSource.computeIfAbsent(ByteBuffer.wrap(file.content()), _ -> new ArrayList<>()).add(file);
@@ -77,13 +112,56 @@ public final class Deployer {
         if (faults.isEmpty()) files.add(file);
         else placed.accept(refused(deployment.tenantId(), file, faults));
       }
-      if (!files.isEmpty()) place(deployment.tenantId(), files, placed);
+      if (!files.isEmpty()) place(deployment, files, placed);
     }
     journal.entries(NEWEST).keySet().stream()
         .map(Long::valueOf)
         .sorted()
         .forEach(key -> restore(key, placed));
+    settled.values().forEach(this::rollOut);
+    policies.forEach(this::carry);
     timers.finish();
+    return report.sentences(api, !isDryRun && hasSent);
+  }
+
+  private void rollOut(Releaser deployment) {
+    try {
+      if (!deployment.rollOut(defaults))
+        explain(
+            deployment.versions(),
+            "is not rolled out as at the source, because it has another default version or rollout here");
+    } catch (Refusal e) {
+      explain(deployment.versions(), "is not rolled out as at the source: " + e.detail());
+    }
+  }
+
+  /// A repeated import does not add a policy again that an operator has removed.
+  private void carry(StagingPolicy policy) {
+    Name process = Name.ofProcess(tenantHere.apply(policy.tenantId()), policy.processId());
+    if (catalog.releases().hasPolicy(process)) return;
+    String lack =
+        "Process %s has a staging policy at the source, but not here"
+            .formatted(Name.label(process.tenantId(), process.id()));
+    try {
+      if (!added.containsKey(process)) report.explain(Map.of(), lack);
+      else if (!isDryRun) api.send(Request.json("PUT", process.in("/staging-policies", ""), null));
+    } catch (Refusal e) {
+      report.explain(Map.of(), lack + ": " + e.detail());
+    }
+  }
+
+  private void explain(Map<Name, Integer> versions, String predicate) {
+    String members =
+        versions.entrySet().stream()
+            .map(
+                each ->
+                    "%s version %d"
+                        .formatted(
+                            Name.label(each.getKey().tenantId(), each.getKey().id()),
+                            each.getValue()))
+            .sorted()
+            .collect(Collectors.joining(", "));
+    report.explain(versions, "The deployment of %s %s".formatted(members, predicate));
   }
 
   private List<String> faultsOf(Resource file) {
@@ -94,29 +172,123 @@ public final class Deployer {
             .formatted(file.rules(), fixed));
   }
 
-  private void place(String tenantId, List<Resource> files, Consumer<Placement> placed) {
+  private void place(Deployment deployment, List<Resource> files, Consumer<Placement> placed) {
+    String tenantId = deployment.tenantId();
     String tenant = tenantHere.apply(tenantId);
+    ReleaseState wanted = requireNonNullElse(deployment.release(), ReleaseState.PLAIN);
     List<Contents> contents = files.stream().map(file -> Contents.of(tenant, file)).toList();
     Map<Name, Integer> versions = find(files, contents);
     State state = State.ALREADY_HERE;
     if (versions == null) {
       state = isDryRun ? State.WOULD_BE_DEPLOYED : State.DEPLOYED;
       try {
-        for (Contents each : contents) prepare(each);
-        versions = isDryRun ? predict(contents) : send(tenant, files);
+        versions = add(tenant, files, contents, wanted, files.equals(deployment.resources()));
       } catch (Refusal e) {
         // One file that cannot be deployed is no reason to leave the instances of the others.
-        if (files.size() > 1) files.forEach(file -> place(tenantId, List.of(file), placed));
+        if (files.size() > 1) files.forEach(file -> place(deployment, List.of(file), placed));
         else placed.accept(refused(tenantId, files.getFirst(), List.of(e.detail())));
         return;
       }
       added.putAll(versions);
+    } else if (deployment.release() != null) {
+      report.expect(versions, wanted);
     }
     reached.putAll(versions);
+    versions.forEach(
+        (name, version) -> {
+          if (wanted.stateOf(name.id()) == ReleaseState.State.RELEASED) defaults.put(name, version);
+        });
     for (Contents each : contents) each.timed().forEach(timers::note);
     for (int i = 0; i < files.size(); i++)
       placed.accept(
           new Placement(tenantId, files.get(i), state, byId(contents.get(i), versions), List.of()));
+  }
+
+  /// Deploys files that are not here, and returns their versions.
+  ///
+  /// @param isWhole whether they are all files of their deployment
+  private Map<Name, Integer> add(
+      String tenant,
+      List<Resource> files,
+      List<Contents> contents,
+      ReleaseState wanted,
+      boolean isWhole) {
+    List<Name> names = contents.stream().flatMap(each -> each.defined().stream()).toList();
+    boolean releases = Releaser.releases(wanted, names);
+    String obstacle = releases ? obstacleTo(files, contents) : null;
+    for (Contents each : contents) {
+      for (Name name : each.timed()) timers.hold(name, !catalog.versions(name).isEmpty());
+      // The prediction of an obstacle must not cost the target its default version.
+      if (releases && (obstacle == null || !isDryRun)) keepDefaults(each);
+    }
+    if (isDryRun) {
+      Map<Name, Integer> versions = predict(contents);
+      if (obstacle != null) explain(versions, "would not be released here, because " + obstacle);
+      else if (releases) report.replace(names);
+      return versions;
+    }
+    boolean isRelease = Releaser.isRelease(wanted, names);
+    Sent sent =
+        wanted.withholds()
+            ? send(tenant, files, isRelease ? "/releases" : "/deployments", !isRelease)
+            : release(tenant, files, false);
+    report.expect(sent.versions, wanted);
+    if (sent.heldBack != null)
+      explain(sent.versions, "is held back here. " + sent.heldBack.message());
+    else if (obstacle != null && wanted.withholds())
+      explain(sent.versions, "stays staged here, because " + obstacle);
+    else if (!isWhole && wanted.rollout() != null)
+      explain(sent.versions, "stays staged here, because its release is incomplete");
+    else if (sent.isNew) settle(new Releaser(api, sent.key, sent.versions, wanted));
+    return sent.versions;
+  }
+
+  private void settle(Releaser deployment) {
+    try {
+      deployment.settle();
+      settled.put(deployment.key(), deployment);
+    } catch (Refusal e) {
+      explain(
+          deployment.versions(), "is not in the state that it has at the source: " + e.detail());
+    }
+  }
+
+  /// Why the target would keep files from becoming the default; `null` if nothing does.
+  private @Nullable String obstacleTo(List<Resource> files, List<Contents> contents) {
+    for (int i = 0; i < files.size(); i++) {
+      Resource file = files.get(i);
+      for (Name name : contents.get(i).defined()) {
+        Entry latest = catalog.latest(name);
+        if (catalog.releases().hasPolicy(name))
+          return "process '%s' has a staging policy".formatted(name.id());
+        if (latest != null && isSame(latest, file)) continue;
+        for (Entry entry : catalog.versions(name))
+          if (entry.isWithheld() && catalog.stateOf(entry).isProtected() && isSame(entry, file))
+            return "'%s' belongs to a protected release".formatted(file.name());
+      }
+    }
+    return null;
+  }
+
+  /// Makes files the default. The releases that this run has deployed do not hold them back,
+  /// because the source had the files after those.
+  ///
+  /// @param overrules whether the target's releases and policies do not either
+  private Sent release(String tenant, List<Resource> files, boolean overrules) {
+    Sent sent = send(tenant, files, "/deployments", false);
+    if (sent.heldBack == null) return sent;
+    if (!overrules && !isHeldByOwn(tenant, files, sent.heldBack)) return sent;
+    Sent staged = send(tenant, files, "/releases", false);
+    api.post("/releases/" + staged.key + "/promotion", Json.object());
+    return staged;
+  }
+
+  private boolean isHeldByOwn(String tenant, List<Resource> files, ReleaseOutcome outcome) {
+    if (outcome.outcome().equals("IGNORED")) return settled.containsKey(outcome.deploymentKey());
+    // This outcome names the new release, and not its cause.
+    List<Contents> contents = files.stream().map(each -> Contents.of(tenant, each)).toList();
+    return settled.values().stream().anyMatch(each -> each.wanted().isProtected())
+        && obstacleTo(files, contents) == null;
   }
 
   /// The versions that the files have here; `null` unless all are here.
@@ -180,8 +352,8 @@ public final class Deployer {
     candidates.values().forEach(all -> all.removeIf(entry -> entry.deployment() != common));
   }
 
-  private void prepare(Contents contents) {
-    for (Name name : contents.timed()) timers.hold(name, !catalog.versions(name).isEmpty());
+  /// Notes the default versions that are not the source's, to deploy them again at the end.
+  private void keepDefaults(Contents contents) {
     for (Name name : contents.defined()) {
       Entry latest = catalog.latest(name);
       if (latest == null || isOfSource(latest)) continue;
@@ -201,7 +373,9 @@ public final class Deployer {
       List<Resource> files = contents.isBound() ? catalog.around(entry).resources() : List.of(file);
       try {
         for (Name name : contents.timed()) timers.hold(name, true);
-        var versions = isDryRun ? predict(List.of(contents)) : send(tenant, files);
+        var versions =
+            isDryRun ? predict(List.of(contents)) : release(tenant, files, true).versions;
+        for (Resource each : files) report.replace(Contents.of(tenant, each).defined());
         placed.accept(
             new Placement(tenant, file, State.KEPT_NEWEST, byId(contents, versions), List.of()));
       } catch (Refusal e) {
@@ -222,16 +396,18 @@ public final class Deployer {
     return versions;
   }
 
-  private Map<Name, Integer> send(String tenant, List<Resource> files) {
+  private Sent send(String tenant, List<Resource> files, String path, boolean isStaged) {
+    hasSent = true;
     var body = new Multipart().text("tenantId", "text/plain", tenant);
+    if (isStaged) body.text("staged", "text/plain", "true");
     for (Resource file : files) {
       body.file("resources", file.name(), file.content());
       String rules = file.rules();
       if (rules != null && catalog.fixedRules() == null)
         body.text("rules", "text/plain", files.size() == 1 ? rules : file.name() + "=" + rules);
     }
-    var versions = new HashMap<Name, Integer>();
-    var response = new io.skep.api.model.Deployment(api.send(body.postTo("/deployments")));
+    var versions = new LinkedHashMap<Name, Integer>();
+    var response = new io.skep.api.model.Deployment(api.send(body.postTo(path)));
     for (Deployed made : response.deployments()) {
       var process = made.processDefinition();
       var decisions = made.decisionRequirements();
@@ -249,7 +425,13 @@ public final class Deployer {
         versions.put(
             new Name(Kind.OTHER, tenant, made.resource().resourceId()), made.resource().version());
     }
-    return versions;
+    ReleaseOutcome release = response.release();
+    boolean isHeldBack = response.hasRelease() && !release.outcome().equals("STAGED");
+    return new Sent(
+        response.hasRelease() ? release.deploymentKey() : response.deploymentKey(),
+        versions,
+        response.unchangedKeys().isEmpty(),
+        isHeldBack ? release : null);
   }
 
   private static Map<String, Integer> byId(Contents contents, Map<Name, Integer> versions) {

@@ -2,18 +2,21 @@ package io.skep.mover.deploy;
 
 import io.skep.mover.deploy.Contents.Reference;
 import io.skep.mover.source.Deployment;
+import io.skep.mover.source.ReleaseState;
 import io.skep.mover.source.Resource;
+import io.skep.mover.source.StagingPolicy;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
 /// Picks the deployments that some instances need: those of their own versions, and whatever these
-/// call, decide by, show or link to. The newest version of each comes too: else an old one would
-/// start the new instances here.
+/// call, decide by, show or link to. The default version of each comes too, or an old one would
+/// start the new instances here, and so do the staged and rolled-back versions after it.
 public final class Needs {
   private final Map<Name, List<Integer>> definedIn = new HashMap<>();
   private final List<List<Reference>> references = new ArrayList<>();
@@ -21,7 +24,10 @@ public final class Needs {
   private final BitSet needed = new BitSet();
   private final ArrayDeque<Integer> unvisited = new ArrayDeque<>();
 
+  private final List<Deployment> all;
+
   private Needs(List<Deployment> all) {
+    this.all = all;
     for (Deployment deployment : all) {
       var own = new ArrayList<Reference>();
       var names = new ArrayList<Name>();
@@ -70,7 +76,7 @@ public final class Needs {
   private void visit(int deployment, boolean knowsAll) {
     for (Reference reference : references.get(deployment)) follow(reference, knowsAll);
     for (Name name : defined.get(deployment))
-      for (List<Integer> versions : versionsOf(name)) add(versions.getLast());
+      for (List<Integer> versions : versionsOf(name)) addCurrent(name, versions);
   }
 
   private void follow(Reference reference, boolean knowsAll) {
@@ -81,7 +87,32 @@ public final class Needs {
     if (reference.binding().equals("deployment") && !isAnyVersion) return;
     for (List<Integer> versions : versionsOf(name))
       if (isAnyVersion) versions.forEach(this::add);
-      else add(versions.getLast());
+      else addCurrent(name, versions);
+  }
+
+  private void addCurrent(Name name, List<Integer> versions) {
+    for (int deployment : versions.reversed()) {
+      add(deployment);
+      ReleaseState release = all.get(deployment).release();
+      // A computed ID names no process, so any that is withheld counts.
+      boolean isWithheld =
+          release != null
+              && (name.kind() == Name.Kind.PROCESS && !name.id().isEmpty()
+                  ? release.stateOf(name.id()) != ReleaseState.State.RELEASED
+                  : release.withholds());
+      if (!isWithheld) return;
+    }
+  }
+
+  /// The policies of the processes in some deployments.
+  public static List<StagingPolicy> policiesOf(List<Deployment> some, List<StagingPolicy> all) {
+    var names = new HashSet<Name>();
+    for (Deployment deployment : some)
+      for (Resource file : deployment.resources())
+        for (Version version : Version.of(deployment.tenantId(), file)) names.add(version.name());
+    return all.stream()
+        .filter(each -> names.contains(Name.ofProcess(each.tenantId(), each.processId())))
+        .toList();
   }
 
   private List<List<Integer>> versionsOf(Name name) {

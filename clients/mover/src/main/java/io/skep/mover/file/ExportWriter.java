@@ -6,7 +6,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.api.Json;
 import io.skep.mover.source.Deployment;
+import io.skep.mover.source.ReleaseState;
 import io.skep.mover.source.Resource;
+import io.skep.mover.source.StagingPolicy;
 import java.io.IOException;
 import java.io.Writer;
 import java.time.Instant;
@@ -46,8 +48,13 @@ public final class ExportWriter {
 
   public void deployment(Deployment deployment) throws IOException {
     ObjectNode line = Json.object();
-    ObjectNode entry = line.putObject(Kinds.DEPLOYMENT).put("tenantId", deployment.tenantId());
-    if (deployment.isWithheld()) entry.put("isWithheld", true);
+    ReleaseState release = deployment.release();
+    boolean isPlain = release == null || release.equals(ReleaseState.PLAIN);
+    ObjectNode entry =
+        line.putObject(isPlain ? Kinds.DEPLOYMENT : Kinds.RELEASE)
+            .put("tenantId", deployment.tenantId());
+    if (release == null) entry.put("isWithheld", true);
+    else if (!isPlain) ReleaseStates.write(release, entry);
     var files = entry.putArray("files");
     for (Resource file : deployment.resources()) {
       ObjectNode one = files.addObject().put("name", file.name());
@@ -59,6 +66,14 @@ public final class ExportWriter {
     }
     write(line);
     deployments++;
+  }
+
+  public void stagingPolicy(StagingPolicy policy) throws IOException {
+    ObjectNode line = Json.object();
+    line.putObject(Kinds.STAGING_POLICY)
+        .put("tenantId", policy.tenantId())
+        .put("processId", policy.processId());
+    write(line);
   }
 
   public void end() throws IOException {

@@ -11,7 +11,9 @@ import io.skep.mover.file.Entries.Entry;
 import io.skep.mover.source.Deployment;
 import io.skep.mover.source.Fingerprints;
 import io.skep.mover.source.InstanceTree;
+import io.skep.mover.source.ReleaseState;
 import io.skep.mover.source.Resource;
+import io.skep.mover.source.StagingPolicy;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
@@ -28,6 +30,7 @@ final class FileCheck {
   private final Consumer<ObjectNode> instanceSink;
   private final BiConsumer<String, byte[]> documentSink;
   private final List<Deployment> deployments = new ArrayList<>();
+  private final List<StagingPolicy> policies = new ArrayList<>();
   private final Fingerprints instanceLines = new Fingerprints();
   private final Map<Name, Integer> lastVersions = new HashMap<>();
   private final Map<Name, Integer> lastWithheld = new HashMap<>();
@@ -58,7 +61,9 @@ final class FileCheck {
       ObjectNode json = entry.json();
       if (isInstance(json)) addInstance(entry);
       else if (!hasHeader) throw foreign(entry);
-      else if (json.has(Kinds.DEPLOYMENT)) addDeployment(entry);
+      else if (json.has(Kinds.DEPLOYMENT)) addDeployment(entry, Kinds.DEPLOYMENT);
+      else if (json.has(Kinds.RELEASE)) addDeployment(entry, Kinds.RELEASE);
+      else if (json.has(Kinds.STAGING_POLICY)) addPolicy(entry);
       else if (json.has(Kinds.DOCUMENT)) addDocument(entry);
       else if (json.has(Kinds.END)) {
         checkEnd(entry);
@@ -73,6 +78,10 @@ final class FileCheck {
 
   List<Deployment> deployments() {
     return deployments;
+  }
+
+  List<StagingPolicy> policies() {
+    return policies;
   }
 
   /// Without a header, a file that is truncated between two lines looks complete.
@@ -150,18 +159,24 @@ final class FileCheck {
     documents++;
   }
 
-  private void addDeployment(Entry entry) {
-    JsonNode deployment = entry.json().path(Kinds.DEPLOYMENT);
+  private void addPolicy(Entry entry) {
+    JsonNode policy = entry.json().path(Kinds.STAGING_POLICY);
+    String processId = text(entry, "$." + Kinds.STAGING_POLICY, policy, "processId");
+    policies.add(new StagingPolicy(InstanceTree.tenantOf(policy), processId));
+  }
+
+  private void addDeployment(Entry entry, String kind) {
+    JsonNode deployment = entry.json().path(kind);
     String tenantId = InstanceTree.tenantOf(deployment);
     JsonNode files = deployment.path("files");
     if (!files.isArray() || files.isEmpty())
       throw entries.fault(
-          entry, "$.deployment.files", "Expected a list of files, but got something else");
+          entry, "$." + kind + ".files", "Expected a list of files, but got something else");
     boolean isWithheld = deployment.path("isWithheld").booleanValue();
     Map<Name, Integer> last = isWithheld ? lastWithheld : lastVersions;
     var resources = new ArrayList<Resource>();
     for (int i = 0; i < files.size(); i++) {
-      String path = "$.deployment.files[" + i + "]";
+      String path = "$." + kind + ".files[" + i + "]";
       Resource file = file(entry, path, files.get(i));
       for (Version version : Version.of(tenantId, file)) {
         Integer before = last.put(version.name(), version.number());
@@ -174,7 +189,12 @@ final class FileCheck {
       }
       resources.add(file);
     }
-    deployments.add(new Deployment(tenantId, resources, isWithheld));
+    ReleaseState release = isWithheld ? null : ReleaseState.PLAIN;
+    if (kind.equals(Kinds.RELEASE))
+      release =
+          ReleaseStates.read(
+              deployment, (path, text) -> entries.fault(entry, "$." + kind + "." + path, text));
+    deployments.add(new Deployment(tenantId, resources, release));
   }
 
   private Resource file(Entry entry, String path, JsonNode file) {

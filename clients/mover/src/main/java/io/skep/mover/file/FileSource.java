@@ -12,6 +12,7 @@ import io.skep.mover.source.Reading;
 import io.skep.mover.source.Resource;
 import io.skep.mover.source.Scope;
 import io.skep.mover.source.Source;
+import io.skep.mover.source.StagingPolicy;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -37,6 +38,7 @@ public final class FileSource implements Source {
   private final List<Path> temporary = new ArrayList<>();
   private Path file = Path.of("");
   private List<Deployment> deployments = List.of();
+  private List<StagingPolicy> policies = List.of();
   private @Nullable String givenRules;
   private boolean hasHeader;
   private long count;
@@ -79,6 +81,7 @@ public final class FileSource implements Source {
               (id, content) -> documents.put(id, keep(new ByteArrayInputStream(content))));
       check.run();
       deployments = check.deployments();
+      policies = check.policies();
       hasHeader = check.hasHeader();
       return this;
     } catch (ClientException e) {
@@ -127,6 +130,11 @@ public final class FileSource implements Source {
     return deployments.stream().map(each -> withRules(each, rules)).toList();
   }
 
+  @Override
+  public List<StagingPolicy> stagingPolicies() {
+    return policies;
+  }
+
   /// Sets the rules of the models in an export of release 0.5 or earlier, which does not name the
   /// release that has written it.
   ///
@@ -157,7 +165,7 @@ public final class FileSource implements Source {
         deployment.resources().stream()
             .map(each -> each.isModel() ? each.withRules(rules) : each)
             .toList();
-    return new Deployment(deployment.tenantId(), files, deployment.isWithheld());
+    return new Deployment(deployment.tenantId(), files, deployment.release());
   }
 
   @Override

@@ -7,6 +7,12 @@ final class Kinds {
   static final int VERSION = 1;
 
   static final String DEPLOYMENT = "deployment";
+
+  /// A deployment that is protected or withholds something. It is a kind of its own, so that the
+  /// CLI of release 0.5 rejects the file instead of releasing the deployment.
+  static final String RELEASE = "release";
+
+  static final String STAGING_POLICY = "stagingPolicy";
   static final String DOCUMENT = "document";
   static final String END = "end";
 

@@ -18,6 +18,7 @@ import io.skep.mover.source.InstanceTree;
 import io.skep.mover.source.Notes;
 import io.skep.mover.source.Reading;
 import io.skep.mover.source.Source;
+import io.skep.mover.source.StagingPolicy;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -70,6 +71,12 @@ public final class SkepSource implements Source {
   public List<String> modelLosses(List<Deployment> chosen) {
     Catalog read = catalog;
     return read == null ? List.of() : read.losses(chosen);
+  }
+
+  @Override
+  public List<StagingPolicy> stagingPolicies() {
+    Catalog read = catalog;
+    return read == null ? List.of() : read.stagingPolicies();
   }
 
   @Override

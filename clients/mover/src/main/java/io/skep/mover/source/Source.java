@@ -17,9 +17,14 @@ public interface Source extends AutoCloseable {
   String name();
 
   /// The models, decisions and forms that the instances may need, the oldest first, so that the
-  /// versions of each id ascend. They are ready to be deployed: converted, if they need that.
-  /// [Withheld ones][Deployment#isWithheld] come first, and ascend among themselves.
+  /// versions of each id ascend. They are ready to be deployed: converted, if they need that. Those
+  /// without a [Deployment#release] come first, and ascend among themselves.
   List<Deployment> deployments();
+
+  /// The staging policies. Called after [#deployments].
+  default List<StagingPolicy> stagingPolicies() {
+    return List.of();
+  }
 
   /// What differs from the source once some of its [#deployments] are deployed, as sentences.
   default List<String> modelLosses(List<Deployment> chosen) {

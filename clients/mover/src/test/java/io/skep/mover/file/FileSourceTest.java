@@ -13,6 +13,7 @@ import io.skep.api.ClientException;
 import io.skep.api.Json;
 import io.skep.mover.source.Candidate;
 import io.skep.mover.source.Deployment;
+import io.skep.mover.source.ReleaseState;
 import io.skep.mover.source.Resource;
 import io.skep.mover.source.Scope;
 import java.io.ByteArrayOutputStream;
@@ -68,7 +69,7 @@ class FileSourceTest {
     var out = new ExportWriter(text);
     for (int version : List.of(2, 1)) {
       var file = new Resource("p.bpmn", NO_TEXT, Map.of("p", version));
-      out.deployment(new Deployment("t", List.of(file), version == 2));
+      out.deployment(new Deployment("t", List.of(file), version == 2 ? null : ReleaseState.PLAIN));
     }
     out.end();
 
@@ -76,7 +77,8 @@ class FileSourceTest {
     try (var source = open(text.toString().getBytes(UTF_8))) {
       // then
       assertEquals(
-          List.of(true, false), source.deployments().stream().map(Deployment::isWithheld).toList());
+          List.of(true, false),
+          source.deployments().stream().map(each -> each.release() == null).toList());
     }
   }
 

@@ -145,20 +145,12 @@ class MoveBetweenSkepsTest {
   }
 
   @Test
-  void shouldWarnOfAProcessThatHasOnlyAStagedVersion() {
+  void shouldNotReleaseAProcessThatHasOnlyAStagedVersion() {
     old.stage(task("unreleased", "t"));
 
-    move("--process unreleased --models-only")
-        .expect(0, "Version 1 of process 'unreleased' is staged or rolled back at the source");
-  }
+    move("--process unreleased --models-only").expect(0, "1 deployed");
 
-  @Test
-  void shouldWarnThatARolloutIsNotImported() {
-    old.deploy(task("ramped", "one"));
-    old.stage(task("ramped", "two"));
-
-    move("--process ramped --models-only --dry-run")
-        .expect(0, "Process 'ramped' has staged or rolled-back versions at the source (2)");
+    assertTrue(here.api.get("/rollouts/unreleased").path("defaultVersion").isNull());
   }
 
   @Test

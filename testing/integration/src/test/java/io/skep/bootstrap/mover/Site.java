@@ -65,14 +65,25 @@ final class Site implements AutoCloseable {
     deploy(new Multipart().text("rules", rules), files);
   }
 
+  /// Stages a release, and returns its key; empty if the files equal the default versions.
+  String release(String... files) {
+    return api.send(withFiles(new Multipart(), files).postTo("/releases"))
+        .at("/release/deploymentKey")
+        .asText();
+  }
+
   private void deploy(Multipart body, String... files) {
+    api.send(withFiles(body, files).postTo("/deployments"));
+  }
+
+  private static Multipart withFiles(Multipart body, String... files) {
     for (String file : files) {
       boolean isForm = file.startsWith("{");
       String id = file.split(isForm ? "'id':'" : "<process id='", 2)[1].split("'", 2)[0];
       body.file(
           "resources", id + (isForm ? ".form" : ".bpmn"), file.replace('\'', '"').getBytes(UTF_8));
     }
-    api.send(body.postTo("/deployments"));
+    return body;
   }
 
   JsonNode post(String path, String body) {
