@@ -18,8 +18,10 @@ import io.skep.harness.ClusterSpec;
 import io.skep.harness.ProcessCluster;
 import io.skep.spring.client.SkepClient;
 import io.skep.spring.transaction.Outbox;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -31,6 +33,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 import org.camunda.bpm.engine.MismatchingMessageCorrelationException;
@@ -55,6 +58,7 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.NestedExceptionUtils;
+import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -327,6 +331,47 @@ class StarterIT {
       green.signalEventReceived("closed");
       AWAIT.until("the end", () -> green.createProcessInstanceQuery().count() == 0);
       assertEquals(List.of("closing"), blue.getActiveActivityIds(blueId));
+    }
+  }
+
+  @Test
+  void shouldStartAndTakePartInAReleaseThatAPolicyHasStaged(@TempDir Path folder)
+      throws IOException {
+    String first = new ClassPathResource("tenant/claim.bpmn").getContentAsString(UTF_8);
+    Path file = Files.writeString(folder.resolve("claim.bpmn"), first);
+    String pattern = "camunda.bpm.deployment-resource-pattern=" + file.toUri();
+    runClaims("amber", pattern).close();
+    client.send("PUT", "/v2/staging-policies/claim?tenantId=amber", Map.of(), null);
+    Files.writeString(file, first.replace("check", "review"));
+
+    var log = new StringBuilder();
+    try (var staged = recordingLog(log, () -> runClaims("amber", pattern))) {
+      RuntimeService runtime = staged.getBean(RuntimeService.class);
+      awaitActivity(runtime, runtime.startProcessInstanceByKey("claim").getId(), "check");
+    }
+    String key = client.get("/v2/releases?tenantId=amber").at("/items/0/deploymentKey").asText();
+    client.send("PATCH", "/v2/releases/" + key + "/rollout", Map.of("percent", 100), null);
+    try (var restarted = recordingLog(log, () -> runClaims("amber", pattern))) {
+      RuntimeService runtime = restarted.getBean(RuntimeService.class);
+      awaitActivity(runtime, runtime.startProcessInstanceByKey("claim").getId(), "review");
+    }
+
+    assertTrue(
+        log.toString().contains("Deployer - The deployment was staged as release " + key),
+        log::toString);
+    assertTrue(log.toString().contains("it has the files of release " + key), log::toString);
+    assertEquals("ROLLING_OUT", client.get("/v2/releases/" + key).path("state").asText());
+  }
+
+  private static <T> T recordingLog(StringBuilder log, Supplier<T> action) {
+    PrintStream err = System.err;
+    var bytes = new ByteArrayOutputStream();
+    System.setErr(new PrintStream(bytes, true, UTF_8));
+    try {
+      return action.get();
+    } finally {
+      System.setErr(err);
+      log.append(bytes.toString(UTF_8));
     }
   }
 

@@ -19,6 +19,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -96,15 +98,21 @@ public final class Deployer {
     }
   }
 
-  /// Deploys converted files. Unchanged files get no new version.
+  /// Deploys converted files. Unchanged files get no new version. If a release or a staging policy
+  /// keeps them from becoming the default, that is logged, and the application runs nevertheless.
   ///
   /// @return the cluster's response
   /// @throws IllegalStateException if the cluster rejects the deployment
   public JsonNode deploy(Map<String, byte[]> files) {
     JsonNode response = retry("deploy", () -> client.deploy(files));
-    for (DeploymentWarning warning : new Deployment(response).warnings())
-      LOG.warn("{}: {}: {}", warning.processDefinitionId(), warning.elementId(), warning.message());
-    LOG.info("Deployed {} to Skep", files.keySet());
+    var deployment = new Deployment(response);
+    for (DeploymentWarning warning : deployment.warnings())
+      LOG.warn(
+          "{}",
+          Stream.of(warning.processDefinitionId(), warning.elementId(), warning.message())
+              .filter(part -> !part.isEmpty())
+              .collect(Collectors.joining(": ")));
+    if (!deployment.hasRelease()) LOG.info("Deployed {} to Skep", files.keySet());
     return response;
   }
 

@@ -41,6 +41,11 @@ public final class RuntimeDeployer {
     models.follow(prefix);
   }
 
+  /// A deployment.
+  ///
+  /// @param isNew false if the cluster has returned existing versions, such as those of a release
+  public record Result(Originals.Recorded entry, boolean isNew) {}
+
   public ApplicationModels models() {
     return models;
   }
@@ -50,7 +55,7 @@ public final class RuntimeDeployer {
   /// @param neighbours further files whose decisions and forms the models may name
   /// @param reusesVersions whether unchanged files keep their versions
   /// @throws IllegalStateException if a model has an error, or if a request fails
-  public Originals.Recorded deploy(
+  public Result deploy(
       DeploymentRecord record, Map<String, byte[]> neighbours, boolean reusesVersions) {
     var files = new TreeMap<>(models.originals().files());
     files.putAll(neighbours);
@@ -62,8 +67,9 @@ public final class RuntimeDeployer {
     // The record is the only file that is not a model.
     Deployed stored =
         response.deployments().stream().filter(Deployed::hasResource).findFirst().orElseThrow();
+    boolean isNew = response.unchangedKeys().isEmpty();
     var entry =
-        response.unchangedKeys().isEmpty()
+        isNew
             ? new Originals.Recorded(
                 Long.parseLong(response.deploymentKey()),
                 Long.parseLong(stored.resource().resourceKey()),
@@ -71,6 +77,6 @@ public final class RuntimeDeployer {
             : Originals.Recorded.of(
                 new Resource(client.get("/v2/resources/" + stored.resource().resourceKey())));
     models.add(entry, record, converted);
-    return entry;
+    return new Result(entry, isNew);
   }
 }

@@ -142,9 +142,10 @@ final class NewDeployment {
       if (earlier != null && changed.isEmpty()) return earlier.proxy();
     }
     var record = new DeploymentRecord(name, source, deploysChangedOnly ? changed : files);
-    Originals.Recorded entry =
+    RuntimeDeployer.Result result =
         definitions.call(() -> deployer.deploy(record, files, filtersDuplicates));
-    if (TransactionSynchronizationManager.isSynchronizationActive())
+    Originals.Recorded entry = result.entry();
+    if (result.isNew() && TransactionSynchronizationManager.isSynchronizationActive())
       TransactionSynchronizationManager.registerSynchronization(new Undo(definitions, entry));
     return new RecordedDeployment(definitions, entry).proxy();
   }
