@@ -69,7 +69,7 @@ public final class Things {
     deploy("order.bpmn", file("order.bpmn"), "deploymentKey");
     // What searches are to find.
     fill(
-        "{instance} {task} {taskNote} {variableValue} {resource} {decisionInstance} {message} {batch} {clusterVariable} {stagedProcess}");
+        "{instance} {task} {taskNote} {variableValue} {resource} {decisionInstance} {message} {batch} {clusterVariable} {stagedProcess} {policy}");
     run("POST /v2/messages/correlation", "{\"name\":\"ordered\"}");
     find("correlated-message-subscriptions", "", "messageKey");
   }
@@ -139,6 +139,11 @@ public final class Things {
         yield name;
       }
       case "stagedProcess" -> withStagedVersion("staged");
+      case "release" -> releaseOf(get("stagedProcess"));
+      case "policy" -> {
+        run("PUT /v2/staging-policies/{stagedProcess}", "");
+        yield get("stagedProcess");
+      }
       case "orderId" -> "order";
       case "quickId" -> "quick";
       case "amountName" -> "amount";
@@ -223,6 +228,7 @@ public final class Things {
       case "unique" -> id;
       case "newProcess" -> deploy("spare.bpmn", MODEL.formatted(id), "processDefinitionKey");
       case "newStagedProcess" -> withStagedVersion(id);
+      case "newRelease" -> releaseOf(withStagedVersion(id));
       case "newRequirements" ->
           deploy("spare.dmn", DECISIONS.formatted("spare", id), "decisionRequirementsKey");
       case "newForm" -> deploy("spare.form", FORM.formatted("spare"), "formKey");
@@ -374,6 +380,12 @@ public final class Things {
     String upload = Client.upload("resources", "staged.bpmn", model.formatted("second"));
     run("POST /v2/deployments", Client.staged(upload));
     return id;
+  }
+
+  /// The deployment key of the staged version of a process.
+  private String releaseOf(String processId) {
+    String status = run("GET /v2/rollouts/" + processId, "");
+    return field(status.substring(status.indexOf("withheldVersions")), "deploymentKey");
   }
 
   private String definition(String id) {
