@@ -72,7 +72,7 @@ final class ReleaseChange {
     return new MigrationTarget(process, other.version(), other.key(), each -> each == own, true);
   }
 
-  /// Whether the instances of an unchanged process may go on using files that are not the default.
+  /// Whether the instances of an unchanged process may keep using files that are not the default.
   /// In doubt they may, because a migration between equal models does no harm.
   private static boolean keepsOtherFiles(Direction direction, ReleaseMember member, Server server) {
     try {

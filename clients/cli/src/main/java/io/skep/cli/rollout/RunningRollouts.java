@@ -44,7 +44,7 @@ public record RunningRollouts(List<RolloutStatus> statuses, String failure) {
   /// Prints a warning for each rollout whose process has a new default version.
   public void warnOfEnded(Deployment deployment, Output output) {
     if (!failure.isEmpty())
-      output.warn("Warning: cannot tell whether this deployment has ended a rollout. " + failure);
+      output.warn("Warning: cannot check whether this deployment has ended a rollout. " + failure);
     for (Deployed each : deployment.deployments()) {
       var definition = each.processDefinition();
       if (deployment.unchangedKeys().contains(definition.processDefinitionKey())) continue;

@@ -160,7 +160,7 @@ class RolloutCommandsTest {
 
     skep.proxy.once("GET /v2/rollouts", _ -> Response.problem(503, "No leader"));
     assertContains(
-        "cannot tell whether this deployment has ended a rollout. No leader",
+        "cannot check whether this deployment has ended a rollout. No leader",
         deployPlain(TAGGED, "").err());
 
     assertEquals(2, startedVersion(""));
