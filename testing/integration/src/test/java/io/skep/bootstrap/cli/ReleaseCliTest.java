@@ -319,7 +319,7 @@ class ReleaseCliTest {
   }
 
   @Test
-  void shouldTellOtherCallersThatTheirFilesAreNotTheDefault() {
+  void shouldReportToOtherCallersThatTheirFilesAreNotTheDefault() {
     deploy(ORDER_1);
     skep.ok("release add-policy order");
 
