@@ -12,6 +12,7 @@ import io.skep.domain.engine.process.element.ElementEvent.ReleasesChosen;
 import io.skep.domain.engine.process.element.ElementInstance;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -109,10 +110,25 @@ public final class ReleaseBindings {
     boolean isChosen;
     if (member != null) isChosen = member.definition().deploymentKey() == key;
     else if (isKnown || rollout == null) isChosen = choices.contains(key);
+    else if (isInOtherRelease(callers, turn)) return false;
     else isChosen = VersionChoice.selects(rollout, root, turn);
     if (rollout != null && !isKnown && !isMember(root, key, turn))
       store(root, rollout, isChosen, turn);
     return isChosen;
+  }
+
+  /// Whether an instance has chosen a withheld release that is not being rolled out. Unlike two
+  /// running ones, that can share members with a later rollout.
+  private static boolean isInOtherRelease(List<ElementInstance> callers, Turn turn) {
+    Rollouts rollouts = Rollouts.of(turn.state());
+    return Stream.concat(
+            callers.getLast().releaseChoices().stream(),
+            callers.stream().map(each -> each.definition().deploymentKey()))
+        .anyMatch(
+            key ->
+                rollouts.release(key) instanceof Release other
+                    && other.running() == null
+                    && rollouts.hidesFilesOf(key, null));
   }
 
   private static void store(ElementInstance root, Rollout rollout, boolean isChosen, Turn turn) {

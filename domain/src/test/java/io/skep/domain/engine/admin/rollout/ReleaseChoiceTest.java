@@ -129,6 +129,21 @@ class ReleaseChoiceTest {
   }
 
   @Test
+  void shouldNotJoinALaterRolloutFromARolledBackRelease() {
+    long key = shop.stage(shop.files());
+    cluster.change(rollOut(key, Rollout.ALL));
+    long report = shop.start(1, "report", "");
+    long order = shop.start(1, "order", "");
+    cluster.change(new RollBackRelease(key));
+
+    cluster.change(rollOut(shop.stage(List.of(shop.pay(), shop.form())), Rollout.ALL));
+    shop.work(1);
+
+    assertEquals("report 1, rules 2, pay 2", shop.usedBy(report));
+    assertEquals(NEW, shop.usedBy(order));
+  }
+
+  @Test
   void shouldGiveABusinessIdTheSameAnswerInEveryProcess() {
     cluster.change(rollOut(shop.stage(shop.files()), 5_000));
 
