@@ -289,8 +289,8 @@ groups:
 
       # Meaning: The [guard of a rollout](../docs/operate/rollout-guard.md) has rolled a version back, because too many of its instances had an
       #   incident or stalled. New instances get the default version. The running ones stay in the faulty version.
-      # Action: `skep process show-rollout PROCESS` shows the figures. Confirm with `skep process rollback PROCESS`, and add `--and-migrate` to move
-      #   the running instances. The alert ends two minutes later.
+      # Action: `skep release list` has the key, and `skep release show KEY` the figures. Confirm with `skep release rollback KEY`, and add
+      #   `--and-migrate` to move the running instances. The alert ends two minutes later.
       # The range keeps the alert firing while partition 1 changes its leader.
       - alert: SkepRolloutStopped
         expr: max by (job, namespace, cluster, tenant, process, version) (max_over_time(skep_rollout_stopped[2m])) == 1

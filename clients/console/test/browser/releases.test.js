@@ -69,9 +69,9 @@ const expectMembers = (page, key) =>
   until(async () => {
     const release = await api('GET', `releases/${key}`);
     const rows = await page.getByRole('region', { name: 'Members' }).locator('tbody tr').allInnerTexts();
-    const expected = release.members.map(({ id, type, version, isDefault, isChanged, otherVersion, rollout }) =>
+    const expected = release.members.map(({ id, type, version, isDefault, isChanged, otherVersion, rollout, ...rest }) =>
       [
-        id,
+        type === 'PROCESS' ? id : `${id} (${rest.resourceName})`,
         type === 'PROCESS' ? 'Process' : 'Decisions',
         isDefault ? `${version} Default` : version,
         `${isChanged ? 'Differs from' : 'Same as'} version ${otherVersion.version}`,
@@ -228,7 +228,7 @@ test('should not show a deployment that was ignored or staged instead as a succe
 
   await upload(page, file('Pay twice'));
   await page.getByText('Not deployed: claim.bpmn').waitFor();
-  await page.getByText(`it has the files of release ${key}, which is staged`).waitFor();
+  await page.getByText(`belongs to release ${key}, which is staged`).waitFor();
   await screenshots(page, 'release-ignored');
   await page.getByRole('link', { name: `Open release ${key}` }).click();
 

@@ -35,6 +35,7 @@ export function Members({ release: { members, tenantId } }: { release: Release }
                 ) : (
                   one.id
                 )}
+                {one.type === 'DECISION_REQUIREMENTS' && ` (${one.resourceName})`}
               </td>
               <td>{MEMBER_TYPES[one.type]}</td>
               <td>

@@ -24,8 +24,7 @@ final class LoggedReleaseNotices implements DeploymentWarnings {
     var warnings = new ArrayList<Warning>();
     for (ReleaseNotice notice : deployed.notices()) {
       if (notice.kind() == ReleaseNotice.Kind.STAGED) continue;
-      String text = "'%s': %s".formatted(files.getFirst().name(), notice.message());
-      LOG.warn("Deployment with {}", text.replaceAll("\\p{Cc}", " "));
+      LOG.warn("{}", notice.message().replaceAll("\\p{Cc}", " "));
       warnings.add(new Warning(notice.bpmnProcessId(), "", notice.message()));
     }
     return CompletableFuture.completedFuture(warnings);

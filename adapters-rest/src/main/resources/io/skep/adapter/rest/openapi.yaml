@@ -6063,6 +6063,7 @@ components:
         key: {$ref: '#/components/schemas/Key'}
         isDefault: {type: boolean}
         isChanged: {type: boolean, description: 'Whether it is new, or its file or its rules differ from `otherVersion`. Absent in a list.'}
+        resourceName: {type: string, description: The name of its file. Absent in a list.}
         otherVersion: {oneOf: [{$ref: '#/components/schemas/ReleaseMemberVersion'}, {type: 'null'}], description: 'The default version. If the member is the default, the version that a rollback returns to.'}
         rollout: {oneOf: [{$ref: '#/components/schemas/ReleaseRollout'}, {type: 'null'}], description: Only a process with a default version has one.}
     ReleaseMemberVersion:

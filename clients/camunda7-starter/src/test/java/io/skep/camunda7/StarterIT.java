@@ -359,7 +359,7 @@ class StarterIT {
     assertTrue(
         log.toString().contains("Deployer - The deployment was staged as release " + key),
         log::toString);
-    assertTrue(log.toString().contains("it has the files of release " + key), log::toString);
+    assertTrue(log.toString().contains("belongs to release " + key), log::toString);
     assertEquals("ROLLING_OUT", client.get("/v2/releases/" + key).path("state").asText());
   }
 

@@ -110,7 +110,7 @@ class RestartingReplicasIT {
     assertEquals(1, operator.get("/v2/releases").get("items").size());
     assertEquals(2, operator.count("process-definitions", Map.of("processDefinitionId", "order")));
     assertEquals(1, logged("The deployment was staged as release " + key));
-    String ignored = "has changed nothing, because it has the files of release " + key;
+    String ignored = "belongs to release " + key;
     assertEquals(1, logged(ignored + ", which is being rolled out"));
     assertEquals(2, logged(ignored + ", which the guard has stopped"));
   }

@@ -59,7 +59,8 @@ final class ReleaseJson {
         .number("version", version.version())
         .key("key", version.key())
         .bool("isDefault", version.isDefault());
-    if (isDetailed) out.bool("isChanged", member.isChanged());
+    if (isDetailed)
+      out.bool("isChanged", member.isChanged()).text("resourceName", member.resourceName());
     if (version.otherKey() == 0) out.nothing("otherVersion");
     else
       out.open("otherVersion")

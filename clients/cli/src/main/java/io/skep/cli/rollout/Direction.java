@@ -57,11 +57,17 @@ enum Direction {
 
   private int implied(RolloutStatus status) {
     int current = status.defaultVersion().version();
-    if (this == PROMOTION && !new StatusReport(status).isRunning()) {
-      List<WithheldVersion> withheld = status.withheldVersions();
-      WithheldVersion newest = withheld.isEmpty() ? null : withheld.getFirst();
-      if (newest != null && newest.version() > current && newest.state().equals("STAGED"))
-        return newest.version();
+    List<WithheldVersion> withheld = status.withheldVersions();
+    if (this == PROMOTION && new StatusReport(status).isRunning()) {
+      int rolling = status.rollout().version();
+      for (WithheldVersion each : withheld)
+        if (each.version() > rolling && each.state().equals("STAGED"))
+          throw new Problem(
+              "Version %d is in a rollout, and version %d is staged. Add %s N"
+                  .formatted(rolling, each.version(), option));
+    } else if (this == PROMOTION && !withheld.isEmpty()) {
+      WithheldVersion newest = withheld.getFirst();
+      if (newest.version() > current && newest.state().equals("STAGED")) return newest.version();
     }
     if (status.hasRollout()) return this == PROMOTION ? status.rollout().version() : current;
     throw new Problem(

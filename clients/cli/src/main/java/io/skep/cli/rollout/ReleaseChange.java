@@ -43,6 +43,11 @@ final class ReleaseChange {
     output.progress("%s release %s".formatted(direction.done(), status.deploymentKey()));
     if (!output.isJson()) report.printMembers(output);
     StatusReport.warn(status.warnings(), output);
+    if (!isPromotion
+        && status.members().stream()
+            .anyMatch(each -> each.isChanged() && each.type().equals("DECISION_REQUIREMENTS")))
+      output.progress(
+          "Incidents of its decisions stay open. See 'skep incident list' and 'skep incident retry'");
     migration.run(
         "Release %s was %s".formatted(status.deploymentKey(), Output.words(direction.done())),
         scope(direction, status, server),

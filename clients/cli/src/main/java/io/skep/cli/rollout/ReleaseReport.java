@@ -95,7 +95,8 @@ record ReleaseReport(Release status) {
   void printMembers(Output output) {
     var table = new Table("TYPE", "ID", "VERSION", "DEFAULT", "CHANGE");
     for (ReleaseMember member : status.members())
-      table.row(typeOf(member), member.id(), member.version(), defaultOf(member), changeOf(member));
+      table.row(
+          typeOf(member), nameOf(member), member.version(), defaultOf(member), changeOf(member));
     table.optionalColumn("INSTANCES", figures(ReleaseRollout::instances));
     table.optionalColumn("WITH INCIDENTS", figures(ReleaseRollout::withIncidents));
     output.table(table);
@@ -105,6 +106,13 @@ record ReleaseReport(Release status) {
     return status.members().stream()
         .map(each -> each.hasRollout() ? "%,d".formatted(figure.apply(each.rollout())) : "")
         .toList();
+  }
+
+  /// Modeling tools generate the ID of a DMN file, so its name says more.
+  private static String nameOf(ReleaseMember member) {
+    return member.type().equals("DECISION_REQUIREMENTS")
+        ? "%s (%s)".formatted(member.id(), member.resourceName())
+        : member.id();
   }
 
   private static String typeOf(ReleaseMember member) {

@@ -67,7 +67,7 @@ class ReleaseCliTest {
         String name =
             model.contains("<decision ")
                 ? "rates.dmn"
-                : model.split("<process id='|' isExec")[1] + ".bpmn";
+                : model.split("<process id='|' isExec", -1)[1] + ".bpmn";
         Files.writeString(directory.resolve(name), model);
       }
       return "'" + directory + "'";
@@ -142,7 +142,7 @@ class ReleaseCliTest {
             "TYPE ID VERSION DEFAULT CHANGE",
             "process order 2 1 differs from version 1",
             "process refund 2 1 same as version 1",
-            "decisions rates 1 none new",
+            "decisions rates (rates.dmn) 1 none new",
             "Staged release ################, which gets no instances yet. Next:",
             " skep release roll-out ################ --percent 5"),
         rows(out));
@@ -212,6 +212,8 @@ class ReleaseCliTest {
     skep.ok("process set-rollout order --version 2 --percent 0");
     skep.ok("deploy --staged " + files(ORDER_3));
     assertContains("Name the version", skep.fails("process promote order"));
+    assertContains(
+        "version 3 is staged", skep.fails("process promote order --and-migrate --dry-run"));
     assertEquals(1, startedVersion("order"));
   }
 
@@ -421,8 +423,8 @@ class ReleaseCliTest {
                 Since:       ####-##-## ##:##:## UTC
                 Instances:   1, of which 0 had an incident
 
-                TYPE       ID     VERSION  DEFAULT  CHANGE
-                decisions  rates  2        1        differs from version 1
+                TYPE       ID                 VERSION  DEFAULT  CHANGE
+                decisions  rates (rates.dmn)  2        1        differs from version 1
                 """,
                 masked(skep.ok("release show --check " + key))));
     assertEquals("rate=5", quotedRateAfter("release rollback " + key));

@@ -3,6 +3,7 @@ package io.skep.domain.engine.admin.rollout;
 import static io.skep.domain.engine.admin.rollout.RolloutChanges.conflict;
 
 import io.skep.domain.engine.Rejection;
+import io.skep.domain.engine.State;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.deployment.ReleaseMembers;
 import io.skep.domain.engine.process.deployment.Withholding;
@@ -25,6 +26,7 @@ import io.skep.domain.engine.process.deployment.rollout.WithheldDeployment;
 import io.skep.domain.engine.process.deployment.rollout.WithheldVersion;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -118,7 +120,28 @@ final class ReleaseChanges {
     }
     var deployments = new ArrayList<>(before.deployments());
     if (!isWithheld) deployments.add(new WithheldDeployment(key, true));
-    return change(before.with(processes, deployments).with(release.with(true, null)), !isWithheld);
+    Rollouts next = before.with(processes, deployments).with(release.with(true, null));
+    return change(isWithheld ? next : protectingRestored(next), !isWithheld);
+  }
+
+  /// Makes releases of the deployments that a rollback returns to, so that what they have replaced
+  /// is protected again.
+  private Rollouts protectingRestored(Rollouts value) {
+    State state = turn.state();
+    var keys = new HashSet<Long>();
+    for (ReleaseMember member : members) {
+      if (!member.isDefault() || member.otherKey() == 0) continue;
+      keys.add(
+          member.isProcess()
+              ? state.processes().get(member.otherKey()).deploymentKey()
+              : state.resources().get(member.otherKey()).deploymentKey());
+    }
+    var releases = new ArrayList<>(value.releases());
+    ReleaseMembers.of(each -> keys.contains(each) && value.release(each) == null, value, state)
+        .forEach(
+            (each, own) ->
+                releases.add(new Release(each, release.tenantId(), own.size(), false, null)));
+    return value.withReleases(releases);
   }
 
   private @Nullable Rejection rollOut(RollOutRelease command) {

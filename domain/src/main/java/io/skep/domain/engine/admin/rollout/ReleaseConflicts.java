@@ -88,8 +88,7 @@ final class ReleaseConflicts {
     var rolling = new ArrayList<ReleaseMember>();
     others.forEach(
         (otherKey, all) -> {
-          if (rollouts.release(otherKey) instanceof Release other && other.running() != null)
-            rolling.addAll(all);
+          if (rollouts.runningOfRelease(otherKey) != null) rolling.addAll(all);
         });
     return shared(members, rolling) == null ? null : ofRunning(members);
   }

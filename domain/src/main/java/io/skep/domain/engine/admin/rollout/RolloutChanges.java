@@ -138,7 +138,7 @@ public final class RolloutChanges {
       ChangeRelease command, ProcessRelease process, ProcessDefinition target, Turn turn) {
     Rollouts rollouts = Rollouts.of(turn.state());
     long key = target.deploymentKey();
-    long rolling = process.rollout() instanceof Rollout rollout ? rollout.deploymentKey() : 0;
+    long rolling = process.releaseKey();
     boolean isWithheld = process.find(target.version(), key) != null;
     boolean isOfRelease =
         isWithheld && rollouts.release(key) != null && rollouts.hidesFilesOf(key, null);

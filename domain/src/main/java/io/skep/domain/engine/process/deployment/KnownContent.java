@@ -1,5 +1,6 @@
 package io.skep.domain.engine.process.deployment;
 
+import io.skep.domain.engine.ModelRules;
 import io.skep.domain.engine.State;
 import io.skep.domain.engine.Tenants;
 import io.skep.domain.engine.process.deployment.DeploymentFiles.NewProcess;
@@ -24,6 +25,9 @@ import org.jspecify.annotations.Nullable;
 /// decides.
 @NullMarked
 final class KnownContent {
+  private static final String STAGE_AGAIN =
+      "stage them with 'skep release stage', and promote that release";
+
   private final Rollouts rollouts;
   private final State state;
 
@@ -93,7 +97,7 @@ final class KnownContent {
     // An application may name a file differently than the pipeline that has staged it.
     if (equalsDefaults(!isProtected))
       return new Decision(keysOf(file -> file.line.current()), null);
-    if (command.isRelease()) return staged(Kind.STAGED, deploymentKey, "");
+    if (command.isRelease()) return staged(Kind.STAGED, deploymentKey, "", 0);
     if (command.isStaged() || !isProtected) return null;
     return protect(deploymentKey);
   }
@@ -146,37 +150,40 @@ final class KnownContent {
   }
 
   private @Nullable Decision protect(long deploymentKey) {
-    var known = new ArrayList<Version>();
-    Version first = null;
+    var known = new ArrayList<@Nullable Version>();
+    File replaced = null;
     File withheld = null;
     Version withheldAs = null;
     for (File file : files) {
       Version version = defaultOf(file);
       if (!file.isIn(version)) {
         version = file.line.newest(each -> isGuarded(file.line, each) && file.isIn(each));
-        if (version != null && withheld == null && file.line.isWithheld(version)) {
+        if (version != null && !file.line.isWithheld(version)) {
+          if (replaced == null) replaced = file;
+        } else if (version != null && withheld == null) {
           withheld = file;
           withheldAs = closest(file, version);
-        } else if (version != null && first == null) first = file.line.current();
+        }
       }
-      if (version != null) known.add(version);
+      known.add(version);
     }
-    if (known.size() == files.size() && withheldAs != null) return ignored(withheldAs, known);
-    if (known.size() == files.size() && first != null) return ignoredAsReplaced(first, known);
-    if (withheld != null && withheldAs != null)
-      return staged(
-          Kind.STAGED_INSTEAD,
-          deploymentKey,
+    if (withheld != null && withheldAs != null) {
+      long key = withheldAs.deploymentKey();
+      String reason =
           "'%s' belongs to release %d, which %s"
-              .formatted(
-                  withheld.name,
-                  withheldAs.deploymentKey(),
-                  phrase(stateOf(withheldAs.deploymentKey()))));
+              .formatted(withheld.name, key, phrase(stateOf(key)));
+      return known.contains(null)
+          ? staged(Kind.STAGED_INSTEAD, deploymentKey, reason, key)
+          : ignored(key, reason, known);
+    }
+    Decision decision = replaced == null ? null : ignoredAsReplaced(replaced, known);
+    if (decision != null) return decision;
     if (policyOf == null) return null;
     return staged(
         Kind.STAGED_INSTEAD,
         deploymentKey,
-        "process '%s' has a staging policy".formatted(policyOf));
+        "process '%s' has a staging policy".formatted(policyOf),
+        0);
   }
 
   /// Several releases can have one file. The one that agrees with the other files is meant.
@@ -199,52 +206,81 @@ final class KnownContent {
         && version.equals(line.currentWithout(current));
   }
 
-  private Decision ignored(Version withheld, List<Version> known) {
-    long key = withheld.deploymentKey();
-    ReleaseState now = stateOf(key);
+  private Decision ignored(long key, String reason, List<@Nullable Version> known) {
     boolean isOfOne = files.stream().allMatch(file -> file.isIn(file.line.of(key)));
     boolean isSuperseded =
         ReleaseMembers.of(key, state).stream().anyMatch(ReleaseMember::isSuperseded);
-    String override =
-        isSuperseded || !agreesWith(key)
-            ? "stage them with 'skep release stage', and promote that release"
-            : now == ReleaseState.STOPPED_BY_GUARD
-                ? "run 'skep release rollback %d' to confirm the stop, and then 'skep release promote %d'"
-                    .formatted(key, key)
-                : "run 'skep release promote %d'".formatted(key);
-    String message =
-        "The deployment has changed nothing, because it has the files of release %d, which %s. To make them the default, %s."
-            .formatted(key, phrase(now), override);
-    return new Decision(
-        isOfOne ? keysOf(file -> file.line.of(key)) : known.stream().map(Version::key).toList(),
-        new ReleaseNotice(Kind.IGNORED, key, "", message));
+    String override = isSuperseded || !agreesWith(key) ? STAGE_AGAIN : promotion(key, key);
+    return ignored(
+        key,
+        reason,
+        override,
+        isOfOne
+            ? keysOf(file -> file.line.of(key))
+            : known.stream().filter(Objects::nonNull).map(Version::key).toList());
   }
 
-  private Decision ignoredAsReplaced(Version promoted, List<Version> known) {
-    long key = promoted.deploymentKey();
+  /// An old replica can have other files that were replaced even earlier.
+  ///
+  /// @param replaced a file that the last promotion of its ID has replaced
+  /// @param known for each file, `null` if it is neither the default nor just replaced
+  /// @return `null` if a file is new
+  private @Nullable Decision ignoredAsReplaced(File replaced, List<@Nullable Version> known) {
+    var keys = new ArrayList<Long>();
+    for (int i = 0; i < files.size(); i++) {
+      Version version = known.get(i) == null ? earlier(files.get(i)) : known.get(i);
+      if (version == null) return null;
+      keys.add(version.key());
+    }
+    long key = Objects.requireNonNull(replaced.line.current()).deploymentKey();
+    return ignored(
+        key,
+        "release %d has replaced this version of '%s'".formatted(key, replaced.name),
+        known.contains(null) ? STAGE_AGAIN : "run 'skep release rollback %d'".formatted(key),
+        keys);
+  }
+
+  /// A released version with the content of a file, among the newest; `null` if there is none.
+  private static @Nullable Version earlier(File file) {
+    Version current = file.line.current();
+    int oldest = current == null ? 0 : current.number() - ModelRules.SEARCHED_VERSIONS;
+    return file.line.newest(
+        each -> each.number() >= oldest && !file.line.isWithheld(each) && file.isIn(each));
+  }
+
+  private static Decision ignored(long key, String reason, String override, List<Long> keys) {
     String message =
-        "The deployment has changed nothing, because it has the files that release %d has replaced. To return to them, run 'skep release rollback %d'."
-            .formatted(key, key);
-    return new Decision(
-        known.stream().map(Version::key).toList(),
-        new ReleaseNotice(Kind.IGNORED, key, "", message));
+        "The deployment has changed nothing, because %s. To make its files the default, %s."
+            .formatted(reason, override);
+    return new Decision(keys, new ReleaseNotice(Kind.IGNORED, key, "", message));
   }
 
   /// Reuses a withheld deployment that has exactly these files and can still be released.
   ///
   /// @param reason why a plain deployment is staged
-  private Decision staged(Kind kind, long newKey, String reason) {
+  /// @param otherKey of the release that is the reason; 0 if none is
+  private Decision staged(Kind kind, long newKey, String reason, long otherKey) {
     File first = files.getFirst();
     Version same = first.line.newest(each -> isReusable(each.deploymentKey()));
     long key = same == null ? newKey : same.deploymentKey();
     String message =
         kind == Kind.STAGED
             ? "The files are release %d.".formatted(key)
-            : "The deployment was staged as release %d, and gets no instances yet, because %s. To make it the default, run 'skep release promote %d'."
-                .formatted(key, reason, key);
+            : "The deployment was staged as release %d, and gets no instances yet, because %s. To make it the default, %s."
+                .formatted(key, reason, promotion(key, otherKey));
     return new Decision(
         same == null ? List.of() : keysOf(file -> file.line.of(key)),
         new ReleaseNotice(kind, key, "", message));
+  }
+
+  /// The commands that promote a release.
+  ///
+  /// @param otherKey of a release whose stop would prevent that; 0 if there is none
+  private String promotion(long key, long otherKey) {
+    return otherKey != 0 && stateOf(otherKey) == ReleaseState.STOPPED_BY_GUARD
+        ? "run 'skep release rollback %d' to confirm the stop, and then 'skep release promote %d'"
+            .formatted(otherKey, key)
+        : "run 'skep release promote %d'".formatted(key);
   }
 
   private boolean isReusable(long key) {

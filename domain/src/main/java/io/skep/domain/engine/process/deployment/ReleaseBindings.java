@@ -65,8 +65,7 @@ public final class ReleaseBindings {
     if (rollouts.releases().isEmpty()) return;
     ElementInstance root = callers(self, turn).getLast();
     var left = new ArrayList<>(root.releaseChoices());
-    boolean isChanged =
-        left.removeIf(key -> rollouts.release(key) instanceof Release own && own.isRolledBack());
+    boolean isChanged = left.removeIf(rollouts::isRolledBack);
     if (isChanged) turn.append(new ReleasesChosen(root.key(), List.copyOf(left)));
   }
 
@@ -126,8 +125,8 @@ public final class ReleaseBindings {
             callers.stream().map(each -> each.definition().deploymentKey()))
         .anyMatch(
             key ->
-                rollouts.release(key) instanceof Release other
-                    && other.running() == null
+                rollouts.release(key) != null
+                    && rollouts.runningOfRelease(key) == null
                     && rollouts.hidesFilesOf(key, null));
   }
 

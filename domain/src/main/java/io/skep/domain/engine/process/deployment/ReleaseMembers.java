@@ -75,9 +75,17 @@ public final class ReleaseMembers {
 
   /// Whether a member has the bytes and rules of another version with its ID. Reads both files.
   public static boolean isAlike(ReleaseMember member, long otherKey, State state) {
+    return lineOf(member, state).areAlike(member.key(), otherKey);
+  }
+
+  /// The name of a member's file. Reads that file.
+  public static String fileName(ReleaseMember member, State state) {
+    return lineOf(member, state).file(member.key()).name();
+  }
+
+  private static VersionLine lineOf(ReleaseMember member, State state) {
     String name = Tenants.qualify(member.id(), member.tenantId());
-    return new VersionLine(member.kind(), name, Rollouts.of(state), state)
-        .areAlike(member.key(), otherKey);
+    return new VersionLine(member.kind(), name, Rollouts.of(state), state);
   }
 
   /// The IDs of the decisions of a member; empty unless it is a DMN file.

@@ -41,7 +41,7 @@ public final class ReleaseUpkeep {
     }
     var processes = new ArrayList<ProcessRelease>();
     for (ProcessRelease process : next.processes()) {
-      long key = process.rollout() instanceof Rollout rollout ? rollout.deploymentKey() : 0;
+      long key = process.releaseKey();
       processes.add(key == 0 || rolling.contains(key) ? process : process.with(null));
     }
     return next.with(processes, next.deployments()).withReleases(releases);
@@ -51,7 +51,9 @@ public final class ReleaseUpkeep {
     if (members.size() != release.size()) return false;
     for (ReleaseMember member : members) {
       if (member.isSuperseded()) return false;
-      if (member.needsRollout()
+      // The rollout of another release must not confirm a stop.
+      if (!release.isStopped()
+          && member.needsRollout()
           && all.process(member.id(), member.tenantId()).rolloutOf(member.key()) == null)
         return false;
     }
@@ -75,7 +77,7 @@ public final class ReleaseUpkeep {
   static List<ReleaseNotice> ended(Rollouts before, Rollouts after) {
     var notices = new ArrayList<ReleaseNotice>();
     for (Release release : before.releases())
-      if (release.running() instanceof Rollout rollout && after.running(rollout.id()) == null)
+      if (release.running() != null && after.runningOfRelease(release.deploymentKey()) == null)
         notices.add(
             ended(release.deploymentKey(), "", "release %d".formatted(release.deploymentKey())));
     for (ProcessRelease process : before.processes()) {
@@ -93,7 +95,7 @@ public final class ReleaseUpkeep {
         ReleaseNotice.Kind.ROLLOUT_ENDED,
         deploymentKey,
         bpmnProcessId,
-        "The deployment has ended the rollout of %s, because its versions are now the default. To keep a rollout running, stage the deployment."
+        "The deployment has ended the rollout of %s, because it has replaced the default versions. To keep a rollout running, stage the deployment."
             .formatted(what));
   }
 }

@@ -122,7 +122,7 @@ class GuardSimulationTest {
       isMailSlow = random.nextBoolean();
       for (int left = random.nextInt(1, 5); left > 0; left--) {
         int from = random.nextInt(-10, STEPS_WITH_STARTS);
-        Outage outage = Outage.values()[random.nextInt(Outage.values().length)];
+        Outage outage = List.of(Outage.values()).get(random.nextInt(Outage.values().length));
         double severity = random.nextBoolean() ? 1 : random.nextDouble(0.2, 1);
         windows.add(new Window(outage, from, from + random.nextInt(5, 50), severity));
       }

@@ -96,7 +96,7 @@ class RandomDeploymentsTest {
     private final Map<Long, Use> roots = new HashMap<>();
 
     /// The releases that were being rolled out at the time of a use.
-    private final Map<Use, List<Long>> wasRunning = new IdentityHashMap<>();
+    private final IdentityHashMap<Use, List<Long>> wasRunning = new IdentityHashMap<>();
 
     Run(SplittableRandom random, Set<String> seen) {
       this.random = random;

@@ -167,6 +167,33 @@ class ReleaseCommandsTest {
   }
 
   @Test
+  void shouldKeepAStopWhileAnotherReleaseIsRolledOut() {
+    long key = shop.stage(second);
+    stop(key);
+    ReleaseNotice same = shop.deploy(List.of(second.get(0), shop.form())).notices().getFirst();
+    assertTrue(same.message().contains("'skep release rollback " + key), same.message());
+    long other = shop.stage(shop.files());
+
+    cluster.change(rollOut(other, 0));
+    cluster.change(new RollBackRelease(other));
+
+    assertEquals(ReleaseState.STOPPED_BY_GUARD, shop.status(key).state());
+    assertRefused("The guard has stopped", new PromoteRelease(same.deploymentKey()));
+  }
+
+  @Test
+  void shouldWarnOfALaterVersionThatARollbackLeaves() {
+    long key = shop.deploy(second).deploymentKey();
+    shop.deploy(List.of(shop.form()));
+
+    cluster.change(new RollBackRelease(key));
+
+    assertEquals(
+        List.of("These have a later version, which stays the default: form 'ask'."),
+        shop.status(key).warnings());
+  }
+
+  @Test
   void shouldEndAStopWithTheNextReleaseAndKeepItsProtection() {
     long key = shop.stage(second);
     stop(key);

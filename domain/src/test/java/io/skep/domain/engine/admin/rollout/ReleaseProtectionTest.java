@@ -65,7 +65,7 @@ class ReleaseProtectionTest {
     long key = shop.stage(second);
     assertNotice(
         Kind.IGNORED,
-        "is staged. To make them the default, run 'skep release promote " + key,
+        "is staged. To make its files the default, run 'skep release promote " + key,
         restart(second));
 
     cluster.change(rollOut(key, 500));
@@ -81,6 +81,27 @@ class ReleaseProtectionTest {
     cluster.change(new RollBackRelease(key));
     assertNotice(Kind.IGNORED, "was rolled back", restart(second));
     assertEquals(OLD, shop.run("order"));
+  }
+
+  @Test
+  void shouldProtectAPromotionAgainAfterTheNextOneIsRolledBack() {
+    long key = shop.stage(second);
+    cluster.change(new PromoteRelease(key));
+    long next = shop.stage(shop.files());
+    cluster.change(new PromoteRelease(next));
+
+    cluster.change(new RollBackRelease(next));
+
+    assertNotice(Kind.IGNORED, "release %d has replaced".formatted(key), restart(first));
+  }
+
+  @Test
+  void shouldIgnoreReplacedFilesThatComeWithAnEvenOlderOne() {
+    cluster.change(new PromoteRelease(shop.stage(second)));
+    cluster.change(new PromoteRelease(shop.stage(List.of(shop.rules()))));
+
+    assertNotice(Kind.IGNORED, "'skep release stage'", restart(first));
+    assertEquals(List.of(), shop.deploy(with(first, 2, shop.rules())).notices());
   }
 
   @Test

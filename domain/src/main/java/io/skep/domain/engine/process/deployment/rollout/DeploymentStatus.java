@@ -30,11 +30,13 @@ public record DeploymentStatus(
   /// A member with its part of the rollout.
   ///
   /// @param isChanged see [ReleaseMembers#isChanged]; `false` in a list, which reads no files
+  /// @param resourceName the name of its file; empty in a list
   public record Member(
       ReleaseMember version,
       boolean isChanged,
       @Nullable Rollout rollout,
-      RolloutFigures figures) {}
+      RolloutFigures figures,
+      String resourceName) {}
 
   /// The releases, and the other deployments of which something is withheld, newest first. Has one
   /// more than [#MAX_LISTED] without a rollout if there are more.
@@ -81,7 +83,8 @@ public record DeploymentStatus(
       if (own != null && (rollout == null || (rollout.isRunning() && !own.isRunning())))
         rollout = own;
       boolean isChanged = isDetailed && ReleaseMembers.isChanged(each, state);
-      members.add(new Member(each, isChanged, own, ReleaseStatus.figuresOf(own, state)));
+      String file = isDetailed ? ReleaseMembers.fileName(each, state) : "";
+      members.add(new Member(each, isChanged, own, ReleaseStatus.figuresOf(own, state), file));
     }
     ReleaseState now = ReleaseState.of(key, versions, rollouts);
     return new DeploymentStatus(

@@ -39,6 +39,11 @@ public record ProcessRelease(
     return rollout != null && rollout.candidateKey() == processDefinitionKey ? rollout : null;
   }
 
+  /// The key of the release that its rollout belongs to; 0 if it has none, or one of its own.
+  public long releaseKey() {
+    return rollout == null ? 0 : rollout.deploymentKey();
+  }
+
   /// A copy with another rollout, or with none.
   public ProcessRelease with(@Nullable Rollout other) {
     return new ProcessRelease(tenantId, bpmnProcessId, withheld, other);

@@ -46,7 +46,8 @@ public final class ReleaseChoices {
     String id = command.bpmnProcessId();
     ProcessRelease process = Rollouts.of(state).process(id, command.tenantId());
     // Holding back the running rollout releases nothing, and may be urgent.
-    if (command instanceof RollOutVersion change && process.running() instanceof Rollout running) {
+    Rollout running = process.running();
+    if (command instanceof RollOutVersion change && running != null) {
       Terms terms = termsOf(change, running);
       if (terms.share() <= running.share() && terms.condition().equals(running.condition()))
         return null;
@@ -77,13 +78,12 @@ public final class ReleaseChoices {
   /// there is none.
   public static @Nullable Rollout runningOf(
       long deploymentKey, List<ReleaseMember> members, Rollouts rollouts) {
-    if (rollouts.release(deploymentKey) instanceof Release release && release.rollout() != null)
-      return release.running();
-    for (ReleaseMember member : members)
-      if (member.isProcess()
-          && rollouts.process(member.id(), member.tenantId()).rolloutOf(member.key())
-              instanceof Rollout own
-          && own.isRunning()) return own;
+    Release release = rollouts.release(deploymentKey);
+    if (release != null && release.rollout() != null) return release.running();
+    for (ReleaseMember member : members) {
+      Rollout own = rollouts.runningFor(member.key());
+      if (own != null && own.candidateKey() == member.key()) return own;
+    }
     return null;
   }
 

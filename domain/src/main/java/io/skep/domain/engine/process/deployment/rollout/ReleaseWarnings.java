@@ -31,6 +31,11 @@ final class ReleaseWarnings {
       if (!stay.isEmpty())
         warnings.add(
             "These have no other version, so they stay in use: %s.".formatted(names(stay)));
+      List<ReleaseMember> later =
+          members.stream().map(Member::version).filter(ReleaseMember::isSuperseded).toList();
+      if (filesStay && !later.isEmpty() && later.size() < members.size())
+        warnings.add(
+            "These have a later version, which stays the default: %s.".formatted(names(later)));
     }
     for (Member member : members) {
       Rollout rollout = member.rollout();

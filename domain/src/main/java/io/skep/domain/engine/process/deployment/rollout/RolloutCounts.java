@@ -82,10 +82,10 @@ public record RolloutCounts(List<Tally> tallies, List<ReportRolloutFigures> repo
   /// Like [#isStoppedHere(long)], also for the other rollouts of its release.
   boolean isStoppedHere(Rollout rollout, Rollouts all) {
     if (rollout.deploymentKey() == 0) return isStoppedHere(rollout.id());
-    for (Tally tally : tallies)
-      if (tally.stop != null
-          && all.running(tally.rolloutId) instanceof Rollout other
-          && other.deploymentKey() == rollout.deploymentKey()) return true;
+    for (Tally tally : tallies) {
+      Rollout other = tally.stop == null ? null : all.running(tally.rolloutId);
+      if (other != null && other.deploymentKey() == rollout.deploymentKey()) return true;
+    }
     return false;
   }
 

@@ -19,6 +19,8 @@ public record RolloutMark(
     List<Wait> waits) {
   private static final RecordForm<Stored> FORM = RecordForm.of(Stored.class);
 
+  /// A wait of an instance that has not ended.
+  ///
   /// @param sinceMs when the instance last made progress at this point, in epoch milliseconds
   /// @param open how many jobs or messages it waits for, 1 or more
   public record Wait(GuardPoint point, long sinceMs, int open) {}

@@ -123,7 +123,8 @@ public final class Rollouts {
       withheldProcesses
           .computeIfAbsent(version.deploymentKey(), _ -> new HashSet<>())
           .add(process.name());
-      if (process.rollout() instanceof Rollout own && own.version() == version.version())
+      Rollout own = process.rollout();
+      if (own != null && own.version() == version.version())
         isStopped.merge(version.deploymentKey(), !own.isRunning(), Boolean::logicalOr);
     }
     Rollout rollout = process.running();
@@ -156,6 +157,18 @@ public final class Rollouts {
   /// The entry of a deployment; `null` if it is not handled as a release.
   public @Nullable Release release(long deploymentKey) {
     return releases.get(deploymentKey);
+  }
+
+  /// The running rollout of a release itself; `null` if there is none.
+  public @Nullable Rollout runningOfRelease(long deploymentKey) {
+    Release release = releases.get(deploymentKey);
+    return release == null ? null : release.running();
+  }
+
+  /// Whether a deployment is a release that [is rolled back][Release#isRolledBack].
+  public boolean isRolledBack(long deploymentKey) {
+    Release release = releases.get(deploymentKey);
+    return release != null && release.isRolledBack();
   }
 
   /// Whether a plain deployment must not release the withheld versions of a deployment, because it

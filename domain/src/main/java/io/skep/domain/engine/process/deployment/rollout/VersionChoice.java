@@ -7,6 +7,7 @@ import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.variable.Variables;
 import io.skep.domain.json.JsonObject;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -61,10 +62,7 @@ public final class VersionChoice {
     if (RolloutCounts.of(turn.state()).isStoppedHere(rollout, rollouts)) return false;
     // All rollouts of a release give a business ID the same answer.
     Rollout seed =
-        rollouts.release(rollout.deploymentKey()) instanceof Release release
-                && release.rollout() instanceof Rollout whole
-            ? whole
-            : rollout;
+        Objects.requireNonNullElse(rollouts.runningOfRelease(rollout.deploymentKey()), rollout);
     long position =
         businessId.isEmpty() ? nextInTurn(rollout, turn) : hash(businessId, seed.candidateKey());
     if (Math.unsignedMultiplyHigh(position, Rollout.ALL) >= rollout.share()) return false;
