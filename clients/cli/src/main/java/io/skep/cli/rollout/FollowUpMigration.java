@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Migrates the instances of [OtherVersions] to the default version, with one batch operation for
@@ -55,6 +56,9 @@ final class FollowUpMigration {
   private final Output output;
   private final List<Part> parts = new ArrayList<>();
 
+  /// Instances that are already in the default version, and that this run leaves stuck.
+  private final List<Part> stuckEarlier = new ArrayList<>();
+
   /// The mappings of `--map` that have applied to no version so far.
   private final Map<String, String> unusedMappings;
 
@@ -68,19 +72,35 @@ final class FollowUpMigration {
   /// Does the dry runs for one process, and prints them.
   void tryOut(OtherVersions others) {
     for (VersionStatistics version : others.versions()) {
-      Part part = tried(others, version, request(others, version));
+      Part part = tried(others, version, request(others, version, options.mappings()));
       if (options.recreatesJobs()) part = recreatingJobs(part);
       parts.add(part);
       print(part);
     }
   }
 
-  private ObjectNode request(OtherVersions others, VersionStatistics version) {
+  /// For a process that has nothing to migrate: finds the jobs that an earlier run of the command
+  /// has left without a worker, so that a retry does not report success.
+  void tryOutMigrated(MigrationTarget target) {
+    OtherVersions migrated = OtherVersions.read(target.itself(), server);
+    for (VersionStatistics version : migrated.versions()) {
+      Part part = tried(migrated, version, request(migrated, version, Map.of()));
+      if (!part.stuckJobs().exist()) continue;
+      if (options.recreatesJobs()) {
+        // The earlier run has used them.
+        unusedMappings.clear();
+        parts.add(recreatingJobs(part));
+        print(parts.getLast());
+      } else stuckEarlier.add(part);
+    }
+  }
+
+  private ObjectNode request(
+      OtherVersions others, VersionStatistics version, Map<String, String> wanted) {
     String id = others.process().id();
     var source = new MigrationPlan.Version(version.processDefinitionKey(), id);
     var target = new MigrationPlan.Version(others.destination().key(), id);
-    Map<String, String> mappings =
-        MigrationPlan.applicable(source, target, options.mappings(), server);
+    Map<String, String> mappings = MigrationPlan.applicable(source, target, wanted, server);
     unusedMappings.keySet().removeAll(mappings.keySet());
     ObjectNode filter = others.process().filter();
     ObjectNode request = Json.object();
@@ -169,8 +189,9 @@ final class FollowUpMigration {
   }
 
   private void offerToRecreateJobs(Keyboard keyboard) {
-    if (!stuckJobs().exist() || options.recreatesJobs()) return;
-    if (!keyboard.agrees("Recreate " + stuckJobs().describe())) return;
+    StuckJobs offered = stuckJobs(parts.stream());
+    if (!offered.exist() || options.recreatesJobs()) return;
+    if (!keyboard.agrees("Recreate " + offered.describe())) return;
     for (int i = 0; i < parts.size(); i++) {
       if (!parts.get(i).stuckJobs().exist()) continue;
       parts.set(i, recreatingJobs(parts.get(i)));
@@ -213,7 +234,7 @@ final class FollowUpMigration {
     return "The migrated instances wait for %s. Start a worker, or recreate the jobs:%n%s"
         .formatted(
             stuckJobs().describe(),
-            parts.stream()
+            Stream.concat(parts.stream(), stuckEarlier.stream())
                 .filter(part -> part.stuckJobs().exist())
                 .map(part -> part.others().recreateCommand())
                 .distinct()
@@ -221,8 +242,11 @@ final class FollowUpMigration {
   }
 
   private StuckJobs stuckJobs() {
-    return new StuckJobs(
-        parts.stream().flatMap(part -> part.dryRun().outdatedJobs().stream()).toList());
+    return stuckJobs(Stream.concat(parts.stream(), stuckEarlier.stream()));
+  }
+
+  private static StuckJobs stuckJobs(Stream<Part> some) {
+    return new StuckJobs(some.flatMap(part -> part.dryRun().outdatedJobs().stream()).toList());
   }
 
   private List<OtherVersions> processes() {

@@ -76,8 +76,7 @@ final class MigrationStep implements Keyboard.User {
   /// @throws Problem if the migration would not succeed
   void preview(Scope scope, Server server, Output output) {
     ObjectNode result = scope.status().json().deepCopy();
-    var migration = new FollowUpMigration(options, server, output);
-    read(scope, result, server, output).forEach(migration::tryOut);
+    var migration = tryOut(scope, read(scope, result, server, output), server, output);
     if (!output.tookJson(result)) output.say("Nothing was changed.");
     migration.requireNoProblem();
   }
@@ -91,7 +90,7 @@ final class MigrationStep implements Keyboard.User {
     result.putNull(OTHER_VERSIONS);
     try {
       List<OtherVersions> all = read(scope, result, server, output);
-      if (migrates) migrate(all, server, output);
+      if (migrates) migrate(all, tryOut(scope, all, server, output), output);
       else all.forEach(each -> each.offerMigration(output));
     } catch (FollowUpMigration.Stuck e) {
       throw e;
@@ -121,9 +120,17 @@ final class MigrationStep implements Keyboard.User {
     return all;
   }
 
-  private void migrate(List<OtherVersions> all, Server server, Output output) {
+  private FollowUpMigration tryOut(
+      Scope scope, List<OtherVersions> all, Server server, Output output) {
     var migration = new FollowUpMigration(options, server, output);
     all.forEach(migration::tryOut);
+    for (MigrationTarget target : scope.targets())
+      if (all.stream().noneMatch(each -> each.destination().key().equals(target.key())))
+        migration.tryOutMigrated(target);
+    return migration;
+  }
+
+  private void migrate(List<OtherVersions> all, FollowUpMigration migration, Output output) {
     try {
       migration.run(yes ? null : keyboard);
     } catch (FollowUpMigration.Stuck e) {

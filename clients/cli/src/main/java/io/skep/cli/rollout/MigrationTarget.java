@@ -10,6 +10,11 @@ import java.util.function.IntPredicate;
 record MigrationTarget(
     ProcessName process, int version, String key, IntPredicate leaves, boolean isMember) {
 
+  /// The same target for the instances that are already in it.
+  MigrationTarget itself() {
+    return new MigrationTarget(process, version, key, each -> each == version, isMember);
+  }
+
   /// The target of a command for one process.
   static MigrationTarget of(ProcessName process, Direction direction, int version, String key) {
     return new MigrationTarget(

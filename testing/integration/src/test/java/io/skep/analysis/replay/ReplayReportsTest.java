@@ -305,8 +305,8 @@ class ReplayReportsTest {
     production.deploy(order(task("pay")));
     run("{'score':110}");
     String mapping =
-        "<zeebe:ioMapping><zeebe:input source='=%s' target='score'/></zeebe:ioMapping></ext";
-    Resource same = order(task("pay").replace("</ext", mapping.formatted("score")));
+        "<zeebe:ioMapping><zeebe:input source='=score' target='score'/></zeebe:ioMapping></ext";
+    Resource same = order(task("pay").replace("</ext", mapping));
 
     // then
     assertEquals(Outcome.SAME, replay(same).groups().getFirst().difference().outcome());

@@ -111,6 +111,18 @@ class StuckJobCommandsTest {
   }
 
   @Test
+  void shouldNotReportSuccessWhenARetryFindsTheInstancesStillStuck() {
+    skep.startThree("order");
+    skep.fails(ROLLBACK + " --yes");
+    String retry = "process rollback order --to-version 1 --and-migrate --yes";
+
+    assertContains("The migrated instances wait for 3 jobs", skep.fails(retry));
+    skep.ok(retry + " --recreate-jobs");
+
+    assertAllEnd(3);
+  }
+
+  @Test
   void shouldKeepJobsThatHaveAWorker() {
     skep.activate(typo, "'timeout':60000");
     String instance = skep.start("order");
