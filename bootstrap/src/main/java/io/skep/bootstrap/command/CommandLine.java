@@ -43,7 +43,7 @@ public record CommandLine(Task task, Role role, List<Path> configFiles, List<Str
   private static final String GENERAL_HELP =
       """
       Usage: skep COMMAND [OPTION...], or skep NOUN VERB [OPTION...]
-
+      Servers take their configuration with --config FILE. Clients take --address URL and --json.
       %s
       Servers and tools:
         broker, gateway      Runs a broker with an embedded gateway, or a standalone gateway
@@ -52,8 +52,6 @@ public record CommandLine(Task task, Role role, List<Path> configFiles, List<Str
         login, logout        Signs in at the identity provider, or signs out
         version, completion  Shows the version, or prints a completion script for bash and zsh
         help [NOUN] [VERB]   Shows the verbs of a noun, or the options of a command, like --help or -h
-
-      Servers take their configuration with --config FILE. Clients take --address URL and --json.
       """;
 
   private static final String RESTORE_HELP =

@@ -151,10 +151,12 @@ final class StateReads {
     if (!Feature.RELEASES.isIn(logicVersion)) return found;
     // A release without a member process has its condition nowhere else.
     for (DeploymentStatus status :
-        ask(new ReadReleases(scope.tenantIds(), -1), ReleasesRead.class).releases())
-      if (status.rollout() instanceof Rollout rollout
+        ask(new ReadReleases(scope.tenantIds(), -1), ReleasesRead.class).releases()) {
+      Rollout rollout = status.rollout();
+      if (rollout != null
           && !rollout.condition().isEmpty()
           && status.members().stream().allMatch(each -> each.rollout() == null)) found.add(rollout);
+    }
     return found;
   }
 

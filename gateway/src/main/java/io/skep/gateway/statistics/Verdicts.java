@@ -153,7 +153,8 @@ record Verdicts(VersionSample baseline, VersionSample candidate, Cohorts cohorts
   }
 
   private boolean isLower(Pair shares, int tests) {
-    return isHigher(new Pair(shares.candidate(), shares.baseline()), tests);
+    return isHigher(
+        new Pair(/* baseline= */ shares.candidate(), /* candidate= */ shares.baseline()), tests);
   }
 
   private Finding found(Verdict verdict, String predicate) {

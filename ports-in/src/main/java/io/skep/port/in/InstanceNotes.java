@@ -13,10 +13,14 @@ import java.util.function.UnaryOperator;
 /// They fail like those of [io.skep.port.in.query.Queries] if an ended instance cannot be read.
 public interface InstanceNotes {
 
+  /// Adds a note to a running or ended instance.
+  ///
   /// @param asCaller adds the caller's name, tenants and permissions to a command
   CompletionStage<Reply> add(
       AddInstanceNote note, TenantScope scope, UnaryOperator<Command> asCaller);
 
+  /// Deletes a note.
+  ///
   /// @param asCaller as for [#add]
   CompletionStage<Reply> delete(
       DeleteInstanceNote note, TenantScope scope, UnaryOperator<Command> asCaller);

@@ -32,7 +32,7 @@ class ErrorTextsTest {
           "client/FrozenTexts.java",
           // A rejected deployment has one code, and a text that lists all problems of all files.
           // These classes find the file, the line or advice for each problem.
-          "definition/Deploy.java",
+          "definition/DeploymentFiles.java",
           "report/Refusals.java",
           // The operating system and S3 services report a full disk only in words.
           "disk/FullDisk.java",
@@ -66,6 +66,8 @@ class ErrorTextsTest {
           "scenario/Checks.java",
           // It checks the form of Slack's error code.
           "slack/SlackApi.java",
+          // Its `detail` is that of an effect, in a format that it defines.
+          "dryrun/OutdatedJob.java",
           // It compares with its own constant, which never leaves the process before that.
           "access/ConfiguredAccess.java",
           // They only avoid saying the same thing twice in one message.

@@ -97,7 +97,7 @@ public final class Needs {
       // A computed ID names no process, so any that is withheld counts.
       boolean isWithheld =
           release != null
-              && (name.kind() == Name.Kind.PROCESS && !name.id().isEmpty()
+              && ((name.kind() == Name.Kind.PROCESS && !name.id().isEmpty())
                   ? release.stateOf(name.id()) != ReleaseState.State.RELEASED
                   : release.withholds());
       if (!isWithheld) return;

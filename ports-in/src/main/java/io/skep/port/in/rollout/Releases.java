@@ -21,6 +21,8 @@ public interface Releases {
   /// @param tenantId `null` for all tenants of the caller
   CompletionStage<Listing> list(TenantScope scope, @Nullable String tenantId);
 
+  /// The releases that a caller may read.
+  ///
   /// @param hasMore whether older ones without a rollout were left out: see
   ///   [DeploymentStatus#MAX_LISTED]
   record Listing(List<DeploymentStatus> items, boolean hasMore) {}

@@ -20,9 +20,13 @@ import io.skep.domain.engine.process.instance.note.Notes;
 public sealed interface EndedNoteCommand extends Command {
   EndedInstance instance();
 
+  /// An ended instance, as the history describes it.
+  ///
   /// @param partitionId of the partition whose history has the instance
   record EndedInstance(long key, int partitionId, String tenantId, String bpmnProcessId) {}
 
+  /// Adds a note.
+  ///
   /// @param author counts only if the sender has no name
   record AddEndedNote(EndedInstance instance, String text, String author)
       implements EndedNoteCommand {
@@ -34,6 +38,8 @@ public sealed interface EndedNoteCommand extends Command {
     }
   }
 
+  /// Deletes a note.
+  ///
   /// @param noteKey the gateway has found it among the notes of the instance
   record DeleteEndedNote(EndedInstance instance, long noteKey) implements EndedNoteCommand {
     private static final CommandKind KIND = audited("note deleted");

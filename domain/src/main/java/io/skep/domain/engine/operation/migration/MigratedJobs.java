@@ -73,8 +73,8 @@ final class MigratedJobs {
     JobKind kind = job.origin().kind();
     if (kind.isListener()) return planExecutionListener(job, self, to);
     if (kind.isTaskListener()) return planTaskListener(job, self, (NativeUserTask) to);
-    if (to instanceof AdHocSubProcess adHoc && adHoc.work() instanceof Listener work)
-      return plan(job, self, of(work, at -> Jobs.offer(at, work, turn)));
+    if (to instanceof AdHocSubProcess adHoc && adHoc.work() != null)
+      return plan(job, self, of(adHoc.work(), at -> Jobs.offer(at, adHoc.work(), turn)));
     if (!(to instanceof JobTask work)) return null;
     List<Expression> numbers =
         work.priority() == null
