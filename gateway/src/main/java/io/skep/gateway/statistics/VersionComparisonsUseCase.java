@@ -8,21 +8,17 @@ import io.skep.domain.engine.process.deployment.rollout.Rollout;
 import io.skep.gateway.statistics.ComparedVersions.Choice;
 import io.skep.policy.access.PermissionBypass;
 import io.skep.port.in.TenantScope;
-import io.skep.port.in.directory.Explanations.Question;
 import io.skep.port.in.query.HistoryStatuses;
 import io.skep.port.in.query.Queries;
 import io.skep.port.in.query.ReadForbiddenException;
 import io.skep.port.in.rollout.ProcessRollouts;
 import io.skep.port.in.rollout.VersionComparisons;
-import io.skep.port.in.rollout.VersionComparisons.Measure;
-import io.skep.port.in.rollout.VersionComparisons.Side;
 import io.skep.port.out.Clock;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.camunda.feel.syntaxtree.Comparison;
 import org.jspecify.annotations.Nullable;
 
 /// Compares two versions by counts of the history.
