@@ -7,7 +7,7 @@
 
   How it may change, so that members of different versions understand each other and old logs stay readable:
 
-  1. Raise the version of the schema by one with every release that changes it, and mark what is new by sinceVersion.
+  1. Raise the version of the schema by one with every release that changes a message, and mark what is new by sinceVersion.
   2. A message, and a group's entry, may get new fields at the end of their fixed part. Nothing is ever removed,
      reordered, renumbered, or given another type or meaning.
   3. A message may get new variable-length data after all that it has. A group's entry may not: who does not know the
@@ -191,6 +191,14 @@
   <!-- Commands: 100 to 299, ten for each concept. -->
 
   <sbe:message name="DeployResources" id="100">
+    <group name="resources" id="1">
+      <data name="name" id="1" type="varString"/>
+      <data name="content" id="2" type="varBytes"/>
+    </group>
+    <data name="tenantId" id="2" type="varString"/>
+  </sbe:message>
+
+  <sbe:message name="DeployWithNotices" id="104" description="DeployResources, whose sender can read notices; from logic 18">
     <group name="resources" id="1">
       <data name="name" id="1" type="varString"/>
       <data name="content" id="2" type="varBytes"/>

@@ -4,6 +4,8 @@ import io.skep.adapter.sbe.schema.DeleteResourceDecoder;
 import io.skep.adapter.sbe.schema.DeleteResourceEncoder;
 import io.skep.adapter.sbe.schema.DeployResourcesDecoder;
 import io.skep.adapter.sbe.schema.DeployResourcesEncoder;
+import io.skep.adapter.sbe.schema.DeployWithNoticesDecoder;
+import io.skep.adapter.sbe.schema.DeployWithNoticesEncoder;
 import io.skep.adapter.sbe.schema.DistributeDeletionDecoder;
 import io.skep.adapter.sbe.schema.DistributeDeletionEncoder;
 import io.skep.adapter.sbe.schema.DistributeDeploymentDecoder;
@@ -30,9 +32,19 @@ final class DeploymentCodec {
 
   static int encode(DeploymentCommand command, MutableDirectBuffer to, int at) {
     return switch (command) {
-      case DeployResources deploy
-          when deploy.isStaged() || deploy.wantsNotices() || !deploy.fileRules().isEmpty() ->
+      case DeployResources deploy when deploy.isStaged() || !deploy.fileRules().isEmpty() ->
           NamedCodec.encode(deploy, to, at);
+      // By name, the files would be copied twice more, which a small heap has no room for.
+      case DeployResources deploy when deploy.wantsNotices() -> {
+        var message = new DeployWithNoticesEncoder();
+        message.wrapAndApplyHeader(to, at, new MessageHeaderEncoder());
+        var group = message.resourcesCount(deploy.resources().size());
+        for (Resource resource : deploy.resources()) {
+          byte[] content = resource.content();
+          group.next().name(resource.name()).putContent(content, 0, content.length);
+        }
+        yield message.tenantId(deploy.tenantId()).limit();
+      }
       case DeployResources(List<Resource> resources, String tenantId, _, _, _, _) -> {
         var message = new DeployResourcesEncoder();
         message.wrapAndApplyHeader(to, at, new MessageHeaderEncoder());
@@ -79,6 +91,11 @@ final class DeploymentCodec {
         var from = message.as(new DeployResourcesDecoder());
         yield new DeployResources(resources(message, from), message.text(from::wrapTenantId));
       }
+      case DeployWithNoticesDecoder.TEMPLATE_ID -> {
+        var from = message.as(new DeployWithNoticesDecoder());
+        yield new DeployResources(resources(message, from), message.text(from::wrapTenantId))
+            .withNotices();
+      }
       case DistributeDeploymentDecoder.TEMPLATE_ID -> {
         var from = message.as(new DistributeDeploymentDecoder());
         yield new DistributeDeployment(from.deploymentKey(), processes(message, from));
@@ -92,6 +109,16 @@ final class DeploymentCodec {
   }
 
   private static List<Resource> resources(Message message, DeployResourcesDecoder from) {
+    var group = from.resources();
+    int count = message.entries(group.count(), group.actingBlockLength(), 0, 2);
+    var resources = new ArrayList<Resource>(count);
+    for (var each : group) {
+      resources.add(new Resource(message.text(each::wrapName), message.bytes(each::wrapContent)));
+    }
+    return resources;
+  }
+
+  private static List<Resource> resources(Message message, DeployWithNoticesDecoder from) {
     var group = from.resources();
     int count = message.entries(group.count(), group.actingBlockLength(), 0, 2);
     var resources = new ArrayList<Resource>(count);

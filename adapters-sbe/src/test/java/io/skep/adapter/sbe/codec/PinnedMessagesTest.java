@@ -459,6 +459,17 @@ class PinnedMessagesTest {
   }
 
   @Test
+  void shouldWriteADeploymentWithNoticesAsCompactlyAsAPlainOne() {
+    var plain = new DeployResources(List.of(new Resource("a", new byte[] {1})), "t");
+
+    byte[] bytes = codec.encode(plain.withNotices());
+
+    assertEquals(codec.encode(plain).length, bytes.length);
+    assertPinned("DeployResources@notices", bytes);
+    assertEquals(describe(plain.withNotices()), describe(codec.decode(bytes)));
+  }
+
+  @Test
   void shouldWriteAndReadRolloutsWithoutReleasesAsEver() {
     byte[] request = HexFormat.of().parseHex(PINNED.get("ReadRollouts@17"));
     byte[] answer = HexFormat.of().parseHex(PINNED.get("RolloutsRead@17"));
