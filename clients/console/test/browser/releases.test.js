@@ -69,14 +69,15 @@ const expectMembers = (page, key) =>
   until(async () => {
     const release = await api('GET', `releases/${key}`);
     const rows = await page.getByRole('region', { name: 'Members' }).locator('tbody tr').allInnerTexts();
-    const expected = release.members.map(({ id, type, version, isDefault, isChanged, otherVersion, rollout, ...rest }) =>
-      [
-        type === 'PROCESS' ? id : `${id} (${rest.resourceName})`,
-        type === 'PROCESS' ? 'Process' : 'Decisions',
-        isDefault ? `${version} Default` : version,
-        `${isChanged ? 'Differs from' : 'Same as'} version ${otherVersion.version}`,
-        ...(rollout ? [rollout.instances, rollout.withIncidents] : []),
-      ].join(' '),
+    const expected = release.members.map(
+      ({ id, type, version, isDefault, isChanged, otherVersion, rollout, ...rest }) =>
+        [
+          type === 'PROCESS' ? id : `${id} (${rest.resourceName})`,
+          type === 'PROCESS' ? 'Process' : 'Decisions',
+          isDefault ? `${version} Default` : version,
+          `${isChanged ? 'Differs from' : 'Same as'} version ${otherVersion.version}`,
+          ...(rollout ? [rollout.instances, rollout.withIncidents] : []),
+        ].join(' '),
     );
     assert.deepEqual(
       rows.map((row) => row.trim().replace(/\s+/g, ' ')),
