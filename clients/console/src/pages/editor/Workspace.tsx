@@ -14,6 +14,7 @@ import { Part } from './Part';
 import { EDITORS } from './parts';
 import { entryOf } from './Status';
 import { finishTyping } from './typing';
+import { useFileSet, useStable } from './useFileSet';
 
 const create: Folder['create'] = async ({ name, text }) => void (await writeFile(name, fromText(text), null));
 
@@ -25,14 +26,6 @@ export interface OpenFile {
   current: () => Promise<ModelFile>;
   /** Writes the file to the folder, in place of the content with this hash. */
   save: (replacedHash: string | null) => Promise<void>;
-}
-
-/** Of two drafts with the same name, the newer one. */
-function othersOf(file: ModelFile, files: ModelFile[]) {
-  const related = files.filter((one) =>
-    file.folder ? one.folder : !one.folder && one.tenantId === file.tenantId && isChanged(one),
-  );
-  return related.filter((one) => one.name !== file.name && related.find(({ name }) => name === one.name) === one);
 }
 
 export function Workspace({ file, files }: { file: ModelFile; files: ModelFile[] }) {
@@ -88,9 +81,8 @@ export function Workspace({ file, files }: { file: ModelFile; files: ModelFile[]
     else discardDraft(id);
   }
 
-  const others = useStable(othersOf(file, files));
+  const { others, forEditing } = useFileSet(file, files);
   const draft = useMemo(() => ({ name, text }), [name, text]);
-  const otherTexts = useMemo(() => others.map(({ name, text }) => ({ name, text })), [others]);
   const unsaved = useStable([file, ...others].filter(isChanged).map((one) => one.name));
   const scenarioChangeCount = useStore(listing)?.scenarioChangeCount ?? 0;
   const folder = useMemo(
@@ -98,8 +90,8 @@ export function Workspace({ file, files }: { file: ModelFile; files: ModelFile[]
     [unsaved, scenarioChangeCount],
   );
   const editing = useMemo<Editing>(
-    () => ({ kind, draft, tenantId, others: otherTexts, folder, modeler }),
-    [draft, otherTexts, folder, modeler],
+    () => ({ kind, draft, tenantId, ...forEditing, folder, modeler }),
+    [draft, forEditing, folder, modeler],
   );
   const open: OpenFile = { file, fault: mounted.fault || file.loss, current, save };
 
@@ -117,11 +109,4 @@ export function Workspace({ file, files }: { file: ModelFile; files: ModelFile[]
       <Drawer editing={editing} />
     </div>
   );
-}
-
-/** The same array for as long as it has the same items. */
-function useStable<T>(items: T[]) {
-  const last = useRef(items);
-  if (items.length !== last.current.length || items.some((one, at) => one !== last.current[at])) last.current = items;
-  return last.current;
 }
