@@ -64,7 +64,11 @@ function Changes({
             <Button
               key={processId}
               disabled={lacks(REPLAY)}
-              onClick={() => show(<ReplayDialog {...{ processId, tenantId, files }} />)}
+              onClick={() =>
+                show(
+                  <ReplayDialog files={files.map(({ file }) => file)} tenantId={tenantId} processIds={[processId]} />,
+                )
+              }
             >
               {kind === 'bpmn' && processIds.length === 1
                 ? 'Replay recent instances'
