@@ -66,6 +66,7 @@ public final class RatisPartitionLog implements MemberLog {
       new AdaptiveElectionTimeout(System::nanoTime, LOOK_MS);
   private final HeartbeatGaps silence;
   private final AtomicBoolean closed = new AtomicBoolean();
+  private final Object leaving = new Object();
   private final LogGuard guard;
   private final LogFollower follower;
   private final ReplicaGuard replicaGuard;
@@ -382,11 +383,15 @@ public final class RatisPartitionLog implements MemberLog {
   }
 
   private void leave() {
-    try {
-      server.leave(RaftGroupId.valueOf(uuid));
-    } catch (IOException e) {
-      // It has left before.
-      LOG.debug("Partition {}: could not leave the Raft group", partition.partitionId(), e);
+    // Ratis forgets a group before it unlocks its directory, so a second caller must wait for the
+    // first. Otherwise close() returns while the directory is still locked.
+    synchronized (leaving) {
+      try {
+        server.leave(RaftGroupId.valueOf(uuid));
+      } catch (IOException e) {
+        // It has left before.
+        LOG.debug("Partition {}: could not leave the Raft group", partition.partitionId(), e);
+      }
     }
   }
 }
