@@ -111,6 +111,31 @@ class GuardComparisonTest {
   }
 
   @Test
+  void shouldStopAfterAsFewInstancesAsASmallMinimumAsksFor() {
+    cluster.deploy(working());
+    cluster.stage(process().task("work").type("new"));
+    cluster.change(guarded(HALF, HALF, 3));
+
+    start(6);
+    fail("new", 2);
+    pass(ofSeconds(2));
+
+    assertEquals(new Rate(3, 2), finding().candidate());
+  }
+
+  @Test
+  void shouldBlameNeitherVersionForAnOutageWithASmallMinimum() {
+    cluster.deploy(working());
+    cluster.stage(working());
+    cluster.change(guarded(HALF, HALF, 3));
+
+    start(6);
+    fail("work", 6);
+
+    assertRunning();
+  }
+
+  @Test
   void shouldNotBlameTheCandidateForAnOutageAfterTheShareWasRaised() {
     // given
     begin(working(), working(), 500);

@@ -18,6 +18,9 @@ public final class GuardVerdict {
   /// Above this share, the default version can have too few instances for a statistical test.
   private static final int HIGH_SHARE = 9_500;
 
+  /// A guard with a smaller minimum asks for a stop before a statistical test could confirm it.
+  private static final int MIN_TESTED = 10;
+
   /// The default version hardly gets somewhere if it has less than one in so many of the expected
   /// instances there.
   private static final int HARDLY = 10;
@@ -80,7 +83,7 @@ public final class GuardVerdict {
     for (var period : candidates.entrySet()) {
       Rate candidate = period.getValue();
       Rate other = baseline.rates.getOrDefault(period.getKey(), Rate.NONE);
-      if (hasTooFewDefaults(period.getKey())) {
+      if (guard.minInstances() < MIN_TESTED || hasTooFewDefaults(period.getKey())) {
         untested += excess(candidate, Math.max(other.share(), usualShare));
       } else if (other.instances() > 0) {
         tested += excess(candidate, other.share());
