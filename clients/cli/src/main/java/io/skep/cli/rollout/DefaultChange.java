@@ -84,6 +84,7 @@ public final class DefaultChange {
           "Version %d is not the default of %s. Nothing was changed"
               .formatted(expectedDefault, name.id()));
     int target = direction.target(status, version);
+    StatusReport.warn(status.warnings(), output);
     migration.preview(scope(direction, target, name.keyOf(target, server), status), server, output);
   }
 }

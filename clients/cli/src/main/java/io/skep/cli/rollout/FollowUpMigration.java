@@ -16,6 +16,7 @@ import io.skep.cli.output.Keyboard;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -62,6 +63,9 @@ final class FollowUpMigration {
   /// The mappings of `--map` that have applied to no version so far.
   private final Map<String, String> unusedMappings;
 
+  /// The `--map` options that apply to a version, by its key.
+  private final Map<String, String> mapOptions = new HashMap<>();
+
   FollowUpMigration(MigrationOptions options, Server server, Output output) {
     this.options = options;
     this.server = server;
@@ -102,6 +106,7 @@ final class FollowUpMigration {
     var target = new MigrationPlan.Version(others.destination().key(), id);
     Map<String, String> mappings = MigrationPlan.applicable(source, target, wanted, server);
     unusedMappings.keySet().removeAll(mappings.keySet());
+    mapOptions.put(version.processDefinitionKey(), asOptions(mappings));
     ObjectNode filter = others.process().filter();
     ObjectNode request = Json.object();
     request.set(
@@ -147,10 +152,24 @@ final class FollowUpMigration {
     if (parts.isEmpty() || unusedMappings.isEmpty()) return;
     throw new Problem(
         "%s applies to no version with running instances. Check the element IDs"
-            .formatted(
-                unusedMappings.entrySet().stream()
-                    .map(each -> "--map %s=%s".formatted(each.getKey(), each.getValue()))
-                    .collect(joining(" "))));
+            .formatted(asOptions(unusedMappings).strip()));
+  }
+
+  private static String asOptions(Map<String, String> mappings) {
+    return mappings.entrySet().stream()
+        .map(each -> " --map %s=%s".formatted(each.getKey(), each.getValue()))
+        .collect(joining());
+  }
+
+  /// The commands that repeat this migration, as one indented line for each version.
+  String commands() {
+    String recreate = options.recreatesJobs() ? " " + StuckJobs.OPTION : "";
+    var lines = new StringJoiner("\n");
+    for (Part part : parts) {
+      String mapped = mapOptions.get(part.version().processDefinitionKey());
+      lines.add(part.others().migrateCommand(part.version(), mapped + recreate));
+    }
+    return lines.toString();
   }
 
   private void requireNoRejection() {

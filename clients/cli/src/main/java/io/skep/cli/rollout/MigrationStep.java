@@ -1,7 +1,5 @@
 package io.skep.cli.rollout;
 
-import static java.util.stream.Collectors.joining;
-
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.api.Json;
 import io.skep.api.View;
@@ -136,7 +134,7 @@ final class MigrationStep implements Keyboard.User {
     } catch (FollowUpMigration.Stuck e) {
       throw e;
     } catch (Problem e) {
-      String commands = all.stream().map(OtherVersions::migrateCommands).collect(joining("\n"));
+      String commands = migration.commands();
       throw new Problem("%s%nTo migrate the rest:%n%s".formatted(e.getMessage(), commands), e);
     } finally {
       all.forEach(each -> each.adviseRetry(output));

@@ -1,7 +1,5 @@
 package io.skep.cli.rollout;
 
-import static java.util.stream.Collectors.joining;
-
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.api.Json;
 import io.skep.api.model.VersionStatistics;
@@ -60,7 +58,7 @@ record OtherVersions(MigrationTarget destination, List<VersionStatistics> versio
   void offerMigration(Output output) {
     for (VersionStatistics each : versions) output.progress(describe(each));
     output.progress("To migrate them (add --dry-run for a preview):");
-    output.progress(migrateCommands());
+    for (VersionStatistics each : versions) output.progress(migrateCommand(each, ""));
     adviseRetry(output);
   }
 
@@ -79,14 +77,14 @@ record OtherVersions(MigrationTarget destination, List<VersionStatistics> versio
     return destination.isMember() ? name + " of " + process().id() : name;
   }
 
-  /// One indented line for each version.
-  String migrateCommands() {
-    return versions.stream()
-        .map(
-            each ->
-                "--version %d --to-version %d".formatted(each.processDefinitionVersion(), target()))
-        .map(options -> "  " + process().command("instance migrate --process", options))
-        .collect(joining("\n"));
+  /// The indented command that migrates the instances of a version.
+  ///
+  /// @param more further options, each after a space
+  String migrateCommand(VersionStatistics version, String more) {
+    String options =
+        "--version %d --to-version %d%s"
+            .formatted(version.processDefinitionVersion(), target(), more);
+    return "  " + process().command("instance migrate --process", options);
   }
 
   /// The indented command that recreates stuck jobs after their instances were migrated.

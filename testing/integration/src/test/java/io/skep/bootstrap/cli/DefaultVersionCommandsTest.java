@@ -135,6 +135,10 @@ class DefaultVersionCommandsTest {
     String error = skep.fails("process rollback order --to-version 1 --and-migrate --yes");
     assertContains("1 of 1 instances would be rejected", error);
     assertContains("--map SOURCE=TARGET", error);
+    assertContains(
+        "--version 2 --to-version 1 --map check= --recreate-jobs",
+        skep.fails(
+            "process rollback order --to-version 1 --and-migrate -y --map check= --recreate-jobs"));
     assertEquals(1, skep.proxy.sent("POST /v2/process-instances/migration").size());
   }
 

@@ -236,6 +236,8 @@ class ReleaseCommandsTest {
 
     cluster.stage(first.get(0));
     assertRefused("version 2 may be outdated", Releases.promote(0));
+    var status = ReleaseStatus.of(Releases.ID, TENANT, cluster.first().state()).getFirst();
+    assertTrue(status.warnings().toString().contains("Version 2 may be outdated"));
 
     cluster.stage(second.get(0));
     cluster.change(Releases.rollOut(1_000));

@@ -66,6 +66,10 @@ final class ReleaseWarnings {
     for (ListedVersion version : versions.reversed()) {
       WithheldVersion entry = process.find(version.version(), version.deploymentKey());
       if (entry == null) break;
+      if (entry.isOutdated() && !entry.isRolledBack())
+        warnings.add(
+            "Version %d may be outdated, because the files that were staged last equal the default version. A command must name it to release it."
+                .formatted(version.version()));
       if (rollout != null
           && rollout.candidateKey() == version.key()
           && rollout.deploymentKey() == 0)
