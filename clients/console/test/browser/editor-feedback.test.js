@@ -319,7 +319,7 @@ test('should compare the draft with a deployed version, and replay instances aga
   await panel.getByRole('button', { name: 'Replay recent instances' }).click();
   const dialog = page.getByRole('dialog');
   await dialog.getByText('2 instances of order.').waitFor();
-  await dialog.getByRole('row', { name: /Different path.*goes to 'review' instead of 'end'/ }).waitFor();
+  await dialog.getByRole('row', { name: /Different path.*goes to 'Review' instead of 'Done'/ }).waitFor();
   await dialog.locator('.is-running[data-element-id="review"]').waitFor();
   await screenshots(page, 'editor-replay');
   await dialog.getByRole('button', { name: 'Close' }).click();

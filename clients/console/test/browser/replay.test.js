@@ -45,10 +45,10 @@ test('should group the instances, and show a difference on both diagrams', async
   await replay(page, order(500));
 
   await page.getByText('4 instances of order.').waitFor();
-  assert.match(await page.getByRole('row', { name: /Needs an input/ }).innerText(), /2\s+Waits at 'review'/);
+  assert.match(await page.getByRole('row', { name: /Needs an input/ }).innerText(), /2\s+Waits at 'Review'/);
   assert.match(
     await page.getByRole('row', { name: /Different path/ }).innerText(),
-    /2\s+From 'large', goes to 'review' instead of 'end'\.\s+order\/large\/to\/review\/instead-of\/end/,
+    /2\s+From 'Large\?', goes to 'Review' instead of 'Done'\.\s+order\/large\/to\/review\/instead-of\/end/,
   );
   const [recorded, replayed] = [0, 1].map((i) => page.locator('.replay-diagrams > div').nth(i));
   await recorded.locator('.is-taken[data-element-id="large-end"]').waitFor({ state: 'attached' });
@@ -75,8 +75,8 @@ test('should show accepted differences, and the changes that no instance reached
   await page.getByText('Not tested: no instance reached 1 of 3 changes.').waitFor();
   await page.getByText('The accepted ID order/gone matches no difference.').waitFor();
   await page.getByRole('row', { name: /Different path.*\(accepted\)/ }).waitFor();
-  await page.getByRole('row', { name: /Flow added order\/never Not tested/ }).waitFor();
-  await page.getByRole('row', { name: /Flow changed order\/large-review 3/ }).waitFor();
+  await page.getByRole('row', { name: /Flow added Large\? → Review order\/never Not tested/ }).waitFor();
+  await page.getByRole('row', { name: /Flow changed Large\? → Review order\/large-review 3/ }).waitFor();
   await expectAccessible(page);
   await screenshots(page, 'replay-untested');
 });

@@ -3,7 +3,6 @@ import { to } from '../../app/address';
 import { type Counts, Diagram, type Marks, type Role } from '../../diagram/Diagram';
 import { Section } from '../../ui/Page';
 import type { ChangedFile } from './files';
-import { OUTCOMES } from './groups';
 
 /** A path has the IDs of elements and of flows, and each mark applies only to its own kind. */
 function marksOf(group: ReplayGroup, path: string[], nextId: string | null, role: Role): Marks {
@@ -23,12 +22,12 @@ function replayedMarksOf(group: ReplayGroup): Marks {
 }
 
 /** One group: its examples, and the path of the first one in the default version and in the changed model. */
-export function Difference({ group, files }: { group: ReplayGroup; files: ChangedFile[] }) {
+export function Difference({ title, group, files }: { title: string; group: ReplayGroup; files: ChangedFile[] }) {
   const { processDefinitionId: processId, processDefinitionKey: definitionKey } = group;
   const file = files.find((one) => one.processIds.includes(processId));
   const changed = file ? { xml: file.xml } : definitionKey ? { definitionKey } : null;
   return (
-    <Section title={OUTCOMES[group.outcome]} card>
+    <Section title={title} card>
       <p class="user-text">{group.description}</p>
       <ul class="replay-examples" aria-label="Examples">
         {group.examples.map(({ processInstanceKey: key, detail }) => (

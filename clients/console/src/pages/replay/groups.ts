@@ -1,13 +1,14 @@
 // Reads a replay page by page, and adds up the pages.
 import { post } from '../../api/client';
 import type { ReplayChange, ReplayGroup, ReplayRequest, ReplayResult } from '../../api/types';
+import { inputKey } from './answers';
 
 const PAGE = 1_000;
 const MOST_EXAMPLES = 5;
 const MOST_INSTANCES = 10_000;
 
 /** In the order in which they are listed. */
-export const OUTCOMES: Record<ReplayGroup['outcome'], string> = {
+const OUTCOMES: Record<ReplayGroup['outcome'], string> = {
   NEW_INCIDENT: 'New incident',
   MISSING_INPUT: 'Needs an input that was never recorded',
   DIFFERENT_PATH: 'Different path',
@@ -15,6 +16,14 @@ export const OUTCOMES: Record<ReplayGroup['outcome'], string> = {
   NOT_REPLAYABLE: 'Cannot be replayed',
   SAME: 'Same outcome',
 };
+
+/** An instance without a difference proves nothing about the changes that were not tested. */
+export function titleOf({ outcome, obstacle }: ReplayGroup, changes: ReplayChange[]) {
+  if (outcome !== 'SAME') return OUTCOMES[outcome];
+  if (obstacle === 'PARTLY_COMPARED') return 'Partly compared';
+  if (obstacle === 'CHANGE_NOT_REACHED') return 'Does not reach the changes';
+  return changes.some((change) => change.count === 0) ? 'Same outcome, with untested changes' : OUTCOMES.SAME;
+}
 
 export const totalOf = (groups: ReplayGroup[]) => groups.reduce((sum, group) => sum + group.count, 0);
 
@@ -35,15 +44,20 @@ function added(groups: ReplayGroup[], more: ReplayGroup[]) {
   return [...all.values()].sort((a, b) => rank(a) - rank(b) || b.count - a.count);
 }
 
+function summed<T extends { count: number }>(entries: T[], keyFor: (entry: T) => string) {
+  const sums = new Map<string, T>();
+  for (const entry of entries)
+    sums.set(keyFor(entry), { ...entry, count: entry.count + (sums.get(keyFor(entry))?.count ?? 0) });
+  return [...sums.values()];
+}
+
 function withPage(sum: ReplayResult, page: ReplayResult): ReplayResult {
-  const changes = new Map(sum.changes.map((change) => [changeKey(change), change]));
-  for (const change of page.changes)
-    changes.set(changeKey(change), { ...change, count: change.count + (changes.get(changeKey(change))?.count ?? 0) });
   return {
     ...page,
     groups: added(sum.groups, page.groups),
     differences: added(sum.differences, page.differences),
-    changes: [...changes.values()],
+    changes: summed([...sum.changes, ...page.changes], changeKey),
+    unrecordedInputs: summed([...sum.unrecordedInputs, ...page.unrecordedInputs], (one) => inputKey(one) + one.source),
     unusedModels: sum.unusedModels.filter(({ id }) => page.unusedModels.some((model) => model.id === id)),
     unusedAcceptances: sum.unusedAcceptances.filter((id) => page.unusedAcceptances.includes(id)),
   };

@@ -6099,6 +6099,15 @@ components:
         percent: {type: number, minimum: 0, maximum: 100, description: 'The share of the new instances that meet the condition, with at most two decimals. Required to start a rollout without a condition, and to remove the condition. A new rollout with a condition defaults to 100.'}
         condition: {type: [string, 'null'], minLength: 1, maxLength: 4095, description: 'A FEEL expression over the start variables, the cluster variables and `camunda.processInstance.businessId`. An instance for which it is not true gets the default version.'}
         guard: {oneOf: [{$ref: '#/components/schemas/RolloutGuardRequest'}, {type: 'null'}]}
+    ReplayAnswer:
+      type: object
+      required: [processDefinitionId, elementId, kind]
+      properties:
+        processDefinitionId: {type: string, description: 'The process that has the element, which may be a called one.'}
+        elementId: {type: string, description: 'Behind an event-based gateway, the ID of the event.'}
+        kind: {type: string, enum: [JOB, LISTENER, USER_TASK, MESSAGE, SIGNAL]}
+        variables: {type: object, additionalProperties: true, description: A task listener ignores them.}
+        errorCode: {type: string, description: Only for `JOB`. The job throws this BPMN error instead of completing.}
     ReplayChange:
       type: object
       required: [kind, type, modelId, id, name, count]
@@ -6130,7 +6139,7 @@ components:
         outcome: {type: string, enum: [NEW_INCIDENT, MISSING_INPUT, DIFFERENT_PATH, DIFFERENT_RESULT, NOT_REPLAYABLE, SAME]}
         obstacle: {type: [string, 'null'], enum: [MASKED, MODIFIED, MIGRATED, IMPORTED, NO_START_EVENT, INCOMPLETE_HISTORY, MODEL_UNAVAILABLE, TOO_LARGE, NOT_REPRODUCED, CHANGE_NOT_REACHED, UNUSED_FILE, PARTLY_COMPARED, null], description: 'Why the instances are `NOT_REPLAYABLE`. `CHANGE_NOT_REACHED` comes with `SAME`, if they use none of the files, `UNUSED_FILE` if a model replaces nothing and they do not call it, and `PARTLY_COMPARED` if the default versions and the files stop at the same place.'}
         unusedModels: {type: array, items: {$ref: '#/components/schemas/ReplayUnusedModel'}, description: 'The models that `UNUSED_FILE` refers to. Instances of other groups may call them.'}
-        description: {type: string, description: The difference in words. It identifies a group across pages.}
+        description: {type: string, description: 'The difference in words, with the names of elements. It identifies a group across pages.'}
         count: {type: integer}
         processDefinitionId: {type: string, description: 'The process that has the difference, which may be a called one.'}
         processDefinitionKey: {type: [string, 'null'], description: The default version of that process.}
@@ -6142,6 +6151,16 @@ components:
         recordedPath: {type: array, items: {type: string}, description: 'The IDs of the elements and flows that the first example passes in the default version. Only the first 100 `differences` of a page have paths.'}
         replayedPath: {type: array, items: {type: string}, description: The same in the files.}
         examples: {type: array, items: {$ref: '#/components/schemas/ReplayExample'}, description: Up to five instances.}
+    ReplayInput:
+      type: object
+      required: [processDefinitionId, elementId, kind, name, source, count]
+      properties:
+        processDefinitionId: {type: string}
+        elementId: {type: string}
+        kind: {type: string, enum: [JOB, LISTENER, USER_TASK, MESSAGE, SIGNAL]}
+        name: {type: string, description: 'The name of the element, or its ID if it has none.'}
+        source: {type: string, enum: [NONE, ASSUMED, ANSWER, WORKER], description: 'With `NONE`, a run has stopped there. With `ASSUMED`, the default versions wait for it too, and both runs got it without variables.'}
+        count: {type: integer, description: The instances that needed it.}
     ReplayRequest:
       type: object
       required: [files]
@@ -6149,6 +6168,7 @@ components:
         files: {type: array, items: {$ref: '#/components/schemas/ReplayFile'}, description: The changed files. The limits of a deployment apply.}
         workers: {type: object, additionalProperties: true, description: 'As in a scenario file, without `result` and `backoff`. They respond where the history has no input.'}
         mocks: {type: object, additionalProperties: true, description: 'As in a scenario file, for the processes and decisions that an instance did not use.'}
+        answers: {type: array, maxItems: 1000, items: {$ref: '#/components/schemas/ReplayAnswer'}, description: They apply where neither the history nor a worker has an input. One that matches nothing is ignored.}
         processDefinitionId: {type: string, description: The process of the instances. Required unless the files have exactly one process.}
         processDefinitionVersion: {type: integer, minimum: 1}
         tenantId: {type: string}
@@ -6160,12 +6180,13 @@ components:
         after: {type: string, description: The `endCursor` of the previous page.}
     ReplayResult:
       type: object
-      required: [processDefinitionId, groups, differences, changes, unusedModels, unusedAcceptances, endCursor]
+      required: [processDefinitionId, groups, differences, changes, unrecordedInputs, unusedModels, unusedAcceptances, endCursor]
       properties:
         processDefinitionId: {type: string}
         groups: {type: array, items: {$ref: '#/components/schemas/ReplayGroup'}, description: 'Each instance once, by its first difference.'}
         differences: {type: array, items: {$ref: '#/components/schemas/ReplayGroup'}, description: 'Each distinct difference, with all instances that have it.'}
         changes: {type: array, items: {$ref: '#/components/schemas/ReplayChange'}, description: Where the files differ from the default versions.}
+        unrecordedInputs: {type: array, items: {$ref: '#/components/schemas/ReplayInput'}, description: 'The inputs that runs needed and the history lacks, once for each source.'}
         unusedModels: {type: array, items: {$ref: '#/components/schemas/ReplayUnusedModel'}, description: 'The models that replace nothing, and that no instance of this page uses.'}
         unusedAcceptances: {type: array, items: {type: string}, description: The entries of `accept` that match nothing on this page.}
         endCursor: {type: [string, 'null'], description: Null on the last page.}

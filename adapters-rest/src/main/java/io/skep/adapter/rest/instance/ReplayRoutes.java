@@ -10,14 +10,19 @@ import io.skep.http.JsonWriter;
 import io.skep.http.Response;
 import io.skep.port.in.access.Operation;
 import io.skep.port.in.query.InstanceReplays;
+import io.skep.port.in.query.InstanceReplays.Answer;
+import io.skep.port.in.query.InstanceReplays.Awaited;
 import io.skep.port.in.query.InstanceReplays.Change;
 import io.skep.port.in.query.InstanceReplays.Difference;
 import io.skep.port.in.query.InstanceReplays.DistinctDifference;
 import io.skep.port.in.query.InstanceReplays.Example;
 import io.skep.port.in.query.InstanceReplays.Group;
+import io.skep.port.in.query.InstanceReplays.InputKind;
 import io.skep.port.in.query.InstanceReplays.Result;
+import io.skep.port.in.query.InstanceReplays.UnrecordedInput;
 import io.skep.port.in.query.InstanceReplays.UnusedModel;
 import jakarta.inject.Inject;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -63,6 +68,7 @@ public final class ReplayRoutes implements RouteTable.Source {
             files,
             body.object("workers"),
             body.object("mocks"),
+            answers(body),
             body.text("processDefinitionId"),
             version,
             body.text("tenantId"),
@@ -83,6 +89,34 @@ public final class ReplayRoutes implements RouteTable.Source {
     } catch (IllegalArgumentException _) {
       throw file.unreadable("content", "the file's bytes in Base64");
     }
+  }
+
+  private static List<Answer> answers(JsonBody body) {
+    List<Answer> answers = body.children("answers").stream().map(ReplayRoutes::answer).toList();
+    if (answers.size() > InstanceReplays.MAX_ANSWERS)
+      throw body.unreadable(
+          "answers", "a list of at most %d answers".formatted(InstanceReplays.MAX_ANSWERS));
+    if (answers.stream().map(Answer::input).distinct().count() < answers.size())
+      throw body.unreadable("answers", "a list with one answer for each element and kind");
+    return answers;
+  }
+
+  private static Answer answer(JsonBody body) {
+    String name = body.neededText("kind");
+    InputKind kind =
+        Arrays.stream(InputKind.values())
+            .filter(each -> each.name().equals(name))
+            .findFirst()
+            .orElseThrow(
+                () -> body.unreadable("kind", "one of " + Arrays.toString(InputKind.values())));
+    String errorCode = body.text("errorCode");
+    if (errorCode != null && (kind != InputKind.JOB || errorCode.isBlank()))
+      throw body.unreadable("errorCode", "the code of a BPMN error, and only for the kind JOB");
+    var input =
+        new Awaited(body.neededText("processDefinitionId"), body.neededText("elementId"), kind);
+    var answer = new Answer(input, body.object("variables"), errorCode);
+    body.refuseRest();
+    return answer;
   }
 
   private static List<Long> keys(JsonBody body) {
@@ -121,6 +155,16 @@ public final class ReplayRoutes implements RouteTable.Source {
           .text("id", change.id())
           .textOrNull("name", change.name().isEmpty() ? null : change.name())
           .number("count", change.count())
+          .close();
+    out.closeArray().openArray("unrecordedInputs");
+    for (UnrecordedInput each : result.unrecordedInputs())
+      out.open()
+          .text("processDefinitionId", each.input().processId())
+          .text("elementId", each.input().elementId())
+          .text("kind", each.input().kind().name())
+          .text("name", each.name())
+          .text("source", each.source().name())
+          .number("count", each.count())
           .close();
     write(result.unusedModels(), out.closeArray());
     out.texts("unusedAcceptances", result.unusedAcceptances());

@@ -64,6 +64,7 @@ final class ReplayReport {
   private final Map<String, Sum> byDescription = new LinkedHashMap<>();
   private final Map<String, Sum> byId = new LinkedHashMap<>();
   private final Map<List<String>, Reached> changes = new LinkedHashMap<>();
+  private final Map<JsonNode, ObjectNode> unrecordedInputs = new LinkedHashMap<>();
   private final List<ReplayUnusedModel> unusedModels = new ArrayList<>();
   private final List<String> unusedAcceptances = new ArrayList<>();
   private final long namedCount;
@@ -88,6 +89,11 @@ final class ReplayReport {
           List.of(change.kind(), change.type(), change.modelId(), change.id()),
           new Reached(change, change.count()),
           (known, more) -> new Reached(known.change, known.count + more.count));
+    for (JsonNode input : page.json().path("unrecordedInputs")) {
+      ObjectNode identity = input.<ObjectNode>deepCopy().without("count");
+      ObjectNode sum = unrecordedInputs.computeIfAbsent(identity, _ -> identity.deepCopy());
+      sum.put("count", sum.path("count").asLong() + input.path("count").asLong());
+    }
     // A server of release 0.5 has the unused models only in its groups.
     List<ReplayUnusedModel> unused =
         page.hasUnusedModels()
@@ -155,6 +161,12 @@ final class ReplayReport {
     return changes.values();
   }
 
+  /// The inputs that the history lacks, as the REST API has them. Empty for a server of release
+  /// 0.5.
+  Collection<ObjectNode> unrecordedInputs() {
+    return unrecordedInputs.values();
+  }
+
   /// The models that replace nothing, and that no instance uses.
   List<ReplayUnusedModel> unusedModels() {
     return unusedModels;
@@ -175,6 +187,7 @@ final class ReplayReport {
       ObjectNode change = each.change.json().deepCopy();
       changed.add(change.put("count", each.count));
     }
+    unrecordedInputs().forEach(result.putArray("unrecordedInputs")::add);
     ArrayNode models = result.putArray("unusedModels");
     unusedModels.forEach(model -> models.add(model.json()));
     unusedAcceptances.forEach(result.putArray("unusedAcceptances")::add);

@@ -2,6 +2,7 @@ package io.skep.cli.definition;
 
 import static io.skep.cli.definition.ReplayReport.instances;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.api.model.ReplayChange;
 import io.skep.api.model.ReplayExample;
 import io.skep.api.model.ReplayUnusedModel;
@@ -34,6 +35,7 @@ final class ReplayText {
         if (sum.outcome() == Outcome.SAME
             ? !UNREMARKABLE.contains(sum.first.obstacle())
             : sum.outcome() == Outcome.NOT_REPLAYABLE || differences.isEmpty()) print(sum, output);
+      printUnrecordedInputs(report, output);
       printChanges(report, output);
     }
     if (!report.unusedModels().isEmpty()) output.say("");
@@ -72,6 +74,33 @@ final class ReplayText {
     }
     for (ReplayExample example : examples)
       output.say("  %s  %s", example.processInstanceKey(), Table.whole(example.detail()));
+  }
+
+  private static void printUnrecordedInputs(ReplayReport report, Output output) {
+    if (report.unrecordedInputs().isEmpty()) return;
+    var table = new Table("UNRECORDED INPUT", "ID", "NAME", "INSTANCES", "ANSWER");
+    boolean needsWorker = false;
+    for (JsonNode input : report.unrecordedInputs()) {
+      String kind = input.path("kind").asText();
+      String source = input.path("source").asText();
+      needsWorker |= source.equals("NONE") && !Set.of("MESSAGE", "SIGNAL").contains(kind);
+      table.wholeRow(
+          kind.toLowerCase(Locale.ROOT).replace('_', ' '),
+          input.path("processDefinitionId").asText() + "/" + input.path("elementId").asText(),
+          Table.printable(input.path("name").asText()),
+          input.path("count").asLong(),
+          switch (source) {
+            case "NONE" -> "none";
+            case "ASSUMED" -> "assumed, without variables";
+            default -> "from the scenario";
+          });
+    }
+    output.say("");
+    output.table(table);
+    if (!needsWorker) return;
+    output.say("");
+    output.say(
+        "To test what follows an unanswered task, add a worker for it with --scenario FILE.");
   }
 
   private static void printChanges(ReplayReport report, Output output) {

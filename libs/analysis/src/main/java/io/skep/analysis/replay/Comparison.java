@@ -64,12 +64,11 @@ record Comparison(Difference difference, @Nullable String detail, List<Finding> 
         List.of());
   }
 
-  /// @param rootId the process of the instance
   /// @param settings the differences in the forms and webhooks that both runs have reached
-  /// @param hasStubs whether workers or mocks were given. New elements are expected then, so the
-  ///   description continues with what differs behind them
+  /// @param hasStubs whether workers, mocks or answers were given. New elements are expected then,
+  ///   so the description continues with what differs behind them
   static Comparison of(
-      String rootId,
+      ElementLabels labels,
       Result before,
       Result after,
       List<Finding> settings,
@@ -79,14 +78,14 @@ record Comparison(Difference difference, @Nullable String detail, List<Finding> 
     if (stop != null && stop.isLike(before.stop())) {
       var ended = new Result(after.trace(), null);
       Comparison found =
-          of(rootId, new Result(before.trace(), null), ended, settings, hasStubs, masked);
+          of(labels, new Result(before.trace(), null), ended, settings, hasStubs, masked);
       if (!found.findings.isEmpty()) return found;
-      String text = "No difference until the default version stops too: " + sentence(rootId, stop);
-      return plain(Outcome.SAME, Obstacle.PARTLY_COMPARED, rootId, text);
+      String text = "No difference until the default version stops too: " + sentence(labels, stop);
+      return plain(Outcome.SAME, Obstacle.PARTLY_COMPARED, labels.rootId(), text);
     }
 
-    var paths = new PathDifferences(rootId, before, after);
-    var valueDifferences = new ValueDifferences(rootId, before, after, masked);
+    var paths = new PathDifferences(labels, before, after);
+    var valueDifferences = new ValueDifferences(labels, before, after, masked);
     var values = new ArrayList<>(valueDifferences.all());
     String detail = valueDifferences.detail();
     if (detail == null && !settings.isEmpty()) detail = settings.getFirst().detail();
@@ -96,7 +95,7 @@ record Comparison(Difference difference, @Nullable String detail, List<Finding> 
     ways.addAll(ends);
     Stop former = before.stop();
     if (former != null && hasPassed(after, former, ways.isEmpty()))
-      ways.add(passed(rootId, former));
+      ways.add(passed(labels, former));
     ways.addAll(paths.counts());
     if (ways.isEmpty() && values.isEmpty()) ways.addAll(paths.rest());
 
@@ -106,19 +105,22 @@ record Comparison(Difference difference, @Nullable String detail, List<Finding> 
     if (stop != null) {
       String message =
           stop.message() == null ? null : abbreviated(stop.message(), MAX_MESSAGE_CHARS);
-      Difference alone = stopped(rootId, List.of(), stop);
+      Difference alone = stopped(labels, List.of(), stop);
       all.add(new Finding(Finding.idOf(stop.at(), stop.id()), alone, message));
       return new Comparison(
-          stopped(rootId, forks, stop), message == null ? detail : message, distinct(all));
+          stopped(labels, forks, stop), message == null ? detail : message, distinct(all));
     }
     if (all.isEmpty())
       return plain(
-          Outcome.SAME, null, rootId, "Same path, variables, jobs, tasks, events and timers.");
+          Outcome.SAME,
+          null,
+          labels.rootId(),
+          "Same path, variables, jobs, tasks, events and timers.");
     if (ways.isEmpty())
       return new Comparison(values.getFirst().difference(), detail, distinct(all));
     if (forks.isEmpty()) forks = List.of(ways.getFirst());
     String text = sentences(forks);
-    if (hasStubs) text += behind(rootId, before, after, values, ways.size() == forks.size());
+    if (hasStubs) text += behind(labels, before, after, values, ways.size() == forks.size());
     Difference first = forks.getFirst().difference();
     return new Comparison(
         with(first, Outcome.DIFFERENT_PATH, text.strip(), null), detail, distinct(all));
@@ -134,8 +136,8 @@ record Comparison(Difference difference, @Nullable String detail, List<Finding> 
     return run.isFinal(stop.at()) || (run.stop() == null && isOnSamePath);
   }
 
-  private static Finding passed(String rootId, Stop stop) {
-    String text = "Continues where the default version stops: " + sentence(rootId, stop);
+  private static Finding passed(ElementLabels labels, Stop stop) {
+    String text = "Continues where the default version stops: " + sentence(labels, stop);
     return PathDifferences.finding(stop.at(), "continues", text, null, null);
   }
 
@@ -143,29 +145,33 @@ record Comparison(Difference difference, @Nullable String detail, List<Finding> 
     return forks.stream().map(fork -> fork.description() + " ").collect(Collectors.joining());
   }
 
-  private static String sentence(String rootId, Stop stop) {
-    return stop.sentence().formatted(name(rootId, stop.at()));
+  private static String sentence(ElementLabels labels, Stop stop) {
+    return stop.sentence().formatted(labels.of(stop.at()));
   }
 
   /// @param hasNamedAllPaths whether the description so far has all differences in the path
   private static String behind(
-      String rootId, Result before, Result after, List<Finding> values, boolean hasNamedAllPaths) {
+      ElementLabels labels,
+      Result before,
+      Result after,
+      List<Finding> values,
+      boolean hasNamedAllPaths) {
     Address lost =
         Run.first(
             List.copyOf(before.trace().steps().keySet()),
             at -> !after.trace().steps().containsKey(at));
-    String text = lost == null ? "" : "No longer reaches %s. ".formatted(name(rootId, lost));
+    String text = lost == null ? "" : "No longer reaches %s. ".formatted(labels.of(lost));
     if (!values.isEmpty()) return text + values.getFirst().description();
     return lost == null && hasNamedAllPaths ? "Nothing else differs." : text;
   }
 
-  private static Difference stopped(String rootId, List<Finding> forks, Stop stop) {
+  private static Difference stopped(ElementLabels labels, List<Finding> forks, Stop stop) {
     Address at = stop.at();
     Difference first =
         (forks.isEmpty() ? PathDifferences.finding(at, "", "", null, null) : forks.getFirst())
             .difference();
     String stoppedAtId = first.processId().equals(at.processId()) ? at.elementId() : null;
-    return with(first, stop.outcome(), sentences(forks) + sentence(rootId, stop), stoppedAtId);
+    return with(first, stop.outcome(), sentences(forks) + sentence(labels, stop), stoppedAtId);
   }
 
   private static Difference with(
@@ -187,13 +193,5 @@ record Comparison(Difference difference, @Nullable String detail, List<Finding> 
     if (text.length() <= maxChars) return text;
     int end = Character.isHighSurrogate(text.charAt(maxChars - 1)) ? maxChars - 1 : maxChars;
     return text.substring(0, end) + "…";
-  }
-
-  static String name(String rootId, Address at) {
-    String processId = at.processId();
-    String elementId = at.elementId();
-    return processId.equals(rootId) || processId.equals(elementId)
-        ? "'%s'".formatted(elementId)
-        : "'%s' in '%s'".formatted(elementId, processId);
   }
 }

@@ -33,6 +33,9 @@ final class ModelChanges {
   /// A change, and its text in the response.
   private static final int ENTRY_BYTES = 500;
 
+  /// The name of an element with its ID, apart from the characters of the name.
+  private static final int LABEL_BYTES = 150;
+
   /// A part that a run can reach.
   ///
   /// @param id for a rule, its position
@@ -70,6 +73,8 @@ final class ModelChanges {
   /// The processes whose elements are in [#settings] and [#formIds].
   private final Set<String> knownProcesses = new HashSet<>();
 
+  private final Map<String, Map<String, String>> labelsByProcess = new HashMap<>();
+
   ModelChanges(ChangedFiles files, DefaultVersions defaults, ProcessReader reader, Share memory) {
     this.defaults = defaults;
     this.reader = reader;
@@ -103,6 +108,23 @@ final class ModelChanges {
     List<ModelPart> after = ofModel(id, file);
     addSettings(id, before, after);
     addModel(before, after);
+    addLabels(id, before, after);
+  }
+
+  private Map<String, String> addLabels(String id, List<ModelPart> before, List<ModelPart> after) {
+    Map<String, String> labels = ElementLabels.labelsOf(before, after);
+    long bytes = labels.values().stream().mapToLong(each -> LABEL_BYTES + 2L * each.length()).sum();
+    if (!memory.tryTake(bytes)) throw NotReplayable.tooLarge();
+    labelsByProcess.put(id, labels);
+    return labels;
+  }
+
+  /// See [ElementLabels#labelsOf]. A process that is not among the files is read on first use.
+  Map<String, String> labelsIn(String processId) {
+    Map<String, String> known = labelsByProcess.get(processId);
+    return known != null
+        ? known
+        : addLabels(processId, ofModel(processId, partsOf(defaults.process(processId))), List.of());
   }
 
   /// @param givenIds of the decisions in all files
@@ -233,16 +255,14 @@ final class ModelChanges {
   }
 
   /// The differences in the forms and webhooks of the elements that both runs have.
-  ///
-  /// @param rootId the process of the instance
-  List<Finding> settingsIn(String rootId, Trace before, Trace after) {
+  List<Finding> settingsIn(ElementLabels labels, Trace before, Trace after) {
     var found = new ArrayList<Finding>();
     var seen = new HashSet<Place>();
     for (Address at : after.steps().keySet()) {
       if (!before.steps().containsKey(at) || !seen.add(Place.of(at))) continue;
       readLinks(at.processId());
       for (Settings.Changed each : settings.getOrDefault(Place.of(at), List.of())) {
-        String text = "The %s of %s differs.".formatted(each.name(), Comparison.name(rootId, at));
+        String text = "The %s of %s differs.".formatted(each.name(), labels.of(at));
         found.add(Finding.ofValue(at, each.name(), false, text, each.detail()));
       }
     }

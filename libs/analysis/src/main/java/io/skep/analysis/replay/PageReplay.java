@@ -24,12 +24,15 @@ import io.skep.domain.view.ProcessInstanceFields;
 import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Hit;
 import io.skep.domain.view.field.Operator;
+import io.skep.port.in.query.InstanceReplays.Answer;
+import io.skep.port.in.query.InstanceReplays.Awaited;
 import io.skep.port.in.query.InstanceReplays.Change;
 import io.skep.port.in.query.InstanceReplays.DistinctDifference;
 import io.skep.port.in.query.InstanceReplays.PartKind;
 import io.skep.port.in.query.InstanceReplays.Paths;
 import io.skep.port.in.query.InstanceReplays.Request;
 import io.skep.port.in.query.InstanceReplays.Result;
+import io.skep.port.in.query.InstanceReplays.UnrecordedInput;
 import io.skep.port.in.query.InstanceReplays.UnusedModel;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -60,6 +63,7 @@ final class PageReplay {
   private final Share results;
   private final HistoryReader history;
   private final GivenStubs stubs;
+  private final Map<Awaited, Answer> answers = new HashMap<>();
   private final Request request;
   private final ChangedFiles files;
 
@@ -81,6 +85,8 @@ final class PageReplay {
   /// How many instances have reached each change.
   private final Map<Change, Integer> reached = new LinkedHashMap<>();
 
+  private final Map<Answers.Use, UnrecordedInput> unrecorded = new LinkedHashMap<>();
+
   private long startNanos;
 
   PageReplay(HistoryReader history, ProcessReader reader, Request request) {
@@ -88,6 +94,7 @@ final class PageReplay {
     results = memory.part();
     this.history = history;
     stubs = new GivenStubs(request.workers(), request.mocks());
+    request.answers().forEach(answer -> answers.put(answer.input(), answer));
     this.request = request;
     String tenantId = requireNonNullElse(request.tenantId(), Tenants.DEFAULT);
     files = ChangedFiles.read(request.files(), reader, history, tenantId);
@@ -145,6 +152,7 @@ final class PageReplay {
         groups.byFirstDifference(),
         differences,
         changes,
+        List.copyOf(unrecorded.values()),
         newModels.unusedIn(used),
         acceptances.unused(),
         hasMore ? textOf(instances.get(done - 1)) : null);
@@ -205,16 +213,19 @@ final class PageReplay {
     Recording recording =
         Recording.of(past, library, allowance, library.clusterVariablesFor(past), null);
     Environment environment = stubs.of(recording, () -> library.namesFor(past));
-    Runs runs = Runs.of(recording, models, environment, history, allowance);
+    Runs runs = Runs.of(recording, models, environment, answers, history, allowance);
     Trace before = runs.before().trace();
     Trace after = runs.after().trace();
+    var labels = new ElementLabels(processId, changes::labelsIn);
+    List<UnrecordedInput> needed =
+        runs.unrecorded().stream().map(use -> counted(use, labels)).toList();
     Comparison comparison =
         Comparison.of(
-            processId,
+            labels,
             runs.before(),
             runs.after(),
-            changes.settingsIn(processId, before, after),
-            !stubs.isEmpty(),
+            changes.settingsIn(labels, before, after),
+            !stubs.isEmpty() || !answers.isEmpty(),
             allowance.masked());
     Set<Place> places = changes.placesIn(after, models.changed());
     List<Change> tested = changes.reached(changes.placesIn(before, models.defaults()), places);
@@ -232,6 +243,15 @@ final class PageReplay {
                 after.pathIn(id)));
     used.addAll(places);
     tested.forEach(change -> reached.merge(change, 1, Integer::sum));
+    needed.forEach(each -> unrecorded.put(new Answers.Use(each.input(), each.source()), each));
+  }
+
+  /// With one more instance than so far.
+  private UnrecordedInput counted(Answers.Use use, ElementLabels labels) {
+    UnrecordedInput known = unrecorded.get(use);
+    Awaited input = use.input();
+    String name = labels.plain(input.processId(), input.elementId());
+    return new UnrecordedInput(input, name, use.source(), known == null ? 1 : known.count() + 1);
   }
 
   private ModelChanges changesIn(String tenantId) {

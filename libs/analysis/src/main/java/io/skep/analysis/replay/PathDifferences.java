@@ -1,5 +1,7 @@
 package io.skep.analysis.replay;
 
+import static java.util.Objects.requireNonNull;
+
 import io.skep.analysis.replay.Playback.Result;
 import io.skep.analysis.replay.Trace.Move;
 import io.skep.analysis.replay.Trace.Step;
@@ -23,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class PathDifferences {
   private record ElementId(String processId, String id) {}
 
-  private final String rootId;
+  private final ElementLabels labels;
   private final Result before;
   private final Result after;
   private final Set<Address> forked = new HashSet<>();
@@ -31,9 +33,8 @@ final class PathDifferences {
   /// The places at which an element of both runs leads elsewhere, each once and in order.
   final List<Finding> forks;
 
-  /// @param rootId the process of the instance
-  PathDifferences(String rootId, Result before, Result after) {
-    this.rootId = rootId;
+  PathDifferences(ElementLabels labels, Result before, Result after) {
+    this.labels = labels;
     this.before = before;
     this.after = after;
     forks = findForks().stream().distinct().toList();
@@ -59,21 +60,26 @@ final class PathDifferences {
   private Finding fork(Move move, @Nullable String oldId, @Nullable String newId) {
     Address from = move.from();
     forked.add(from);
-    String place = Comparison.name(rootId, from);
+    String place = labels.of(from);
     if (from.elementId().equals(move.toId()) && move.flowId() == null) {
       String amount = newId == null ? "fewer" : "more";
       String sentence = "%s has %s iterations.".formatted(place, amount);
       return finding(from, amount + "-iterations", sentence, oldId, newId);
     }
     if (newId == null) {
-      String sentence = "From %s, no longer goes to '%s'.".formatted(place, oldId);
+      String sentence =
+          "From %s, no longer goes to '%s'."
+              .formatted(place, labels.plain(from.processId(), requireNonNull(oldId)));
       return finding(from, "not-to/" + oldId, sentence, oldId, null);
     }
+    String next = labels.plain(from.processId(), newId);
     if (oldId == null) {
-      String sentence = "From %s, also goes to '%s'.".formatted(place, newId);
+      String sentence = "From %s, also goes to '%s'.".formatted(place, next);
       return finding(from, "also-to/" + newId, sentence, null, newId);
     }
-    String sentence = "From %s, goes to '%s' instead of '%s'.".formatted(place, newId, oldId);
+    String sentence =
+        "From %s, goes to '%s' instead of '%s'."
+            .formatted(place, next, labels.plain(from.processId(), oldId));
     return finding(from, "to/%s/instead-of/%s".formatted(newId, oldId), sentence, oldId, newId);
   }
 
@@ -154,7 +160,7 @@ final class PathDifferences {
   }
 
   private Finding finding(Address at, String what, String format) {
-    return finding(at, what, format.formatted(Comparison.name(rootId, at)), null, null);
+    return finding(at, what, format.formatted(labels.of(at)), null, null);
   }
 
   static Finding finding(

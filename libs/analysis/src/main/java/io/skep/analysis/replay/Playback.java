@@ -3,6 +3,7 @@ package io.skep.analysis.replay;
 import static java.util.Objects.requireNonNull;
 
 import io.skep.analysis.past.NotReplayable;
+import io.skep.analysis.replay.Answers.Open;
 import io.skep.analysis.replay.Run.Delivery;
 import io.skep.analysis.replay.Trace.Raised;
 import io.skep.analysis.replay.Trace.Step;
@@ -27,6 +28,7 @@ import io.skep.domain.engine.process.timer.Timer;
 import io.skep.domain.engine.process.timer.TimerCommand;
 import io.skep.domain.expression.StaticText;
 import io.skep.domain.view.value.CauseType;
+import io.skep.port.in.query.InstanceReplays.AnswerSource;
 import io.skep.port.in.query.InstanceReplays.Obstacle;
 import io.skep.port.in.query.InstanceReplays.Outcome;
 import java.util.ArrayList;
@@ -44,8 +46,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Workers and users take as long as they did, counted from the start of their element. Messages,
 /// signals and operators keep their times. A timer that the recording does not have fires when it
-/// is due. Given workers respond where the recording has no input. The run stops as soon as its
-/// course would depend on something else.
+/// is due. Given workers, and then [Answers], respond where the recording has no input. The run
+/// stops as soon as its course would depend on something else.
 final class Playback {
   /// Why a run has stopped before the instance ended.
   ///
@@ -83,6 +85,8 @@ final class Playback {
   private final Trace recorded;
   private final Map<IncidentId, Integer> knownIncidents = new HashMap<>();
   private final @Nullable Workers workers;
+  private final Answers answers;
+  private final int recordedTurns;
 
   /// The timers, jobs and tasks whose commands the engine has rejected.
   private final Set<Long> refused = new HashSet<>();
@@ -90,9 +94,12 @@ final class Playback {
   private @Nullable Consumer<Command> responder;
   private int checkedIncidents;
 
-  private Playback(Recording recording, Run run, Environment stubs) {
+  private Playback(Recording recording, Run run, Environment stubs, Answers answers) {
+    this.answers = answers;
     this.run = run;
     recorded = recording.trace();
+    recordedTurns =
+        recorded.steps().keySet().stream().mapToInt(Address::occurrence).max().orElse(0);
     List<Input> inputs = recording.inputs().all();
     for (int i = 1; i < inputs.size(); i++) pending.put(i, inputs.get(i));
     for (Raised incident : recorded.incidents())
@@ -106,7 +113,12 @@ final class Playback {
 
   /// @throws NotReplayable if an expression reads a masked variable, or the run exceeds a limit
   /// @throws StepFailure if the response of a worker does not fit
-  static Result of(Recording recording, ModelSet models, Environment stubs, Allowance allowance) {
+  static Result of(
+      Recording recording,
+      ModelSet models,
+      Environment stubs,
+      Answers answers,
+      Allowance allowance) {
     if (!recording.maskedReads().isEmpty()) throw NotReplayable.masked(recording.maskedReads());
     var mocks = new Mocks(models, models.files(), stubs);
     var run =
@@ -119,7 +131,7 @@ final class Playback {
             null);
     Stop stop =
         run.start()
-            ? new Playback(recording, run, stubs).play()
+            ? new Playback(recording, run, stubs, answers).play()
             : Stop.missing(recording.inputs().all().getFirst().at(), "another kind of start");
     if (!run.maskedReads().isEmpty()) throw NotReplayable.masked(run.maskedReads());
     return new Result(run.trace(), stop);
@@ -133,7 +145,13 @@ final class Playback {
       List<Stop> missing =
           workers != null || untilMs > run.nowMs() ? missingInputs(untilMs) : List.of();
       if (missing.stream().anyMatch(this::answer)) continue;
-      if (!missing.isEmpty() && untilMs > run.nowMs()) return missing.getFirst();
+      if (!missing.isEmpty() && untilMs > run.nowMs()) {
+        List<Open> open =
+            missing.stream().flatMap(each -> Answers.openAt(nodeOf(each), run).stream()).toList();
+        if (answers.answerOneOf(open, run, recordedTurns, this::responseTimeMs)) continue;
+        open.forEach(each -> answers.note(each, AnswerSource.NONE));
+        return missing.getFirst();
+      }
       if (next == null) return standstill();
       pending.remove(next.index());
       if (!run.deliver(next.delivery(), next.atMs()) && next.index() < 0)
@@ -142,12 +160,21 @@ final class Playback {
     return stop;
   }
 
-  /// A worker responds at once, or when the recorded element ended without a response.
-  private boolean answer(Stop missing) {
-    Node node = requireNonNull(run.tracer.active(missing.at()));
-    if (workers == null || run.isSuspended(node)) return false;
+  private Node nodeOf(Stop missing) {
+    return requireNonNull(run.tracer.active(missing.at()));
+  }
+
+  /// A response comes at once, or when the recorded element ended without one.
+  private long responseTimeMs(Node node) {
     Step step = recorded.steps().get(node.address());
-    long atMs = step == null ? 0 : step.endMs() + shiftMs(node);
+    return step == null ? 0 : step.endMs() + shiftMs(node);
+  }
+
+  private boolean answer(Stop missing) {
+    Node node = nodeOf(missing);
+    if (workers == null || run.isSuspended(node)) return false;
+    long atMs = responseTimeMs(node);
+    List<Open> open = Answers.openAt(node, run);
     for (Waiting work : Waiting.work(run.sandbox)) {
       if (work.elementInstanceKey() != node.key() || refused.contains(work.key())) continue;
       responder =
@@ -155,7 +182,9 @@ final class Playback {
             if (!run.deliver(new Delivery(node, work.key(), command, null), atMs))
               refused.add(work.key());
           };
-      if (workers.answer(work)) return true;
+      if (!workers.answer(work)) continue;
+      open.forEach(each -> answers.note(each, AnswerSource.WORKER));
+      return true;
     }
     return false;
   }
@@ -280,7 +309,7 @@ final class Playback {
     return null;
   }
 
-  private static boolean isOwnEvent(Node node, int event) {
+  static boolean isOwnEvent(Node node, int event) {
     return event == node.element().index() || node.element().isLeftByEvents();
   }
 

@@ -48,6 +48,7 @@ import io.skep.domain.expression.Evaluation;
 import io.skep.domain.expression.Expression;
 import io.skep.domain.expression.ExpressionObserver;
 import io.skep.domain.expression.ProcessReader;
+import io.skep.domain.json.JsonObject;
 import io.skep.domain.view.value.CauseType;
 import io.skep.domain.view.value.IncidentErrorType;
 import io.skep.port.in.query.InstanceReplays.Obstacle;
@@ -278,7 +279,8 @@ final class Run implements ExpressionObserver {
     tracer.enter(delivery.receiver());
     return process(
         input != null && input.target() instanceof OfMessage message
-            ? publication(input, message, delivery.receiver().address().processId(), nowMs())
+            ? publication(
+                input.variables(), message, delivery.receiver().address().processId(), nowMs())
             : delivery.command());
   }
 
@@ -314,13 +316,21 @@ final class Run implements ExpressionObserver {
             .getOrDefault(
                 message.key(), message.publishedMs() == 0 ? nowMs() : message.publishedMs());
     sandbox.process(new MoveClock(new ClockSetting(true, Math.min(publishedMs, untilMs))));
-    if (sandbox.process(publication(input, message, "", untilMs)) instanceof Answer.Done(long key))
-      buffered.put(key, input);
+    if (sandbox.process(publication(input.variables(), message, "", untilMs))
+        instanceof Answer.Done(long key)) buffered.put(key, input);
     sandbox.process(new MoveClock(ClockSetting.MACHINE));
   }
 
+  /// The command that gives an element the message that it waits for. It is not buffered.
+  Command publicationFor(Node node, ProcessSubscription subscription, JsonObject variables) {
+    var start = subscription.start();
+    var message = new OfMessage(0, start.messageName(), start.correlationKey(), Set.of(), 0);
+    return publication(variables, message, node.address().processId(), nowMs());
+  }
+
   /// An imported message starts no instance, and reaches only the processes that should get it.
-  private Command publication(Input input, OfMessage message, String receiverId, long atMs) {
+  private Command publication(
+      JsonObject variables, OfMessage message, String receiverId, long atMs) {
     List<String> others =
         processIds.stream()
             .filter(id -> !id.equals(receiverId) && !message.processIds().contains(id))
@@ -330,7 +340,7 @@ final class Run implements ExpressionObserver {
         message.correlationKey(),
         atMs + 1,
         "",
-        input.variables(),
+        variables,
         Tenants.DEFAULT,
         "",
         others);

@@ -10,16 +10,21 @@ import io.skep.analysis.scenario.Scenario.Environment;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.MessageFields;
 import io.skep.domain.view.field.Hit;
+import io.skep.port.in.query.InstanceReplays.Answer;
+import io.skep.port.in.query.InstanceReplays.Awaited;
 import io.skep.port.in.query.InstanceReplays.Obstacle;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /// The two runs of an instance that a replay compares.
 ///
 /// @param before in the default versions
 /// @param after in the changed files
-record Runs(Result before, Result after) {
+/// @param unrecorded the inputs that either run has needed, and that the history lacks
+record Runs(Result before, Result after, Set<Answers.Use> unrecorded) {
   /// A message that arrived later than this after its element started was not waiting in a buffer.
   private static final long MAX_TRANSIT_MS = 10_000;
 
@@ -31,24 +36,39 @@ record Runs(Result before, Result after) {
       Recording recording,
       Models models,
       Environment stubs,
+      Map<Awaited, Answer> answers,
       HistoryReader history,
       Allowance allowance) {
     Allowance first = allowance.part();
-    var runs =
-        new Runs(
-            models.defaults.hasSameModels(models.original)
-                ? new Result(recording.trace(), null)
-                : Playback.of(recording, models.defaults, stubs, first),
-            Playback.of(recording, models.changed, stubs, first));
+    boolean isRecorded = models.defaults.hasSameModels(models.original);
+    Runs runs = play(recording, isRecorded, models, stubs, answers, first);
     if (!runs.hasNewOverdueTimer(recording)) return runs;
     // Such a timer competes with buffered messages by the times of their publication.
     Map<Long, Long> publications = publicationsOf(recording, history);
     if (publications.isEmpty()) return runs;
     first.close();
     Recording early = recording.with(recording.inputs().withEarlyMessages(publications));
-    return new Runs(
-        Playback.of(early, models.defaults, stubs, allowance),
-        Playback.of(early, models.changed, stubs, allowance));
+    return play(early, false, models, stubs, answers, allowance);
+  }
+
+  /// @param isRecorded whether the recording already is the run in the default versions
+  private static Runs play(
+      Recording recording,
+      boolean isRecorded,
+      Models models,
+      Environment stubs,
+      Map<Awaited, Answer> given,
+      Allowance allowance) {
+    Answers ofDefaults = Answers.forDefaults(given);
+    Result before =
+        isRecorded
+            ? new Result(recording.trace(), null)
+            : Playback.of(recording, models.defaults, stubs, ofDefaults, allowance);
+    Answers ofChanges = Answers.forChanges(given, ofDefaults.uses());
+    Result after = Playback.of(recording, models.changed, stubs, ofChanges, allowance);
+    var uses = new LinkedHashSet<>(ofDefaults.uses());
+    uses.addAll(ofChanges.uses());
+    return new Runs(before, after, uses);
   }
 
   private boolean hasNewOverdueTimer(Recording recording) {

@@ -48,7 +48,7 @@ final class ValueDifferences {
     }
   }
 
-  private final String rootId;
+  private final ElementLabels labels;
   private final Result before;
   private final Result after;
   private final MaskedVariables masked;
@@ -59,10 +59,8 @@ final class ValueDifferences {
   private final Set<Subject> shifted = new HashSet<>();
 
   /// Leaves out the scopes that only one of the runs has, and what a stopped run may yet set.
-  ///
-  /// @param rootId the process of the instance
-  ValueDifferences(String rootId, Result before, Result after, MaskedVariables masked) {
-    this.rootId = rootId;
+  ValueDifferences(ElementLabels labels, Result before, Result after, MaskedVariables masked) {
+    this.labels = labels;
     this.before = before;
     this.after = after;
     this.masked = masked;
@@ -174,7 +172,7 @@ final class ValueDifferences {
             : isForWorker
                 ? "The worker of %2$s gets another value of '%1$s'."
                 : "The variable '%s' differs after %s.";
-    String description = format.formatted(subject.name(), Comparison.name(rootId, at));
+    String description = format.formatted(subject.name(), labels.of(at));
     return Finding.ofValue(at, subject.name(), subject.isVariable(), description, textOf(pair, ""));
   }
 
@@ -185,7 +183,7 @@ final class ValueDifferences {
     for (int i = 0; i < Math.min(pairs.size(), MAX_SHOWN); i++) {
       Address writer = pairs.get(i).either().writer();
       boolean isElsewhere = !writer.equals(pairs.getFirst().either().writer());
-      parts.add(textOf(pairs.get(i), isElsewhere ? " at " + Comparison.name(rootId, writer) : ""));
+      parts.add(textOf(pairs.get(i), isElsewhere ? " at " + labels.of(writer) : ""));
     }
     if (pairs.size() > MAX_SHOWN) parts.add("and %d more".formatted(pairs.size() - MAX_SHOWN));
     return pairs.isEmpty() ? null : String.join("; ", parts);
@@ -206,6 +204,6 @@ final class ValueDifferences {
         pair.before != null
             && pair.after != null
             && !pair.before.writer().elementId().equals(pair.after.writer().elementId());
-    return hasOtherWriter ? text + " from " + Comparison.name(rootId, value.writer()) : text;
+    return hasOtherWriter ? text + " from " + labels.of(value.writer()) : text;
   }
 }

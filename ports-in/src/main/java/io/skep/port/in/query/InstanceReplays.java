@@ -19,6 +19,9 @@ public interface InstanceReplays {
   /// The most entries of [Request#accepted], and the most characters of each.
   int MAX_ACCEPTED = 1_000;
 
+  /// The most entries of [Request#answers].
+  int MAX_ANSWERS = 1_000;
+
   /// Replays one page of instances, the latest end first. A page ends early after a few seconds.
   ///
   /// Fails with a [QueryRejectedException] if a deployment would refuse the files, if the cursor, a
@@ -31,6 +34,8 @@ public interface InstanceReplays {
   /// @param files the changed BPMN, DMN and form files
   /// @param workers as in a scenario file; they respond where the history has no input
   /// @param mocks as in a scenario file, for processes and decisions that an instance did not use
+  /// @param answers apply where neither the history nor a worker has an input. One that matches
+  ///   nothing is ignored
   /// @param processId the process of the instances; `null` for the only process in the files
   /// @param version only instances of this version; 0 for all
   /// @param tenantId only instances of this tenant; `null` for all of the caller's tenants
@@ -44,6 +49,7 @@ public interface InstanceReplays {
       List<Resource> files,
       JsonObject workers,
       JsonObject mocks,
+      List<Answer> answers,
       @Nullable String processId,
       int version,
       @Nullable String tenantId,
@@ -66,9 +72,47 @@ public interface InstanceReplays {
       List<Group> groups,
       List<DistinctDifference> differences,
       List<Change> changes,
+      List<UnrecordedInput> unrecordedInputs,
       List<UnusedModel> unusedModels,
       List<String> unusedAcceptances,
       @Nullable String endCursor) {}
+
+  /// What an element waits for.
+  ///
+  /// @param elementId behind an event-based gateway, that of the event
+  record Awaited(String processId, String elementId, InputKind kind) {}
+
+  /// The kinds of inputs that an [Answer] can give.
+  enum InputKind {
+    JOB,
+    LISTENER,
+    USER_TASK,
+    MESSAGE,
+    SIGNAL
+  }
+
+  /// An input for all instances whose history lacks it.
+  ///
+  /// @param errorCode of the BPMN error that a job throws; `null` if it completes
+  record Answer(Awaited input, JsonObject variables, @Nullable String errorCode) {}
+
+  /// An input that runs have needed, and that the history lacks.
+  ///
+  /// @param name of the element as in descriptions; its ID if it has none
+  /// @param count the instances that needed it
+  record UnrecordedInput(Awaited input, String name, AnswerSource source, int count) {}
+
+  /// Where an [UnrecordedInput] came from.
+  enum AnswerSource {
+    /// The run has stopped there.
+    NONE,
+    /// The default versions wait for it too, so both runs got it without variables.
+    ASSUMED,
+    /// One of [Request#answers].
+    ANSWER,
+    /// One of [Request#workers].
+    WORKER
+  }
 
   /// A difference, wherever it comes among those of an instance.
   ///

@@ -146,6 +146,7 @@ final class Production implements AutoCloseable, Queries {
   List<String> accepted = List.of();
   String workers = "{}";
   String mocks = "{}";
+  List<InstanceReplays.Answer> answers = List.of();
 
   Production(Path directory) {
     var settings = new HistorySettings(true, directory, Duration.ofDays(36_500), 1_000_000);
@@ -255,6 +256,7 @@ final class Production implements AutoCloseable, Queries {
               List.of(files),
               EngineFixture.json(workers.replace('\'', '"')),
               EngineFixture.json(mocks.replace('\'', '"')),
+              answers,
               processId,
               0,
               tenantId,

@@ -11,11 +11,11 @@ import static io.skep.analysis.replay.OrderModels.script;
 import static io.skep.analysis.replay.OrderModels.task;
 import static io.skep.domain.engine.EngineFixture.json;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.skep.domain.engine.process.deployment.Resource;
 import io.skep.domain.engine.process.job.JobCommand.CompleteJob;
 import io.skep.domain.engine.process.usertask.UserTaskCommand.CompleteUserTask;
-import io.skep.port.in.query.InstanceReplays.Obstacle;
 import io.skep.port.in.query.InstanceReplays.Outcome;
 import io.skep.port.in.query.InstanceReplays.Result;
 import java.nio.file.Path;
@@ -255,7 +255,7 @@ class ReplayReportsTest {
   }
 
   @Test
-  void shouldCompareAnOlderInstanceAsFarAsTheDefaultVersionGets() {
+  void shouldCompareAnOlderInstanceBehindATaskThatIsAlreadyLive() {
     // given
     Resource first = order(script("fee", "1"), script("tax", "1"));
     production.deploy(first);
@@ -266,14 +266,17 @@ class ReplayReportsTest {
     // then
     var unchanged = replay(model).groups().getFirst().difference();
     assertEquals(Outcome.SAME, unchanged.outcome());
-    assertEquals(Obstacle.PARTLY_COMPARED, unchanged.obstacle());
+    assertNull(unchanged.obstacle());
     Resource changed = replaced(model, "'=1'", "'=2'");
-    assertDifferences(List.of("order/fee/variable/fee 1: fee: 2 instead of 1"), changed);
-    assertChanges(List.of("CHANGED ELEMENT order/fee 1", "CHANGED ELEMENT order/tax 0"), changed);
+    assertDifferences(
+        List.of(
+            "order/fee/variable/fee 1: fee: 2 instead of 1",
+            "order/tax/variable/tax 1: tax: 2 instead of 1"),
+        changed);
+    assertChanges(List.of("CHANGED ELEMENT order/fee 1", "CHANGED ELEMENT order/tax 1"), changed);
     assertDifferences(List.of("order/fee/to/tax/instead-of/check 1: null"), first);
     assertDifferences(
         List.of(
-            "order/check/continues 1: null",
             "order/check/job-priority 1: job priority: no value instead of 0",
             "order/check/job-type 1: job type: no value instead of \"work\"",
             "order/check/number-of-retries 1: number of retries: no value instead of 3"),
