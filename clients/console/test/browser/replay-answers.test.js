@@ -43,16 +43,18 @@ const skep = useEditor({
     for (const { userTaskKey } of (await open()).items)
       await broker.api('POST', `user-tasks/${userTaskKey}/completion`, { variables: { approved: true } });
     await deploy(broker, { 'live.bpmn': order({ id: 'live', logs: true }) });
-    await hasEnded(broker, 6);
+    for (const id of ['order', 'live']) await hasEnded(broker, id, 3);
   },
 });
 
 const start = (broker, processDefinitionId, amount) =>
   broker.api('POST', 'process-instances', { processDefinitionId, variables: { amount } });
 
-const hasEnded = (broker, count) =>
+const hasEnded = (broker, processDefinitionId, count) =>
   until(async () => {
-    const { items } = await broker.api('POST', 'process-instances/search', { filter: { state: 'COMPLETED' } });
+    const { items } = await broker.api('POST', 'process-instances/search', {
+      filter: { processDefinitionId, state: 'COMPLETED' },
+    });
     return items.length === count;
   });
 
@@ -124,8 +126,8 @@ test('should find no difference in a new label after a rollback', async () => {
   const { broker } = skep;
   await deploy(broker, { 'undone.bpmn': order({ id: 'undone', limit: 900 }) });
   for (const amount of [10, 850]) await start(broker, 'undone', amount);
-  await hasEnded(broker, 8);
-  await broker.api('POST', 'rollouts/undone/rollback', {});
+  await hasEnded(broker, 'undone', 2);
+  await broker.api('POST', 'rollouts/undone/rollback', { version: 1 });
 
   const page = await replayFile('undone.bpmn', order({ id: 'undone' }).replace('Ordered', 'Placed'), 'undone');
 
@@ -141,7 +143,7 @@ test('should not call a renamed key of a form the same outcome', async () => {
 
   await deploy(skep.broker, { 'small.bpmn': order({ id: 'small' }) });
   await start(skep.broker, 'small', 10);
-  await hasEnded(skep.broker, 9);
+  await hasEnded(skep.broker, 'small', 1);
   const missed = await replayFile('review.form', FORM('accepted'), 'small');
   await missed.getByRole('list', { name: 'Untested changes' }).getByText('Form changed: review').waitFor();
   assert.equal(await missed.getByText('Same outcome').count(), 0);

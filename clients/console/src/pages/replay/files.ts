@@ -1,4 +1,5 @@
 // The changed files that the user has chosen.
+import { executableProcessIds } from '../../diagram/model';
 
 export interface ChangedFile {
   name: string;
@@ -9,14 +10,14 @@ export interface ChangedFile {
   processIds: string[];
 }
 
-function processIdsOf(xml: string) {
-  const processes = new DOMParser().parseFromString(xml, 'application/xml').getElementsByTagNameNS('*', 'process');
-  return [...processes].filter((one) => one.getAttribute('isExecutable') === 'true').map((one) => one.id);
-}
-
 export async function readFile(file: File): Promise<ChangedFile> {
   const bytes = new Uint8Array(await file.arrayBuffer());
   const xml = new TextDecoder().decode(bytes);
   const content = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
-  return { name: file.name, content, xml, processIds: processIdsOf(xml) };
+  return {
+    name: file.name,
+    content,
+    xml,
+    processIds: /\.(dmn|form)$/i.test(file.name) ? [] : executableProcessIds(xml),
+  };
 }

@@ -3,6 +3,7 @@ package io.skep.analysis.replay;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import io.skep.port.in.query.InstanceReplays.Outcome;
 import io.skep.analysis.memory.AnalysisMemory.Share;
 import io.skep.analysis.past.NotReplayable;
 import io.skep.analysis.replay.Trace.Evaluated;
@@ -294,10 +295,34 @@ final class ModelChanges {
   }
 
   /// Those of [#all] that an instance has reached.
-  List<Change> reached(Set<Place> before, Set<Place> after) {
+  List<Change> reached(Set<Place> before, Set<Place> after, Runs runs) {
+    Set<Place> decided = decidedAgain(runs);
     return entries.stream()
-        .filter(entry -> before.contains(entry.before) || after.contains(entry.after))
+        .filter(
+            entry ->
+                after.contains(entry.after)
+                    || (before.contains(entry.before)
+                        && (entry.after == null || decided.contains(entry.before))))
         .map(Entry::change)
         .toList();
+  }
+
+  /// The flows and rules of the run in the default versions whose source or decision the run in the
+  /// files has also reached. The new conditions of the others were never evaluated.
+  private static Set<Place> decidedAgain(Runs runs) {
+    Trace after = runs.after().trace();
+    Playback.Stop stop = runs.after().stop();
+    var sources = new HashSet<Place>();
+    for (Address at : after.steps().keySet())
+      if (runs.after().isFinal(at)) sources.add(Place.of(at));
+    if (stop != null && stop.outcome() == Outcome.NEW_INCIDENT) sources.add(Place.of(stop.at()));
+    var places = new HashSet<Place>();
+    for (Move move : runs.before().trace().moves())
+      if (move.flowId() != null && sources.contains(Place.of(move.from())))
+        places.add(new Place(PartKind.FLOW, move.from().processId(), move.flowId()));
+    for (Evaluated each : runs.before().trace().evaluated())
+      if (after.evaluated().contains(new Evaluated(each.decisionId(), 0)))
+        places.add(new Place(PartKind.RULE, each.decisionId(), Integer.toString(each.rule())));
+    return places;
   }
 }
