@@ -157,9 +157,12 @@ class ReplayCommandsTest {
         Files.writeString(
             folder.resolve("order.test.yaml"), "workers:\n  bill: {variables: {amount: 10}}\n");
 
-    assertTrue(skep.ok(changed).contains("Waits at 'bill' for a job result."));
+    String stopped = skep.ok(changed);
+    assertTrue(stopped.contains("Waits at 'bill' for a job result."), stopped);
+    assertTrue(stopped.contains("add a worker for it with --scenario FILE"), stopped);
     String report = skep.ok(changed + " --scenario '" + scenario + "'");
     assertTrue(report.contains("fee: 1 instead of 200"), report);
+    assertTrue(report.matches("(?s).*job +order/bill +bill +3 +from the scenario.*"), report);
   }
 
   private void refusesBadRequests() throws IOException {
