@@ -72,7 +72,9 @@ async function append(page, kind, name) {
   const id = await until(async () => [await selected.getAttribute('data-element-id')].find((one) => one !== before));
   await showsProperties(page, id);
   await setProperty(page, 'name', name);
-  return id;
+  const readableId = name.toLowerCase().replace('?', '').replaceAll(' ', '-');
+  await showsProperties(page, readableId);
+  return readableId;
 }
 
 /** Clicks the flow just before it reaches the left side of this task. */

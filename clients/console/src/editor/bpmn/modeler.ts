@@ -24,6 +24,7 @@ import type EventBus from 'diagram-js/lib/core/EventBus';
 import templates from 'skep:element-templates';
 import zeebe from 'zeebe-bpmn-moddle/resources/zeebe.json';
 import { textStyles } from '../../diagram/labels';
+import { ReadableIdsModule } from './readable-ids';
 import { TemplateCheckModule } from './template-check';
 
 /** bpmn-js would replace the target of a data association with a placeholder whenever the association moves. */
@@ -87,6 +88,7 @@ export function createModeler(container: HTMLElement, properties: HTMLElement) {
       CreateAppendAnythingModule,
       CreateAppendElementTemplatesModule,
       RemoveTemplatesModule,
+      ReadableIdsModule,
     ],
     moddleExtensions: { zeebe },
     propertiesPanel: {
