@@ -2,7 +2,9 @@
 import type Modeler from 'dmn-js/lib/Modeler';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { explain } from '../../api/client';
+import { useAddress } from '../../app/address';
 import { notify } from '../../app/notice';
+import { KeyText } from '../../ui/Copy';
 import type { EditorProps } from '../editing';
 import { useSheet } from '../useSheet';
 import { type Commands, type View, ViewBar } from '../ViewBar';
@@ -51,6 +53,15 @@ export default function DmnEditor(props: EditorProps) {
     };
   }, []);
 
+  // A task has opened the file for one of its decisions.
+  const at = useAddress().query.get('at');
+  useLayoutEffect(() => {
+    const view = open?.modeler.getViews().find(({ element }) => element.id === at);
+    if (view && view.element !== open!.modeler.getActiveView()?.element)
+      open!.modeler.open(view).catch((error) => notify(explain(error), true));
+  }, [open, at]);
+
+  const shown = open?.modeler.getActiveView();
   const hidden = open?.file.hidden ?? [];
   return (
     <div class="dmn-editor" aria-busy={open === undefined} hidden={open === null}>
@@ -61,6 +72,12 @@ export default function DmnEditor(props: EditorProps) {
       <p role="note" hidden={!hidden.length}>
         The editor cannot show {hidden.join(', ')}. Saving keeps that part of the file.
       </p>
+      {shown?.element.$type === 'dmn:Decision' && (
+        <div class="dmn-id">
+          Decision ID <KeyText value={shown.element.id} what="Decision ID" />
+          {shown.type === 'decisionTable' && <span class="quiet">You can paste rows from a spreadsheet.</span>}
+        </div>
+      )}
       <div class="dmn-canvas" ref={container} />
       <section class="dmn-properties" aria-label="Properties" ref={properties} />
     </div>

@@ -8,6 +8,7 @@ import {
 } from 'dmn-js-properties-panel';
 import Modeler, { type Viewer } from 'dmn-js/lib/Modeler';
 import zeebe from 'zeebe-dmn-moddle/resources/zeebe.json';
+import { PasteRowsModule } from './paste';
 
 /** The free space around the diagram. The palette is on the left. */
 const MARGIN_PX = { left: 100, right: 40, vertical: 40 };
@@ -26,6 +27,7 @@ export function createModeler(container: HTMLElement, properties: HTMLElement, o
       expressionLanguages: { options: [FEEL], defaults: { editor: FEEL.value } },
       feelLanguageContext: { parserDialect: 'camunda' },
     },
+    decisionTable: { additionalModules: [PasteRowsModule] },
     drd: {
       additionalModules: [DmnPropertiesPanelModule, GENERAL_PROPERTIES, ZeebePropertiesProviderModule],
       propertiesPanel: {

@@ -7,8 +7,10 @@ import { readSchema } from '../../form/schema';
 import type { EditorProps } from '../editing';
 import { useSheet } from '../useSheet';
 import { type Commands, ViewBar } from '../ViewBar';
+import { FormClipboardModule } from './clipboard';
 import { FormFile, withRows } from './file';
 import sheet from './form.css' with { type: 'css' };
+import { NamingModule } from './naming';
 import { placeholders } from './placeholders';
 
 const OPEN_GENERAL_GROUP = {
@@ -31,7 +33,11 @@ export default function FormEditor(props: EditorProps) {
   useSheet(sheet);
   useLayoutEffect(() => {
     // With a delay, the last characters that were typed would reach the draft only after it has been saved.
-    const editor = new Editor({ container: container.current, debounce: false, additionalModules: [placeholders] });
+    const editor = new Editor({
+      container: container.current,
+      debounce: false,
+      additionalModules: [placeholders, FormClipboardModule, NamingModule],
+    });
     editor.get<Panel>('propertiesPanel').registerProvider(OPEN_GENERAL_GROUP, 1);
     let isMounted = true;
     async function start() {

@@ -1,35 +1,31 @@
 // Creates a file: in the folder of `skep dev`, or else as a draft.
 import { useRef, useState } from 'preact/hooks';
 import { type Content, fromText } from '../../api/encoding';
-import { go, to } from '../../app/address';
+import { go } from '../../app/address';
 import type { Kind } from '../../editor/editing';
+import { idFor } from '../../editor/links/names';
 import { close, Dialog } from '../../ui/Dialog';
 import { Field } from '../../ui/Field';
 import { chosenTenant, TenantChoice } from '../../ui/TenantChoice';
 import { keepDraft, randomId } from './drafts';
-import { ALL_KINDS, KINDS, linkOf } from './file';
+import { ALL_KINDS, KINDS, linkOf, type ModelFile } from './file';
 import { listing, writeFile } from './folder';
 import { EDITORS } from './parts';
 
-/** Gives the link that opens it. A file of the folder is never replaced. */
-export async function addFile(kind: Kind, name: string, content: Content) {
-  if (listing.get()) {
-    await writeFile(name, content, null);
-    return to('editor', { file: name });
-  }
-  const file = { id: randomId(), kind, name, tenantId: chosenTenant(), text: content.text, base: content };
+export const ID_PATTERN = '[A-Za-z_][\\w.\\-]*';
+export const ID_RULE = 'Start with a letter, and use letters, digits, dots, hyphens and underscores.';
+
+/** A file of the folder is never replaced. */
+export async function createFile(kind: Kind, name: string, content: Content, tenantId: string): Promise<ModelFile> {
+  if (listing.get()) return (await writeFile(name, content, null))!;
+  const file = { id: randomId(), kind, name, tenantId, text: content.text, base: content };
   keepDraft(file);
-  return linkOf(file);
+  return file;
 }
 
-/** `Prüfe Order 2` as `prufe-order-2`. */
-const idFor = (name: string) =>
-  name
-    .normalize('NFD')
-    .replace(/\p{M}/gu, '')
-    .toLowerCase()
-    .replace(/[^a-z0-9]+/g, '-')
-    .replace(/^[^a-z]+|-$/g, '');
+/** Creates a file of the chosen tenant, and gives the link that opens it. */
+export const addFile = async (kind: Kind, name: string, content: Content) =>
+  linkOf(await createFile(kind, name, content, chosenTenant()));
 
 /** With `onCancel`, the address has opened the dialog, and the new file takes its place in the history. */
 export function NewFile({ kind: first, onCancel }: { kind: Kind; onCancel?: () => void }) {
@@ -70,8 +66,8 @@ export function NewFile({ kind: first, onCancel }: { kind: Kind; onCancel?: () =
           class="mono"
           autocomplete="off"
           maxLength={200}
-          pattern="[A-Za-z_][\w.\-]*"
-          title="Start with a letter, and use letters, digits, dots, hyphens and underscores."
+          pattern={ID_PATTERN}
+          title={ID_RULE}
           value={id}
           onInput={(event) => setOwnId(event.currentTarget.value)}
         />
