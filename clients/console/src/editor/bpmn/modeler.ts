@@ -24,6 +24,9 @@ import type EventBus from 'diagram-js/lib/core/EventBus';
 import templates from 'skep:element-templates';
 import zeebe from 'zeebe-bpmn-moddle/resources/zeebe.json';
 import { textStyles } from '../../diagram/labels';
+import { JobTypesModule } from '../links/job-types';
+import { LinksModule } from '../links/provider';
+import { SharedClipboardModule } from './clipboard';
 import { ReadableIdsModule } from './readable-ids';
 import { TemplateCheckModule } from './template-check';
 
@@ -85,6 +88,9 @@ export function createModeler(container: HTMLElement, properties: HTMLElement) {
       TemplateCheckModule,
       TemplateChooser,
       TemplateIcons,
+      LinksModule,
+      JobTypesModule,
+      SharedClipboardModule,
       CreateAppendAnythingModule,
       CreateAppendElementTemplatesModule,
       RemoveTemplatesModule,

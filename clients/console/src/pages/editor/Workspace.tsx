@@ -15,6 +15,7 @@ import { EDITORS } from './parts';
 import { entryOf } from './Status';
 import { finishTyping } from './typing';
 import { useFileSet, useStable } from './useFileSet';
+import { useLinks } from './useLinks';
 
 const create: Folder['create'] = async ({ name, text }) => void (await writeFile(name, fromText(text), null));
 
@@ -94,6 +95,7 @@ export function Workspace({ file, files }: { file: ModelFile; files: ModelFile[]
     [draft, forEditing, folder, modeler],
   );
   const open: OpenFile = { file, fault: mounted.fault || file.loss, current, save };
+  useLinks(modeler, file, files, current);
 
   return (
     <div class="editor-workspace">
