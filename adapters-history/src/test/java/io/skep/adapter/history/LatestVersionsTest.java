@@ -116,6 +116,18 @@ class LatestVersionsTest {
   }
 
   @Test
+  void shouldFindTheFilesOfADeployment() {
+    deploy(false, TENANT, "order");
+    deploy(true, TENANT, "order");
+    Condition staged = DeployedFileFields.IS_WITHHELD.equalTo(true);
+    long key = (Long) values(Entity.DEPLOYED_FILE, staged, "deploymentKey").getFirst();
+
+    Condition ofDeployment = DeployedFileFields.DEPLOYMENT_KEY.equalTo(key);
+
+    assertEquals(List.of(2L, 2L, 2L, 2L), values(Entity.DEPLOYED_FILE, ofDeployment, "version"));
+  }
+
+  @Test
   void shouldFollowAStagingAPromotionAndARollback() {
     deploy(false, TENANT, "order");
 

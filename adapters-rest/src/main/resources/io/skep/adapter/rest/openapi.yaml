@@ -7977,7 +7977,7 @@ components:
         $or: {type: array, items: {$ref: '#/components/schemas/ResourceFilter'}}
     DeployedFile:
       type: object
-      required: [resourceKey, kind, resourceId, name, version, versionTag, resourceName, state, deploymentTime, deployedBy, tenantId, rules]
+      required: [resourceKey, kind, resourceId, name, version, versionTag, resourceName, state, deploymentTime, deployedBy, tenantId, rules, deploymentKey]
       properties:
         resourceKey: {type: string, pattern: '^-?[0-9]+$'}
         kind: {type: string, enum: [PROCESS, DECISIONS, FORM, OTHER]}
@@ -7991,6 +7991,7 @@ components:
         deployedBy: {type: [string, 'null']}
         tenantId: {type: string}
         rules: {type: [string, 'null']}
+        deploymentKey: {type: [string, 'null'], pattern: '^-?[0-9]+$'}
     DeployedFilePage:
       type: object
       required: [items, page]
@@ -8023,7 +8024,9 @@ components:
         deploymentTime: {$ref: '#/components/schemas/Comparison'}
         deployedBy: {$ref: '#/components/schemas/Comparison'}
         tenantId: {$ref: '#/components/schemas/Comparison'}
+        text: {$ref: '#/components/schemas/Comparison'}
         isWithheld: {$ref: '#/components/schemas/Comparison'}
+        deploymentKey: {$ref: '#/components/schemas/Comparison'}
         $or: {type: array, items: {$ref: '#/components/schemas/DeployedFileFilter'}}
     SequenceFlow:
       type: object

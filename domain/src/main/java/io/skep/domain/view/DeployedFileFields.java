@@ -38,7 +38,10 @@ public final class DeployedFileFields {
   public static final TypedField<String> DEPLOYED_BY =
       FIELDS.text("deployedBy", FILTER, SORT, SHOW);
   public static final TypedField<String> TENANT_ID = FIELDS.text("tenantId", FILTER, SORT, SHOW);
-  public static final TypedField<String> TEXT = FIELDS.text("text", DETAIL);
+
+  /// A filter on it finds the files that mention an ID.
+  public static final TypedField<String> TEXT = FIELDS.text("text", FILTER, DETAIL);
+
   public static final TypedField<String> BYTES = FIELDS.text("bytes", DETAIL);
 
   /// Whether it is staged or rolled back. Other files than processes follow their deployment.
@@ -46,6 +49,10 @@ public final class DeployedFileFields {
 
   /// See [VersionRules]. Absent for forms and other files.
   public static final TypedField<String> RULES = FIELDS.text("rules", SHOW);
+
+  /// Of the deployment that has created the version. It may be absent in a row of an earlier
+  /// release.
+  public static final TypedField<Long> DEPLOYMENT_KEY = FIELDS.key("deploymentKey", FILTER, SHOW);
 
   private DeployedFileFields() {}
 

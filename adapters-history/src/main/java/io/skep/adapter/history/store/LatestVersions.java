@@ -25,6 +25,8 @@ final class LatestVersions {
           + " AND w.deploymentKey = coalesce(@.deploymentKey, w.deploymentKey)";
 
   private static final String IS_WITHHELD_PROCESS = "(EXISTS(SELECT 1" + ENTRY + "))";
+  private static final String DEPLOYMENT_OF_PROCESS =
+      "coalesce(@.deploymentKey, (SELECT w.deploymentKey" + ENTRY + "))";
   private static final String STATE_OF_FILE = stateOf("@.deploymentKey");
   private static final String STATE_OF_DECISION =
       stateOf(inRow("decision_requirements", "@.decisionRequirementsKey", "@.deploymentKey"));
@@ -40,9 +42,7 @@ final class LatestVersions {
         ProcessDefinitionFields.IS_LATEST_VERSION,
         "(%s AND %s)".formatted(isDefault, hasNoSuccessor));
     all.put(ProcessDefinitionFields.IS_WITHHELD, IS_WITHHELD_PROCESS);
-    all.put(
-        ProcessDefinitionFields.DEPLOYMENT_KEY,
-        "coalesce(@.deploymentKey, (SELECT w.deploymentKey" + ENTRY + "))");
+    all.put(ProcessDefinitionFields.DEPLOYMENT_KEY, DEPLOYMENT_OF_PROCESS);
     all.put(
         DecisionDefinitionFields.IS_LATEST_VERSION,
         isLatestFile("decisionDefinitionId", STATE_OF_DECISION));
@@ -52,7 +52,8 @@ final class LatestVersions {
     all.put(
         FormFields.WITHHELD_PROCESS_IDS,
         "(SELECT w.processIds FROM withheld_deployment w WHERE w.id = @.deploymentKey)");
-    all.put(DeployedFileFields.IS_WITHHELD, isWithheldFile());
+    all.put(DeployedFileFields.IS_WITHHELD, ofFile(IS_WITHHELD_PROCESS, isWithheld(STATE_OF_FILE)));
+    all.put(DeployedFileFields.DEPLOYMENT_KEY, ofFile(DEPLOYMENT_OF_PROCESS, "@.deploymentKey"));
   }
 
   /// A rolled-back version is the latest if all others are withheld too, because other processes
@@ -69,17 +70,17 @@ final class LatestVersions {
             hasNoOther(id, IS_NEWER, ofOther(state) + " = " + ROLLED_BACK));
   }
 
-  private static String isWithheldFile() {
-    String isWithheld = isWithheld(STATE_OF_FILE);
+  /// Evaluates an expression for the row behind a deployed file.
+  private static String ofFile(String ofProcess, String ofOthers) {
     return "(CASE @.kind WHEN %d THEN %s WHEN %d THEN %s WHEN %d THEN %s ELSE %s END)"
         .formatted(
             DeployedFileKind.PROCESS.number(),
-            inRow("process_definition", "@.id", IS_WITHHELD_PROCESS),
+            inRow("process_definition", "@.id", ofProcess),
             DeployedFileKind.DECISIONS.number(),
-            inRow("decision_requirements", "@.id", isWithheld),
+            inRow("decision_requirements", "@.id", ofOthers),
             DeployedFileKind.FORM.number(),
-            inRow("form", "@.id", isWithheld),
-            inRow("resource", "@.id", isWithheld));
+            inRow("form", "@.id", ofOthers),
+            inRow("resource", "@.id", ofOthers));
   }
 
   private static String stateOf(String deploymentKey) {
