@@ -8,13 +8,17 @@ export interface FileDifferenceProps extends Versions {
   titles: [string, string];
   /** The processes to draw, if the files have several. */
   processIds?: [string, string];
+  /** Leaves out the diagrams. */
+  isBrief?: boolean;
+  /** Names the versions in the summary. */
+  isNamed?: boolean;
 }
 
 export default function FileDifference(props: FileDifferenceProps) {
-  const { kind, before, after, titles, processIds } = props;
+  const { kind, before, after, titles, processIds, isBrief, isNamed } = props;
   const { changes, summary } = useChanges(props);
   const [selected, select] = useState('');
-  const isDrawn = kind === 'bpmn' && changes.length > 0;
+  const isDrawn = kind === 'bpmn' && changes.length > 0 && !isBrief;
   const diagram = (side: 0 | 1, xml: string, absent: Role) => (
     <div role="group" aria-label={side ? 'After' : 'Before'}>
       <p class="quiet user-text">{titles[side]}</p>
@@ -29,7 +33,10 @@ export default function FileDifference(props: FileDifferenceProps) {
   );
   return (
     <div class="difference">
-      <p class="user-text">{summary}</p>
+      <p class="user-text">
+        {isNamed && <span class="quiet">{titles.join(' → ')}. </span>}
+        {summary}
+      </p>
       {isDrawn && (
         <div class="difference-diagrams">
           {diagram(0, before, 'added')}

@@ -1,5 +1,6 @@
 // What the editor page gives to the editors and to the panels beside them.
 import type Modeler from 'bpmn-js/lib/Modeler';
+import type { FileSet } from '../pages/editor/set';
 
 export type Kind = 'bpmn' | 'dmn' | 'form';
 
@@ -25,8 +26,17 @@ export interface Editing {
   /** The file as it is drawn now, saved or not. */
   draft: TextFile;
   tenantId: string;
-  /** The other models of the folder with their unsaved changes. On a cluster, the other open files. */
+  /**
+   * The other models of the folder with their unsaved changes. On a cluster, the other files of `set`, and the drafts
+   * that nothing in it refers to.
+   */
   others: TextFile[];
+  /** The address that opens one of the `others`, by its name. The set stays open. */
+  linkTo: (name: string) => string | undefined;
+  /** The files that belong together, with the versions that they would replace. Undefined until they are read. */
+  set: FileSet | undefined;
+  /** Why `set` could not be read the last time; otherwise null. */
+  setError: unknown;
   /** Null on a cluster. */
   folder: Folder | null;
   /** Null until a BPMN file is drawn, and for other kinds. */

@@ -91,7 +91,7 @@ test('should warn if another file has the latest version of a decision', async (
   const page = await skep.open(`#/editor?decision=${key}`, { user: 'ada' });
   await barButton(page, 'Deploy').click();
   const dialog = page.getByRole('dialog');
-  await dialog.getByText('The latest version of pricing is 1.').waitFor();
+  await dialog.getByText('The default version of pricing is 1.').waitFor();
   await deploy(skep.broker, { 'theirs.dmn': pricing('0.5').replace('id="pricing"', 'id="theirs"') }, TENANT);
   const filter = { decisionDefinitionId: 'discount', tenantId: TENANT };
   await until(async () => (await versionsOf('decision-definitions', filter)).length === 2);
@@ -121,7 +121,7 @@ test('should open a form and deploy it to its tenant when the server is back', a
   await page.locator('[data-entry-id=key] input').fill('remark');
   await hasStatus(page, 'Draft based on version 1');
   await whileAway(page.getByRole('dialog'), () => barButton(page, 'Deploy').click());
-  await page.getByText('The latest version of note is 1.').waitFor();
+  await page.getByText('The default version of note is 1.').waitFor();
   await button(page.getByRole('dialog'), 'Deploy').click();
 
   await hasStatus(page, 'Version 2');
@@ -202,5 +202,5 @@ test('should warn before a deployment changes the rules of an edited file', asyn
   await (await showPanel(page, 'Problems')).getByText('PT12H').waitFor();
   await barButton(page, 'Deploy').click();
 
-  assert.match(await page.getByRole('dialog').getByText('The latest version').textContent(), /rules of 0\.5/);
+  assert.match(await page.getByRole('dialog').getByText('The default version').textContent(), /rules of 0\.5/);
 });

@@ -211,7 +211,7 @@ describe('on a cluster', () => {
     assert.equal(await draftText(page), model('order'));
     await setName(page, 'Mine');
     await barButton(page, 'Deploy').click();
-    await page.getByText('The latest version of order is 1.').waitFor();
+    await page.getByText('The default version of order is 1.').waitFor();
     await deployed('order', 'Theirs');
 
     await confirm(page, 'Deploy');

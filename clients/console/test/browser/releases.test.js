@@ -117,9 +117,11 @@ test('should stage, roll out, promote and roll back a process, a called process 
   const chosen = await total({ processDefinitionId: 'order', processDefinitionVersion: 2 });
   assert.ok(chosen > 1 && chosen < 11, String(chosen));
   const comparison = page.getByRole('region', { name: 'Comparison' });
-  const tab = (name) => page.getByRole('navigation', { name: 'Changed members' }).getByRole('link', { name });
-  await tab('fee-rules').click();
-  await page.getByRole('region', { name: 'Changes in the file' }).getByRole('row', { name: /5 7/ }).waitFor();
+  const tab = (name) => page.getByRole('navigation', { name: 'Processes' }).getByRole('link', { name });
+  await page
+    .getByRole('region', { name: /^Changes in .*dmn/ })
+    .getByRole('row', { name: /5 7/ })
+    .waitFor();
   for (const [id, change] of [
     ['shipping', /Pack slowly Pack quickly/],
     ['order', /Ship slowly Ship quickly/],
@@ -236,7 +238,9 @@ test('should not show a deployment that was ignored or staged instead as a succe
   const { members } = await expectMembers(page, key);
   await visit(page, `#/editor?process=${members[0].key}`);
   await barButton(page, 'Deploy').click();
-  await button(dialog, 'Deploy').click();
+  await dialog.getByText('so a plain deployment does not make it the default').waitFor();
+  await dialog.getByLabel(STAGE).uncheck();
+  await button(dialog, 'Deploy anyway').click();
   await page
     .getByRole('dialog', { name: 'Not deployed' })
     .getByRole('link', { name: `Open release ${key}` })

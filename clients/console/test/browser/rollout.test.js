@@ -107,13 +107,13 @@ test('should edit, check, replay, stage, roll out to 5 %, compare and promote', 
 
   // Stage.
   await barButton(page, 'Deploy').click();
-  await dialog.getByText('The latest version of order is 1.').waitFor();
+  await dialog.getByText('The default version of order is 1.').waitFor();
   await dialog.getByLabel(STAGE).check();
   await screenshots(page, 'rollout-stage');
   await button(dialog, 'Stage').click();
   await page.getByRole('heading', { name: /^Release \d+ Staged$/ }).waitFor();
   await rowOf(page, 'Members', 'order Process 2 Differs from version 1').waitFor();
-  await rowOf(page, 'Changes in the model', /=amount =amount \+ 5/).waitFor();
+  await rowOf(page, 'Changes in order.bpmn', /=amount =amount \+ 5/).waitFor();
 
   // Roll out.
   await button(page, 'Roll out').click();
@@ -128,7 +128,7 @@ test('should edit, check, replay, stage, roll out to 5 %, compare and promote', 
   // Compare.
   await rowOf(page, 'Comparison', `Instances ${100 - candidates} ${candidates}`).waitFor();
   await rowOf(page, 'Comparison', /Instances with incidents 0 0 Too few instances to tell/).waitFor();
-  await region(page, 'Changes in the model').locator('.is-changed[data-element-id="price"]').first().waitFor();
+  await region(page, 'Changes in order.bpmn').locator('.is-changed[data-element-id="price"]').first().waitFor();
   await rowOf(page, 'Comparison', `Reached end event “Done” ${100 - candidates}`).waitFor();
   await rowOf(page, 'Members', `Differs from version 1 ${candidates} 0`).waitFor();
   await expectAccessible(page);
@@ -341,7 +341,7 @@ test('should say what staging does, and not overwrite a rollout that has changed
   const { defaultVersion } = await statusOf('report');
   await page.goto(`${skep.broker.url}#/editor?process=${defaultVersion.processDefinitionKey}`);
   await barButton(page, 'Deploy').click();
-  await dialog.getByText('The newest version of report is 2 (rolling out)').waitFor();
+  await dialog.getByText('The default version of report is 1. Version 2 is rolling out.').waitFor();
   await dialog.getByText('ends the rollout of version 2').waitFor();
   await button(dialog, 'Deploy anyway').waitFor();
   await page.goto(`${skep.broker.url}#/rollout/report`);

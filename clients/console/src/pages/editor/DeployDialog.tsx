@@ -1,48 +1,45 @@
-// Deploys a draft, and other drafts with it, after it has said which versions they follow.
+// Deploys or stages the files of a set, after it has shown how they differ from what new instances get now.
 import { useState } from 'preact/hooks';
 import { explain } from '../../api/client';
-import type { Deployment, RolloutStatus } from '../../api/types';
+import type { Deployment } from '../../api/types';
 import { go, to } from '../../app/address';
+import { useCommand } from '../../app/command';
 import { useLive } from '../../app/live';
 import { notify } from '../../app/notice';
+import { useStore } from '../../app/store';
 import { user } from '../../app/user';
-import { LazyDifference } from '../../difference/LazyDifference';
 import { useDelayed } from '../../editor/useDelayed';
-import { markOf, useRollouts } from '../../rollout/statuses';
-import { Dialog, show } from '../../ui/Dialog';
-import { areEarlier } from '../../ui/EarlierRules';
+import { Button } from '../../ui/Button';
+import { close, Dialog, show } from '../../ui/Dialog';
 import { Loading } from '../../ui/Empty';
-import { Field } from '../../ui/Field';
-import { when } from '../../ui/format';
 import { outcome } from '../processes/DeployArea';
 import { DeploymentWarnings } from '../processes/DeploymentWarnings';
 import { deploymentEffects, Effects } from '../processes/effects';
 import { heldBack, openRelease, ReleaseOutcome, sendFiles, StageChoice } from '../processes/staging';
-import { mayRead, type Succession, successionsOf } from './deployed';
-import { discardDraft, findDraft } from './drafts';
-import { bytesOf, idsOf, isChanged, linkOfVersion, type ModelFile } from './file';
+import { rollOutRelease } from '../rollout/calls';
+import { bytesOfVersion, mayRead } from './deployed';
+import { discardDraft, drafts, findDraft } from './drafts';
+import { factsOf, withheldOriginOf } from './facts';
+import { bytesOf, idsOf, linkOfVersion, type ModelFile } from './file';
+import { choices, type FileSet, isDifferent, readSet, releaseOf, withUniqueNames } from './set';
+import { MemberDifference, SetChoices, SetSummary } from './SetDifference';
+import { currentSetName } from './useFileSet';
 
-function describe(file: ModelFile, { id, state, latest, otherFile }: Succession, rollouts: RolloutStatus[]) {
-  if (state === 'unknown') return `You are not permitted to see whether ${id} has a newer version.`;
-  if (!latest) return `This will be the first version of ${id}.`;
-  const mark = markOf(rollouts, latest.resourceKey);
-  const fact = mark?.isWithheld
-    ? `The newest version of ${id} is ${latest.version} (${mark.label.toLowerCase()})`
-    : `The latest version of ${id} is ${latest.version}${otherFile ? ` in ${otherFile}` : ''}`;
-  if (state === 'current') return `${fact}.`;
-  const by = latest.deployedBy ? ` by ${latest.deployedBy}` : '';
-  const deployed = latest.deploymentTime ? `, deployed${by} at ${when(latest.deploymentTime)}` : '';
-  const start = file.version && !otherFile ? `is based on version ${file.version.number}` : 'was not opened from it';
-  return `${fact}${deployed}. Your draft ${start}, and may undo its changes.`;
-}
+const FIRST_PERCENT = 5;
 
-/** Any edit gives a file the current rules, even a moved shape. */
-const rulesChange = (file: ModelFile, { latest, latestText }: Succession) =>
-  areEarlier(latest?.rules) && latestText !== file.text && !file.text.includes('skep.rules')
-    ? ` It has the rules of ${latest?.rules}. An edited file gets the current rules, which can change its results, unless it sets the property skep.rules.`
-    : '';
+type Way = 'deploy' | 'stage' | 'roll out';
 
-const latestKeys = (all: Succession[] = []) => all.map((one) => one.latest?.resourceKey).join();
+const filesOf = (set: FileSet) => withUniqueNames(releaseOf(set.members).map((one) => one.file));
+
+/** Changes if anything does that the dialog has shown. */
+const fingerprintOf = ({ members, marks }: FileSet) =>
+  JSON.stringify(
+    releaseOf(members).map((one) => [
+      one.file.text,
+      one.successions.map(({ replaced }) => replaced?.resourceKey),
+      factsOf(one, marks),
+    ]),
+  );
 
 /** Where the deployed file can be edited further. */
 function linkAfter(file: ModelFile, { deployments }: Deployment) {
@@ -57,19 +54,38 @@ function linkAfter(file: ModelFile, { deployments }: Deployment) {
   return key && mayRead(file.kind, id) ? linkOfVersion(file.kind, key) : to('editor');
 }
 
-async function deploy(files: ModelFile[], isStaged: boolean) {
-  const [first] = files as [ModelFile];
+/** Returns a sentence about the rollout. The release stays staged if it does not start. */
+async function rollOut({ release, warnings }: Deployment) {
+  if (!release) return { text: '' };
+  if (warnings?.length) return { text: 'The rollout has not started, so that you can read the warnings first.' };
+  try {
+    await rollOutRelease(release.deploymentKey, { percent: FIRST_PERCENT });
+    return { text: `The release gets ${FIRST_PERCENT} % of the new instances.` };
+  } catch (problem) {
+    return { text: `The rollout has not started. ${explain(problem)}`, isFailed: true };
+  }
+}
+
+async function deploy(set: FileSet, open: ModelFile, way: Way) {
+  const files = filesOf(set);
   const body = new FormData();
   for (const file of files) body.append('resources', new Blob([bytesOf(file)]), file.name);
-  body.append('tenantId', first.tenantId);
-  const deployment = await sendFiles(body, isStaged);
+  for (const one of set.attachments) body.append('resources', new Blob([await bytesOfVersion(one)]), one.resourceName);
+  body.append('tenantId', open.tenantId);
+  const deployment = await sendFiles(body, way !== 'deploy');
+  const rollout = way === 'roll out' ? await rollOut(deployment) : undefined;
   const isIgnored = deployment.release?.outcome === 'IGNORED';
   // Another tab may have changed a draft meanwhile.
   const finished = files.filter(({ id, text }) => !isIgnored && (findDraft(id)?.text ?? text) === text);
-  if (finished.includes(first)) go(linkAfter(first, deployment), true);
+  if (finished[0] && finished.length === files.length) go(linkAfter(finished[0], deployment), true);
   for (const { id } of finished) discardDraft(id);
+  if (!isIgnored) choices.set({ ...choices.get(), [set.name]: {} });
   const hasWarnings = Boolean(deployment.warnings?.length);
-  if (openRelease(deployment) || !(hasWarnings || deployment.release)) return notify(outcome(files, deployment));
+  const summary = [outcome(files, deployment), rollout?.text].filter(Boolean).join('. ');
+  if (!rollout?.isFailed && (openRelease(deployment) || !(hasWarnings || deployment.release))) {
+    close();
+    return notify(summary);
+  }
   show(
     <Dialog
       title={
@@ -77,94 +93,84 @@ async function deploy(files: ModelFile[], isStaged: boolean) {
       }
       wide={hasWarnings}
     >
-      <p class="user-text">{outcome(files, deployment)}</p>
+      <p class="user-text">{summary}</p>
       <ReleaseOutcome deployment={deployment} />
       <DeploymentWarnings deployment={deployment} />
     </Dialog>,
   );
 }
 
-/** The first file is the open one. The others are deployed if the user selects them. */
-export function DeployDialog({ files }: { files: ModelFile[] }) {
-  const [first, ...others] = files as [ModelFile, ...ModelFile[]];
-  const [chosen, setChosen] = useState([first]);
-  const [known, setKnown] = useState<Map<ModelFile, Succession[]>>();
-  const [isStaged, setStaged] = useState(false);
-  const rollouts = useRollouts(chosen.some((file) => file.kind === 'bpmn'));
-  const effects = useLive(() => deploymentEffects(chosen, first.tenantId), [chosen], {
+/** The first file is the open one. The dialog reads its set again, so that it never acts on an old one. */
+export function DeployDialog({ files: [open] }: { files: [ModelFile, ...ModelFile[]] }) {
+  const [name] = useState(currentSetName(open));
+  const read = () => readSet(name, open, drafts.get() ?? []);
+  const { data: set, error, isStale, retry } = useDelayed(read, [useStore(choices)], 0);
+  const [wantsStaging, setWantsStaging] = useState<boolean>();
+  const { run, busy } = useCommand();
+  const effects = useLive(async () => set && deploymentEffects(filesOf(set), open.tenantId), [set], {
     concerns: () => false,
     poll: true,
     quiet: true,
   });
-  async function look() {
-    const now = new Map(await Promise.all(files.map(async (file) => [file, await successionsOf(file)] as const)));
-    setKnown(now);
-    return now;
-  }
-  const { error: failure } = useDelayed(look, [], 0);
 
-  async function confirm() {
-    const now = await look();
-    if (chosen.some((file) => latestKeys(now.get(file)) !== latestKeys(known?.get(file))))
+  async function send(way: Way) {
+    if (fingerprintOf(await read()) !== fingerprintOf(set!)) {
+      retry();
       throw new Error('The deployed versions have just changed. Review them, and deploy again.');
-    await deploy(chosen, isStaged);
+    }
+    await deploy(set!, open, way);
   }
 
-  const compared = known?.get(first)?.find((one) => one.latestText);
-  const lossOf = (file: ModelFile) => isChanged(file) && file.loss;
+  const release = releaseOf(set?.members ?? []);
+  const kept = set?.members.filter((one) => !release.includes(one)) ?? [];
+  // What has been withheld so far should not reach all instances by default.
+  const isWithheld = release.some((one) => withheldOriginOf(one, set!.marks));
+  const isStaged = wantsStaging ?? isWithheld;
   const ending = isStaged ? [] : (effects.data ?? []);
-  const isRisky =
-    ending.length > 0 ||
-    chosen.some((file) => lossOf(file) || known?.get(file)?.some((one) => one.state === 'outdated'));
+  const hasWarnings = release.some((one) => factsOf(one, set!.marks).some((fact) => fact.isWarning));
+  const isRisky = hasWarnings || ending.length > 0 || (isWithheld && !isStaged);
   const verb = isStaged ? 'Stage' : 'Deploy';
-  const facts = (file: ModelFile) => (
-    <>
-      {known?.get(file)?.map((one, at) => (
-        <p key={at} class={`user-text ${one.state === 'outdated' ? 'problem' : 'quiet'}`}>
-          {describe(file, one, rollouts) + rulesChange(file, one)}
-        </p>
-      ))}
-      {lossOf(file) && <p class="problem user-text">{file.loss}</p>}
-    </>
-  );
+  const isReady = set && !isStale && Boolean(effects.data ?? effects.error);
+  const mayRollOut = release.some((one) => isDifferent(one) && one.successions.some(({ replaced }) => replaced));
+  const what = release.length > 1 ? `${release.length} files` : (release[0]?.file ?? open).name;
   return (
     <Dialog
-      title={`Deploy ${first.name}${user().tenants.length > 1 ? ` to tenant ${first.tenantId}` : ''}`}
+      title={`Deploy ${what}${user().tenants.length > 1 ? ` to tenant ${open.tenantId}` : ''}`}
       confirm={isRisky ? `${verb} anyway` : verb}
       danger={isRisky}
-      wide={!!compared}
-      disabled={!known || !(effects.data ?? effects.error)}
-      onConfirm={confirm}
+      wide={mayRollOut}
+      disabled={!isReady || busy}
+      onConfirm={() => send(isStaged ? 'stage' : 'deploy')}
     >
-      {failure ? <p class="problem user-text">{explain(failure)}</p> : known ? <div>{facts(first)}</div> : <Loading />}
-      {compared?.latest && compared.latestText && (
-        <LazyDifference
-          kind={first.kind}
-          before={compared.latestText}
-          after={first.text}
-          titles={[compared.otherFile ?? `Version ${compared.latest.version}`, 'Draft']}
-        />
-      )}
-      {others.length > 0 && (
-        <fieldset class="editor-others">
-          <legend>Deploy other drafts with it</legend>
-          {others.map((file) => (
-            <div key={file.id}>
-              <Field label={file.name} inline>
-                <input
-                  type="checkbox"
-                  checked={chosen.includes(file)}
-                  onChange={() =>
-                    setChosen(chosen.includes(file) ? chosen.filter((one) => one !== file) : [...chosen, file])
-                  }
-                />
-              </Field>
-              {chosen.includes(file) && facts(file)}
-            </div>
+      {error ? <p class="problem user-text">{explain(error)}</p> : !set && <Loading />}
+      {set && (
+        <>
+          <SetSummary set={set} />
+          {release.map((one) => (
+            <MemberDifference key={one.file.id} set={set} member={one} />
           ))}
-        </fieldset>
+          {set.attachments.length > 0 && (
+            <p class="quiet user-text">
+              Deployed with them, as they were:{' '}
+              {set.attachments.map((one) => `${one.resourceName} (version ${one.version})`).join(', ')}
+            </p>
+          )}
+          {kept.length > 0 && (
+            <p class="quiet user-text">
+              Unchanged, and not deployed again: {kept.map((one) => one.file.name).join(', ')}
+            </p>
+          )}
+          <SetChoices set={set} open={open} />
+        </>
       )}
-      <StageChoice isStaged={isStaged} onChange={setStaged} />
+      <div class="set-rollout">
+        <StageChoice isStaged={isStaged} onChange={setWantsStaging} />
+        {mayRollOut && !hasWarnings && (
+          <Button disabled={!isReady} busy={busy} onClick={() => run('', () => send('roll out'))}>
+            Stage and roll out to {FIRST_PERCENT} %
+          </Button>
+        )}
+      </div>
       <Effects effects={ending} />
     </Dialog>
   );

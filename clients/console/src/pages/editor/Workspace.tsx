@@ -8,6 +8,7 @@ import { discardDraft, findDraft, keepDraft } from './drafts';
 import { Drawer } from './Drawer';
 import { EditorBar } from './EditorBar';
 import { bytesOf, isChanged, type ModelFile } from './file';
+import { FileTabs } from './FileTabs';
 import { listing, writeFile } from './folder';
 import { Notices } from './Notices';
 import { Part } from './Part';
@@ -100,6 +101,7 @@ export function Workspace({ file, files }: { file: ModelFile; files: ModelFile[]
   return (
     <div class="editor-workspace">
       <EditorBar open={open} files={files} others={others} />
+      <FileTabs set={forEditing.set} open={file} />
       <Notices open={open} />
       <div class="editor-main">
         <Part

@@ -1,7 +1,7 @@
 // A file in the editor, and where it came from.
 import { type Content, encode } from '../../api/encoding';
 import { to } from '../../app/address';
-import { executableProcessIds } from '../../diagram/model';
+import { outlineOf } from '../../diagram/outline';
 import type { Kind } from '../../editor/editing';
 
 /** The deployed version that a file was opened from. */
@@ -44,23 +44,17 @@ export const isChanged = (file: ModelFile) => file.text !== file.base.text || !(
 
 export const bytesOf = (file: ModelFile) => encode(file.text, file.base);
 
-export const linkOfVersion = (kind: Kind, key: string) => to('editor', { [KINDS[kind].parameter]: key });
-export const linkOf = (file: ModelFile) => to('editor', file.folder ? { file: file.name } : { draft: file.id });
+/** `set` names the file whose set stays open; see `setNameOf`. */
+export const linkOfVersion = (kind: Kind, key: string, set?: string) =>
+  to('editor', { [KINDS[kind].parameter]: key, set });
 
-const elementsOf = (text: string, name: string) => [
-  ...new DOMParser().parseFromString(text, 'application/xml').getElementsByTagNameNS('*', name),
-];
-
-export const decisionIdsOf = ({ text }: ModelFile) => elementsOf(text, 'decision').map((one) => one.id);
+export function linkOf(file: ModelFile, set?: string) {
+  if (file.folder) return to('editor', { file: file.name });
+  if (file.version && !isChanged(file)) return linkOfVersion(file.kind, file.version.key, set);
+  return to('editor', { draft: file.id, set });
+}
 
 /** The IDs under which it is deployed: of its executable processes, its decision requirements, or its form. */
-export function idsOf({ kind, text }: ModelFile): string[] {
-  if (kind === 'form') {
-    try {
-      return [JSON.parse(text).id].filter((id) => typeof id === 'string');
-    } catch {
-      return [];
-    }
-  }
-  return kind === 'dmn' ? elementsOf(text, 'definitions').map((one) => one.id) : executableProcessIds(text);
-}
+export const idsOf = (file: Pick<ModelFile, 'kind' | 'text'>) => outlineOf(file).ids;
+
+export const decisionIdsOf = (file: ModelFile) => outlineOf(file).defines.map((one) => one.id);

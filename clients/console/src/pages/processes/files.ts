@@ -61,6 +61,7 @@ export const fileOf = (one: ProcessDefinition): DeployedFile => ({
   deployedBy: null,
   tenantId: one.tenantId,
   rules: one.rules,
+  deploymentKey: null,
 });
 
 export const nameOf = (file: DeployedFile) => file.name?.trim() || file.resourceId;

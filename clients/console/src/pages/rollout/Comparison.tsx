@@ -12,6 +12,7 @@ import { Actions, Section } from '../../ui/Page';
 import { Time } from '../../ui/Time';
 import { readComparison, versionName } from './calls';
 import { Figures, Summary } from './Figures';
+import { UsedFiles } from './UsedFiles';
 import { VersionField } from './VersionField';
 
 const PARTS = ['baselineVersion', 'candidateVersion'] as const;
@@ -20,7 +21,7 @@ interface ComparisonProps {
   status: RolloutStatus;
   /** At least two, the newest first. */
   versions: RolloutVersion[];
-  /** The versions to compare, in place of those in the address. */
+  /** The versions to compare, in place of those in the address. The caller then shows their files. */
   fixed?: Record<string, string>;
 }
 
@@ -83,17 +84,31 @@ export function Comparison({ status, versions, fixed }: ComparisonProps) {
           </>
         )}
       </Section>
-      {!isLoading && before && after && <Models processId={status.processDefinitionId} before={before} after={after} />}
+      {!fixed && !isLoading && before && after && (
+        <>
+          <Models processId={status.processDefinitionId} before={before} after={after} />
+          <UsedFiles before={before} after={after} defaultKey={status.defaultVersion?.processDefinitionKey} />
+        </>
+      )}
     </>
   );
 }
 
-function Models({ processId, before, after }: { processId: string; before: RolloutVersion; after: RolloutVersion }) {
+interface ModelsProps {
+  processId: string;
+  before: RolloutVersion;
+  after: RolloutVersion;
+  title?: string;
+}
+
+export function Models({ processId, before, after, title = 'Changes in the model' }: ModelsProps) {
   const from = useModel(before.processDefinitionKey, processId);
   const into = useModel(after.processDefinitionKey, processId);
   return (
-    <Section title="Changes in the model" card>
-      {from && into ? (
+    <Section title={title} card>
+      {from && from.xml === into?.xml ? (
+        <p class="quiet">The BPMN file is the same in both versions.</p>
+      ) : from && into ? (
         <LazyDifference
           kind="bpmn"
           before={from.xml}

@@ -1,4 +1,4 @@
-// One changed member of a release against its other version. The address can name the member by its key.
+// The changed members of a release against their other versions. The address can name the process whose figures are shown.
 import { about } from '../../api/changes';
 import { explain, request } from '../../api/client';
 import { decode } from '../../api/encoding';
@@ -10,7 +10,7 @@ import { Loading } from '../../ui/Empty';
 import { Section } from '../../ui/Page';
 import { Tabs } from '../../ui/Tabs';
 import { readStatus, versionOfMember } from './calls';
-import { Comparison } from './Comparison';
+import { Comparison, Models } from './Comparison';
 
 interface MemberProps {
   member: ReleaseMember;
@@ -23,28 +23,47 @@ const Pending = ({ error }: { error: unknown }) =>
 export function MemberChanges({ release: { members, tenantId, state } }: { release: Release }) {
   const address = useAddress();
   const compared = members.filter((one) => one.isChanged && one.otherVersion && one.type !== 'RESOURCE');
-  const member = compared.find((one) => one.key === address.query.get('member')) ?? compared[0];
-  if (!member?.otherVersion) return null;
+  const sharesFile = (member: ReleaseMember) =>
+    members.some((one) => one !== member && one.resourceName === member.resourceName);
+  // An unchanged process can fare differently with a changed decision or form.
+  const processes = members.filter((one) => one.type === 'PROCESS' && one.otherVersion);
+  const member =
+    processes.find((one) => one.key === address.query.get('member')) ??
+    processes.find((one) => one.isChanged) ??
+    processes[0];
   return (
     <>
-      <Tabs
-        label="Changed members"
-        tabs={compared.map((one) => ({
-          label: one.id,
-          href: changed(address, { member: one.key }),
-          current: one === member,
-        }))}
-      />
-      {member.type === 'PROCESS' ? (
-        <ProcessChanges key={member.key + state} member={member} other={member.otherVersion} tenantId={tenantId} />
-      ) : (
-        <FileChanges member={member} other={member.otherVersion} />
+      {processes.length > 1 && (
+        <Tabs
+          label="Processes"
+          tabs={processes.map((one) => ({
+            label: one.id,
+            href: changed(address, { member: one.key }),
+            current: one === member,
+          }))}
+        />
+      )}
+      {member?.otherVersion && (
+        <ProcessFigures key={member.key + state} member={member} other={member.otherVersion} tenantId={tenantId} />
+      )}
+      {compared.map((one) =>
+        one.type === 'PROCESS' ? (
+          <Models
+            key={one.key}
+            title={`Changes in ${sharesFile(one) ? one.id : (one.resourceName ?? one.id)}`}
+            processId={one.id}
+            before={versionOfMember(one.otherVersion!)}
+            after={versionOfMember(one)}
+          />
+        ) : (
+          <FileChanges key={one.key} member={one} other={one.otherVersion!} />
+        ),
       )}
     </>
   );
 }
 
-function ProcessChanges({ member, other, tenantId }: MemberProps & { tenantId: string }) {
+function ProcessFigures({ member, other, tenantId }: MemberProps & { tenantId: string }) {
   const { data: status, error } = useLive(
     (signal) => readStatus({ processDefinitionId: member.id, tenantId }, signal),
     [member.id, tenantId],
@@ -71,7 +90,7 @@ function FileChanges({ member, other }: MemberProps) {
     { concerns: about('deployed-files'), quiet: true },
   );
   return (
-    <Section title="Changes in the file" card>
+    <Section title={`Changes in ${member.resourceName ?? member.id}`} card>
       {texts ? (
         <LazyDifference
           kind={member.type === 'FORM' ? 'form' : 'dmn'}
