@@ -42,6 +42,8 @@ public final class FolderRoutes implements RouteTable.Source {
         .get(FILES, guarded(_ -> list()))
         .get("/v2/dev/file", guarded(this::read))
         .put("/v2/dev/file", guarded(this::write))
+        .post("/v2/dev/file/rename", guarded(this::rename))
+        .post("/v2/dev/file/deletion", guarded(this::delete))
         .post("/v2/dev/tests", this::test);
   }
 
@@ -90,6 +92,25 @@ public final class FolderRoutes implements RouteTable.Source {
     String replacedHash = body.text("replacedHash");
     body.refuseRest();
     return new JsonWriter().open().text("hash", folder.write(name, content, replacedHash)).close();
+  }
+
+  private JsonWriter rename(Request request) {
+    JsonBody body = request.body();
+    String name = body.neededText("name");
+    String newName = body.neededText("newName");
+    String hash = body.neededText("hash");
+    body.refuseRest();
+    folder.rename(name, newName, hash);
+    return new JsonWriter().open().close();
+  }
+
+  private JsonWriter delete(Request request) {
+    JsonBody body = request.body();
+    String name = body.neededText("name");
+    String hash = body.neededText("hash");
+    body.refuseRest();
+    folder.delete(name, hash);
+    return new JsonWriter().open().close();
   }
 
   private void test(Request request, Client client) {

@@ -23,7 +23,6 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.security.MessageDigest;
@@ -57,11 +56,19 @@ final class FolderFiles implements DevFolder {
 
   private final Path folder;
   private final FolderTests tests;
+  private final Runnable beforeRename;
   private final AtomicInteger scenarioChangeCount = new AtomicInteger();
   private volatile Round round = new Round(Map.of(), Set.of(), null);
 
   FolderFiles(Path folder, ProcessReader reader) {
+    this(folder, reader, () -> {});
+  }
+
+  /// @param beforeRename runs between the check of a file and its change, so that a test can be
+  ///     the other program
+  FolderFiles(Path folder, ProcessReader reader, Runnable beforeRename) {
     this.folder = folder;
+    this.beforeRename = beforeRename;
     tests = new FolderTests(folder, reader);
   }
 
@@ -96,7 +103,7 @@ final class FolderFiles implements DevFolder {
   }
 
   @Override
-  public Content read(String name) {
+  public synchronized Content read(String name) {
     try {
       Content content = contentOf(FolderPaths.resolve(folder, name), name);
       if (content != null) return content;
@@ -115,23 +122,59 @@ final class FolderFiles implements DevFolder {
       Path file = FolderPaths.resolve(folder, name);
       // Also the repeat of a save whose response was lost.
       if (replacedHash != null && hash.equals(hashOf(file, name))) return hash;
-      checkUnchanged(file, name, replacedHash);
-      // A rename would replace a read-only file.
-      if (replacedHash != null && !Files.isWritable(file)) throw new AccessDeniedException(name);
-      Path directory = Files.createDirectories(requireNonNull(file.getParent()));
-      Path temporary = directory.resolve(".skep-" + UUID.randomUUID());
+      checkChangeable(file, name, replacedHash, "saved");
+      Files.createDirectories(requireNonNull(file.getParent()));
+      Path temporary = temporaryBeside(file);
       try {
         fill(temporary, content, replacedHash == null ? null : file);
-        // No file system can compare and rename in one step, so the two are as close as possible.
-        checkUnchanged(file, name, replacedHash);
+        beforeRename.run();
         if (replacedHash == null) create(temporary, file, name);
-        else Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+        else replace(temporary, hash, file, replacedHash, name);
       } finally {
         Files.deleteIfExists(temporary);
       }
       return hash;
     } catch (IOException e) {
       throw failed("write", name, e);
+    }
+  }
+
+  @Override
+  public synchronized void rename(String name, String newName, String hash) {
+    try {
+      Path file = FolderPaths.resolveUnlinked(folder, name);
+      Path target = FolderPaths.resolveUnlinked(folder, newName);
+      FolderPaths.checkSameKind(name, newName);
+      checkChangeable(file, name, hash, "renamed");
+      Files.createDirectories(requireNonNull(target.getParent()));
+      beforeRename.run();
+      create(file, target, newName);
+    } catch (IOException e) {
+      throw failed("rename", name, e);
+    }
+  }
+
+  @Override
+  public synchronized void delete(String name, String hash) {
+    try {
+      Path file = FolderPaths.resolveUnlinked(folder, name);
+      checkChangeable(file, name, hash, "deleted");
+      Path removed = temporaryBeside(file);
+      beforeRename.run();
+      Renames.move(file, removed);
+      if (hash.equals(hashOrProblem(removed))) {
+        Files.delete(removed);
+        return;
+      }
+      try {
+        Renames.move(removed, file);
+      } catch (FileAlreadyExistsException _) {
+        // The other program has written an even newer content.
+        Files.delete(removed);
+      }
+      throw changed(name, "deleted", "changed");
+    } catch (IOException e) {
+      throw failed("delete", name, e);
     }
   }
 
@@ -144,9 +187,45 @@ final class FolderFiles implements DevFolder {
     }
   }
 
-  private static void create(Path temporary, Path file, String name) throws IOException {
+  private static Path temporaryBeside(Path file) {
+    return file.resolveSibling(".skep-" + UUID.randomUUID());
+  }
+
+  /// No file system can compare and rename in one step. So this exchanges the files, compares what
+  /// it has taken out, and puts that back if another program has written it.
+  private static void replace(
+      Path temporary, String hash, Path file, String replacedHash, String name) throws IOException {
     try {
-      Files.move(temporary, file);
+      Renames.exchange(temporary, file);
+      String taken = hashOrProblem(temporary);
+      if (taken.equals(replacedHash)) return;
+      // The other program may write again meanwhile, and its last content has to stay.
+      for (String placed = hash; ; ) {
+        Renames.exchange(temporary, file);
+        String found = hashOrProblem(temporary);
+        if (found.equals(placed)) throw changed(name, "saved", "changed");
+        placed = taken;
+        taken = found;
+      }
+    } catch (NoSuchFileException _) {
+      throw changed(name, "saved", "deleted");
+    } catch (FileAlreadyExistsException _) {
+      throw changed(name, "saved", "changed");
+    }
+  }
+
+  /// Does not throw, because a file that was taken out has to be put back even if it is unreadable.
+  private static String hashOrProblem(Path file) {
+    try {
+      return String.valueOf(hashOf(file, ""));
+    } catch (IOException | FolderException _) {
+      return "unreadable";
+    }
+  }
+
+  private static void create(Path from, Path file, String name) throws IOException {
+    try {
+      Renames.move(from, file);
     } catch (FileAlreadyExistsException _) {
       throw exists(name);
     }
@@ -175,15 +254,21 @@ final class FolderFiles implements DevFolder {
     }
   }
 
-  private static void checkUnchanged(Path file, String name, @Nullable String expected)
-      throws IOException {
+  private static void checkChangeable(
+      Path file, String name, @Nullable String expected, String action) throws IOException {
     String actual = hashOf(file, name);
-    if (Objects.equals(actual, expected)) return;
-    if (expected == null) throw exists(name);
-    throw new FolderException(
+    if (expected == null && actual != null) throw exists(name);
+    if (!Objects.equals(actual, expected))
+      throw changed(name, action, actual == null ? "deleted" : "changed");
+    // A rename would ignore that the file is read-only.
+    if (actual != null && !Files.isWritable(file)) throw new AccessDeniedException(name);
+  }
+
+  private static FolderException changed(String name, String action, String cause) {
+    return new FolderException(
         Reason.CHANGED,
-        "'%s' was not saved, because it has been %s outside the editor."
-            .formatted(name, actual == null ? "deleted" : "changed"));
+        "'%s' was not %s, because it has been %s outside the editor."
+            .formatted(name, action, cause));
   }
 
   private static FolderException exists(String name) {

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
 
@@ -47,6 +48,20 @@ final class FolderPaths {
     if (existing.equals(named) && !Files.isRegularFile(real))
       throw invalid(name, "is not a regular file");
     return real;
+  }
+
+  /// As [#resolve], for renaming and deleting, which would otherwise change the target of a link.
+  static Path resolveUnlinked(Path folder, String name) throws IOException {
+    Path file = resolve(folder, name);
+    if (Files.isSymbolicLink(folder.resolve(name))) throw invalid(name, "is a symbolic link");
+    return file;
+  }
+
+  /// @throws FolderException if the new name would make another kind of file of it
+  static void checkSameKind(String name, String newName) {
+    String ending = name.substring(name.lastIndexOf('.')).toLowerCase(Locale.ROOT);
+    if (!newName.toLowerCase(Locale.ROOT).endsWith(ending))
+      throw invalid(newName, "does not end with " + ending);
   }
 
   private static Path parse(String name) {

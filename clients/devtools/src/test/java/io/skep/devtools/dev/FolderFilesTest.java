@@ -1,6 +1,8 @@
 package io.skep.devtools.dev;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -68,6 +70,88 @@ class FolderFilesTest {
     Files.delete(file);
     assertRefused(Reason.CHANGED, () -> files.write("sub/a.bpmn", bytes("again"), saved));
     assertRefused(Reason.NOT_FOUND, () -> files.read("sub/a.bpmn"));
+  }
+
+  @Test
+  void shouldKeepWhatAnotherProgramWritesAtTheLastMoment() throws IOException {
+    // given
+    Path file = folder.resolve("a.bpmn");
+    String opened = FolderFiles.hash(bytes("one"));
+    List<Callable<Path>> others =
+        List.of(
+            () -> Files.writeString(file, "theirs"),
+            () ->
+                Files.move(Files.writeString(folder.resolve(".new"), "theirs"), file, ATOMIC_MOVE));
+
+    for (Callable<Path> other : others) {
+      var racing = new FolderFiles(folder, ToolShell.READER, () -> assertDoesNotThrow(other::call));
+      for (Executable change :
+          List.<Executable>of(
+              () -> racing.write("a.bpmn", bytes("mine"), opened),
+              () -> racing.delete("a.bpmn", opened))) {
+        Files.writeString(file, "one");
+
+        // when
+        assertRefused(Reason.CHANGED, change);
+
+        // then
+        assertEquals(Map.of("project/a.bpmn", "theirs"), everything());
+      }
+    }
+  }
+
+  @Test
+  void shouldExchangeFilesWithoutHelpFromTheSystem() throws IOException {
+    // given
+    Path temporary = Files.writeString(folder.resolve(".new"), "new");
+    Path file = Files.writeString(folder.resolve("a.bpmn"), "old");
+
+    // when
+    Renames.exchangeInSteps(temporary, file);
+
+    // then
+    assertEquals(Map.of("project/.new", "old", "project/a.bpmn", "new"), everything());
+    Files.delete(temporary);
+    assertThrows(IOException.class, () -> Renames.exchangeInSteps(temporary, file));
+    assertEquals(Map.of("project/a.bpmn", "new"), everything());
+  }
+
+  @Test
+  void shouldRenameAndDeleteOnlyTheContentThatIsNamed() throws IOException {
+    // given
+    String a = files.write("a.bpmn", bytes("a"), null);
+    String b = files.write("b.bpmn", bytes("b"), null);
+
+    // when
+    assertRefused(Reason.CHANGED, () -> files.rename("a.bpmn", "b.bpmn", a));
+    assertRefused(Reason.CHANGED, () -> files.rename("a.bpmn", "c.bpmn", b));
+    assertRefused(Reason.CHANGED, () -> files.delete("a.bpmn", b));
+    for (String name : List.of("../c.bpmn", ".c.bpmn", "target/c.bpmn", "c.dmn", "c.txt", ""))
+      assertRefused(Reason.INVALID_NAME, () -> files.rename("a.bpmn", name, a));
+    files.rename("a.bpmn", "sub/c.bpmn", a);
+    files.delete("b.bpmn", b);
+
+    // then
+    assertEquals(Map.of("project/sub/c.bpmn", "a"), everything());
+  }
+
+  @Test
+  @DisabledOnOs(OS.WINDOWS)
+  void shouldRenameAndDeleteNoLinkAndNothingThatCannotBeWritten() throws IOException {
+    // given
+    Files.createSymbolicLink(folder.resolve("link.bpmn"), Path.of("a.bpmn"));
+    Map<String, String> before = layOutTraps();
+
+    // when
+    for (String name :
+        List.of("link.bpmn", "out.bpmn", "../a.bpmn", "up/a.bpmn", "hidden/a.bpmn", "notes.txt")) {
+      String hash = FolderFiles.hash(Files.readAllBytes(folder.resolve(name)));
+      assertRefused(Reason.INVALID_NAME, () -> files.delete(name, hash));
+      assertRefused(Reason.INVALID_NAME, () -> files.rename(name, "new.bpmn", hash));
+    }
+
+    // then
+    assertEquals(before, everything());
   }
 
   @Test
