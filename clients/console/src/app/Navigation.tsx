@@ -6,6 +6,7 @@ import { Button } from '../ui/Button';
 import { Icon } from '../ui/Icon';
 import { places } from './entrance';
 import { sidebar } from './preferences';
+import { isRoomRefused, useYielding, wantsRoom } from './room';
 import { GROUPS } from './routes';
 import { store, useStore } from './store';
 
@@ -20,7 +21,8 @@ function closeDrawerOnEscape({ key }: KeyboardEvent) {
 
 export function Navigation({ place }: { place: string }) {
   const isOpen = useStore(isDrawerOpen);
-  const isCollapsed = useStore(sidebar) === 'collapsed';
+  const isYielding = useYielding();
+  const isCollapsed = useStore(sidebar) === 'collapsed' || isYielding;
   useLayoutEffect(() => {
     if (!isOpen) return;
     document.querySelector<HTMLElement>('#places a')?.focus();
@@ -34,7 +36,10 @@ export function Navigation({ place }: { place: string }) {
   if (!groups.length) return null;
   const toggle = isCollapsed ? t.shell.expand : t.shell.collapse;
   return (
-    <div class={`sidebar ${isOpen ? 'open' : ''} ${isCollapsed ? 'collapsed' : ''}`} onClick={closeDrawer}>
+    <div
+      class={`sidebar ${isOpen ? 'open' : ''} ${isCollapsed ? 'collapsed' : ''} ${isYielding ? 'yielding' : ''}`}
+      onClick={closeDrawer}
+    >
       <nav id="places" aria-label={t.shell.navigation}>
         {groups.map(({ name, pages }) => (
           <div key={name} class="sidebar-group" role="group" aria-label={t.places[name]}>
@@ -60,7 +65,10 @@ export function Navigation({ place }: { place: string }) {
           kind="plain"
           class="sidebar-toggle"
           title={toggle}
-          onClick={() => sidebar.set(isCollapsed ? 'expanded' : 'collapsed')}
+          onClick={() => {
+            if (wantsRoom.get()) isRoomRefused.set(isCollapsed);
+            sidebar.set(isCollapsed ? 'expanded' : 'collapsed');
+          }}
         >
           <Icon name="sidebar" />
           <span class="sidebar-text">{toggle}</span>

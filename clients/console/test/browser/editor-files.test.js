@@ -266,6 +266,7 @@ describe('on a cluster', () => {
     const panel = await showPanel(page, 'Problems');
     const handle = page.getByRole('separator', { name: 'Height of the panel' });
     const { x, y } = await handle.boundingBox();
+    const { height } = await panel.boundingBox();
 
     await page.mouse.move(x + 300, y + 4);
     await page.mouse.down();
@@ -273,7 +274,7 @@ describe('on a cluster', () => {
     await page.mouse.up();
     await handle.press('ArrowDown');
 
-    await until(async () => (await panel.boundingBox()).height === 260 + 100 - 40);
+    await until(async () => (await panel.boundingBox()).height === height + 100 - 40);
     await button(page, 'Hide panel').click();
     await panel.waitFor({ state: 'hidden' });
   });

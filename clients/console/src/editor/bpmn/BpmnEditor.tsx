@@ -2,12 +2,12 @@
 import '../../diagram/diagram.css';
 import type Modeler from 'bpmn-js/lib/Modeler';
 import type Canvas from 'diagram-js/lib/core/Canvas';
-import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { useContext, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { explain } from '../../api/client';
 import { theme } from '../../app/preferences';
 import { useStore } from '../../app/store';
 import type { EditorProps } from '../editing';
-import { useSheet } from '../useSheet';
+import { IsEditorShown, useSheet } from '../useSheet';
 import sheet from './bpmn.css' with { type: 'css' };
 import { type OpenFile, openFile } from './file';
 import { createModeler, fit, onFailedCommand } from './modeler';
@@ -34,7 +34,7 @@ export default function BpmnEditor(props: EditorProps) {
   useLayoutEffect(() => {
     const modeler = createModeler(container.current!, properties.current!);
     const canvas = modeler.get<Canvas>('canvas');
-    const sizes = new ResizeObserver(() => canvas.resized());
+    const sizes = new ResizeObserver(() => container.current?.isConnected && canvas.resized());
     let isMounted = true;
     async function start() {
       const file = await openFile(modeler, text.current, diagram);
@@ -72,6 +72,12 @@ export default function BpmnEditor(props: EditorProps) {
       modeler.destroy();
     };
   }, [diagram, failures]);
+
+  // A label that is being typed reaches the draft only when it is closed.
+  const isShown = useContext(IsEditorShown);
+  useLayoutEffect(() => {
+    if (!isShown) open?.modeler.get<{ complete(): void }>('directEditing').complete();
+  }, [isShown]);
 
   const hidden = open?.file.hidden ?? [];
   return (

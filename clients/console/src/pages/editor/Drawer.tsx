@@ -1,5 +1,6 @@
 // The panels below the editor, as tabs. Dragging its upper edge changes its height.
-import { useMemo, useRef, useState } from 'preact/hooks';
+import type { ComponentChildren } from 'preact';
+import { useMemo, useRef } from 'preact/hooks';
 import { store, useStore } from '../../app/store';
 import type { Editing, PanelProps } from '../../editor/editing';
 import { Button } from '../../ui/Button';
@@ -12,9 +13,12 @@ const TAB_STEPS: Record<string, number> = { ArrowLeft: -1, ArrowRight: 1 };
 
 type Badge = Parameters<PanelProps['onBadge']>[0];
 
+/** By the name of the panel. */
+export type Badges = Record<string, Badge>;
+
 /** Both stay as they are when another file is opened. The drawer is closed while no panel is chosen. */
 export const chosenPanel = store<string | null>(null);
-const height = store(260);
+const height = store(Math.round(Math.min(320, Math.max(170, innerHeight * 0.22))));
 
 export const panelsOf = ({ kind, folder }: Editing) =>
   PANELS.filter((one) => one.kinds.includes(kind) && (folder || !one.needsFolder));
@@ -57,10 +61,17 @@ function moveFocus({ key, target, currentTarget }: KeyboardEvent) {
   if (step) tabs.at((tabs.indexOf(target as HTMLElement) + step) % tabs.length)?.focus();
 }
 
-export function Drawer({ editing }: { editing: Editing }) {
+interface DrawerProps {
+  editing: Editing;
+  badges: Badges;
+  setBadges: (update: (all: Badges) => Badges) => void;
+  /** The editor above the drawer. */
+  children: ComponentChildren;
+}
+
+export function Drawer({ editing, badges, setBadges, children }: DrawerProps) {
   const chosen = useStore(chosenPanel);
   const px = useStore(height);
-  const [badges, setBadges] = useState<Record<string, Badge>>({});
   const badgeSetters = useMemo(() => {
     const setter = (name: string) => (badge: Badge) =>
       setBadges((all) =>
@@ -71,47 +82,48 @@ export function Drawer({ editing }: { editing: Editing }) {
   const panels = panelsOf(editing);
   const shown = panels.find((one) => one.name === chosen);
   const idOf = ({ name }: PanelPart) => `editor-panel-${name}`;
-  if (!panels.length) return null;
   return (
-    <div class="editor-drawer">
-      {shown && <Handle />}
-      <div class="editor-tabs">
-        <div role="tablist" aria-label="Panels" onKeyDown={moveFocus}>
-          {panels.map((one) => (
-            <Button
-              key={one.name}
-              role="tab"
-              aria-selected={one === shown}
-              aria-controls={idOf(one)}
-              onClick={() => chosenPanel.set(one.name)}
-            >
-              {one.name}{' '}
-              {badges[one.name] && (
-                <span class={`editor-badge ${badges[one.name]?.isBad ? 'bad' : ''}`}>{badges[one.name]?.text}</span>
-              )}
+    <div class="editor-body" style={{ '--panel-height': `${shown ? px : 0}px` }}>
+      {children}
+      <div class="editor-drawer">
+        {shown && <Handle />}
+        <div class="editor-tabs">
+          <div role="tablist" aria-label="Panels" onKeyDown={moveFocus}>
+            {panels.map((one) => (
+              <Button
+                key={one.name}
+                role="tab"
+                aria-selected={one === shown}
+                aria-controls={idOf(one)}
+                onClick={() => chosenPanel.set(one.name)}
+              >
+                {one.name}{' '}
+                {badges[one.name] && (
+                  <span class={`editor-badge ${badges[one.name]?.isBad ? 'bad' : ''}`}>{badges[one.name]?.text}</span>
+                )}
+              </Button>
+            ))}
+          </div>
+          {shown && (
+            <Button kind="plain" onClick={() => chosenPanel.set(null)}>
+              Hide panel
             </Button>
-          ))}
+          )}
         </div>
-        {shown && (
-          <Button kind="plain" onClick={() => chosenPanel.set(null)}>
-            Hide panel
-          </Button>
-        )}
+        {panels.map((one) => (
+          <div
+            key={one.name}
+            id={idOf(one)}
+            class="editor-panel"
+            role="tabpanel"
+            aria-label={one.name}
+            tabIndex={0}
+            hidden={one !== shown}
+          >
+            <Part load={one.load} props={{ editing, isShown: one === shown, onBadge: badgeSetters.get(one)! }} />
+          </div>
+        ))}
       </div>
-      {panels.map((one) => (
-        <div
-          key={one.name}
-          id={idOf(one)}
-          class="editor-panel"
-          role="tabpanel"
-          aria-label={one.name}
-          tabIndex={0}
-          hidden={one !== shown}
-          style={{ height: `${px}px` }}
-        >
-          <Part load={one.load} props={{ editing, isShown: one === shown, onBadge: badgeSetters.get(one)! }} />
-        </div>
-      ))}
     </div>
   );
 }

@@ -17,7 +17,9 @@ import { DeployDialog } from './DeployDialog';
 import { latestOf } from './deployed';
 import { Discard } from './Discard';
 import { findDraft, unstored } from './drafts';
+import { type Badges, chosenPanel } from './Drawer';
 import { bytesOf, idsOf, isChanged, linkOf, type ModelFile } from './file';
+import { FileMenu } from './FileMenu';
 import { listing } from './folder';
 import { NewFile } from './NewFile';
 import { isInConflict } from './Notices';
@@ -67,7 +69,17 @@ function useSaveKey(action: () => void) {
   }, []);
 }
 
-export function EditorBar({ open, files, others }: { open: OpenFile; files: ModelFile[]; others: ModelFile[] }) {
+export function EditorBar({
+  open,
+  badges,
+  files,
+  others,
+}: {
+  open: OpenFile;
+  badges: Badges;
+  files: ModelFile[];
+  others: ModelFile[];
+}) {
   const { file, fault, current } = open;
   const { run, busy } = useCommand();
   const isStoring = useStore(unstored).get(file.id) === 'pending';
@@ -133,6 +145,7 @@ export function EditorBar({ open, files, others }: { open: OpenFile; files: Mode
           <Button kind="plain" onClick={() => saveCopy()}>
             Download
           </Button>
+          <FileMenu open={open} />
           {file.kind === 'bpmn' && (
             <Button disabled={whyNotStart(file)} onClick={() => run('', () => start(file))}>
               Start instance
@@ -153,6 +166,14 @@ export function EditorBar({ open, files, others }: { open: OpenFile; files: Mode
       <span class="editor-status" role="status" aria-busy={isStoring || isTyping}>
         <Status file={file} isTyping={isTyping} />
       </span>
+      {Object.entries(badges).map(
+        ([name, badge]) =>
+          badge?.isBad && (
+            <Button key={name} class="editor-badge bad" title="Show the panel" onClick={() => chosenPanel.set(name)}>
+              {`${name}: ${badge.text}`}
+            </Button>
+          ),
+      )}
     </PageHead>
   );
 }

@@ -14,13 +14,14 @@ import { readVersion } from './deployed';
 import { drafts, loadDrafts } from './drafts';
 import { ALL_KINDS, KINDS, type ModelFile } from './file';
 import { listing, readFolder, renamed } from './folder';
+import { followRenames } from './owners';
 import { Start } from './Start';
 import { Workspace } from './Workspace';
 
 export default function EditorPage() {
   const folder = useStore(listing);
   const all = useStore(drafts);
-  useLayoutEffect(() => void loadDrafts(), []);
+  useLayoutEffect(() => void loadDrafts().then(followRenames), []);
   return (
     <>
       <FolderPoll everyMs={folder === null ? 60_000 : 500} />
@@ -85,7 +86,7 @@ function Deployed({ kind, versionKey, files }: { kind: Kind; versionKey: string;
   const draft = files.find((one) => one.id === version.id);
   if (!draft && listing.get()?.models.some((one) => one.name === version.name))
     return <Redirect link={to('editor', { file: version.name })} />;
-  return <Workspace file={draft ?? version} files={files} />;
+  return <Workspace key={version.id} file={draft ?? version} files={files} />;
 }
 
 const Missing = ({ title, children }: { title: string; children: ComponentChildren }) => (

@@ -1,19 +1,19 @@
 // An open file: the bar, its editor, and the panels.
-import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import { fromText } from '../../api/encoding';
+import { wantsRoom } from '../../app/room';
 import { useStore } from '../../app/store';
 import { useTitle } from '../../app/title';
-import type { Editing, EditorProps, Folder } from '../../editor/editing';
-import { discardDraft, findDraft, keepDraft } from './drafts';
-import { Drawer } from './Drawer';
+import type { Editing, Folder } from '../../editor/editing';
+import { findDraft } from './drafts';
+import { type Badges, Drawer } from './Drawer';
 import { EditorBar } from './EditorBar';
-import { bytesOf, isChanged, type ModelFile } from './file';
+import { isChanged, type ModelFile } from './file';
 import { FileTabs } from './FileTabs';
 import { listing, writeFile } from './folder';
+import { KeptEditor } from './KeptEditor';
 import { Notices } from './Notices';
-import { Part } from './Part';
-import { EDITORS } from './parts';
-import { entryOf } from './Status';
+import { type Owner, ownerOf } from './owners';
 import { finishTyping } from './typing';
 import { useFileSet, useStable } from './useFileSet';
 import { useLinks } from './useLinks';
@@ -22,6 +22,7 @@ const create: Folder['create'] = async ({ name, text }) => void (await writeFile
 
 export interface OpenFile {
   file: ModelFile;
+  owner: Owner;
   /** What is wrong with the file in its editor. */
   fault?: string;
   /** Waits for what the user has just typed, and gives the file with it. */
@@ -30,57 +31,35 @@ export interface OpenFile {
   save: (replacedHash: string | null) => Promise<void>;
 }
 
-export function Workspace({ file, files }: { file: ModelFile; files: ModelFile[] }) {
-  const { id, kind, name, text, tenantId } = file;
-  const [modeler, onModeler] = useState<Editing['modeler']>(null);
-  const latest = useRef(file);
-  latest.current = file;
+/** Render it with the ID of the file as its key. */
+export function Workspace({ file: located, files }: { file: ModelFile; files: ModelFile[] }) {
+  const [owner] = useState(() => ownerOf(located));
+  const { file, editor } = useStore(owner.state);
+  const modeler = useStore(owner.modeler);
+  const [badges, setBadges] = useState<Badges>({});
+  const { kind, name, text, tenantId } = file;
   useTitle(name);
 
-  // Text that has not come from the editor is from outside, or from another tab, and needs a new editor.
-  const editor = useRef({ key: 0, opened: text, text, fault: '' });
-  if (editor.current.text !== text) editor.current = { key: editor.current.key + 1, opened: text, text, fault: '' };
-  const mounted = editor.current;
-  const [, redraw] = useState({});
-  const callbacks = useMemo<Pick<EditorProps, 'onChange' | 'onFault'>>(
-    () => ({
-      onChange(text) {
-        if (editor.current !== mounted || text === mounted.text) return;
-        mounted.text = text;
-        const before = findDraft(id) ?? latest.current;
-        keepDraft({ ...before, text, loss: mounted.fault || before.loss });
-      },
-      onFault(message) {
-        mounted.fault = message;
-        redraw({});
-      },
-    }),
-    [mounted],
-  );
+  useLayoutEffect(() => {
+    if (file.folder) owner.followFolder();
+    else if (!findDraft(located.id)) owner.send({ type: 'found', original: located });
+  }, [located]);
 
-  // A draft ends when the folder has the same text, whether after an undo or a save elsewhere.
-  const inFolder = entryOf(file)?.file;
-  useLayoutEffect(() => void (inFolder?.text === text && discardDraft(id)), [inFolder, file]);
-
-  // The editor is unmounted after this component, so it can still report.
-  useLayoutEffect(() => () => void finishTyping(), []);
+  useLayoutEffect(() => {
+    wantsRoom.set(true);
+    return () => wantsRoom.set(false);
+  }, []);
 
   async function current() {
     const label = modeler?.get<{ isActive(): boolean; complete(): void }>('directEditing');
     if (label?.isActive()) label.complete();
     await finishTyping();
-    return findDraft(id) ?? latest.current;
+    return owner.file;
   }
 
   async function save(replacedHash: string | null) {
-    const saving = await current();
-    if (saving.text === saving.base.text && replacedHash === saving.folder?.hash) return;
-    const saved = await writeFile(name, { bytes: bytesOf(saving), text: saving.text }, replacedHash);
-    mounted.fault = '';
-    // The user may have continued meanwhile.
-    const typed = findDraft(id)?.text ?? saving.text;
-    if (saved && typed !== saved.text) keepDraft({ ...saved, text: typed });
-    else discardDraft(id);
+    await current();
+    await owner.save(replacedHash);
   }
 
   const { others, forEditing } = useFileSet(file, files);
@@ -95,22 +74,17 @@ export function Workspace({ file, files }: { file: ModelFile; files: ModelFile[]
     () => ({ kind, draft, tenantId, ...forEditing, folder, modeler }),
     [draft, forEditing, folder, modeler],
   );
-  const open: OpenFile = { file, fault: mounted.fault || file.loss, current, save };
   useLinks(modeler, file, files, current);
+  const open: OpenFile = { file, owner, fault: editor.fault || file.loss, current, save };
 
   return (
     <div class="editor-workspace">
-      <EditorBar open={open} files={files} others={others} />
+      <EditorBar open={open} badges={badges} files={files} others={others} />
       <FileTabs set={forEditing.set} open={file} />
       <Notices open={open} />
-      <div class="editor-main">
-        <Part
-          key={mounted.key}
-          load={EDITORS[kind].load}
-          props={{ text: mounted.opened, editing, onModeler, ...callbacks }}
-        />
-      </div>
-      <Drawer editing={editing} />
+      <Drawer editing={editing} badges={badges} setBadges={setBadges}>
+        <KeptEditor owner={owner} editing={editing} />
+      </Drawer>
     </div>
   );
 }

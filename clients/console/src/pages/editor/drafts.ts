@@ -56,7 +56,8 @@ async function read() {
 async function write(id: string, overwrite: boolean) {
   if (!unstored.get().has(id)) return;
   const draft = findDraft(id);
-  const mayReplace = (stored?: Draft) => overwrite || !stored || stored.revision === seen.get(id);
+  const mayReplace = (stored?: Draft) =>
+    overwrite || !stored || stored.revision === seen.get(id) || stored.text === draft?.text;
   try {
     const before = await transact<Draft | undefined>('readwrite', (table) => {
       const reading = table.get(id);

@@ -3,7 +3,7 @@ import { call, explain, get, Problem, send, unlessMissing } from '../../api/clie
 import { type Content, decode, fromBase64, toBase64 } from '../../api/encoding';
 import { store } from '../../app/store';
 import { DEFAULT_TENANT } from '../../ui/TenantChoice';
-import { kindOf, type ModelFile } from './file';
+import { idsOf, kindOf, type ModelFile } from './file';
 import { isTyping } from './typing';
 
 interface Listed {
@@ -34,7 +34,7 @@ export const listing = store<Listing | null | undefined>(undefined);
 /** Why this browser may not use the folder. */
 export const refusal = store('');
 
-/** The new names of the files that were renamed outside the editor, by their old names. */
+/** The new names of the files that were renamed, by their old names. */
 export const renamed = new Map<string, string>();
 
 /** Counts the starts and ends of saves. A listing that overlaps a save may show the file as it was. */
@@ -81,6 +81,11 @@ const summary = (of?: Listing | null) =>
     of.models.map((one) => [one.name, one.hash, one.problem, one.status]),
   ]);
 
+function hasSameIds(one: ModelFile, other?: ModelFile) {
+  const ids = String(idsOf(one));
+  return !!ids && one.kind === other?.kind && ids === String(idsOf(other));
+}
+
 async function hasFolder(signal: AbortSignal) {
   const settings = await (await send('GET', 'console/settings.json', { signal })).json();
   return settings.hasFolder === true;
@@ -109,31 +114,61 @@ export async function readFolder(signal: AbortSignal) {
     known.delete(name);
     renamed.delete(name);
   }
-  for (const { name, hash } of known.values()) {
-    const same = added.find((one) => hash && one.hash === hash);
+  for (const { name, hash, file } of known.values()) {
+    const same =
+      added.find((one) => hash && one.hash === hash) ?? added.find((one) => file && hasSameIds(file, one.file));
     if (same) renamed.set(name, same.name);
   }
   listing.set(now);
 }
 
-/** Writes a model or a scenario, and gives the model as it is now. `replacedHash` is null for a new file. */
-export async function writeFile(name: string, content: Content, replacedHash: string | null) {
+async function changing<T>(change: () => Promise<T>) {
   saveSteps++;
   savesRunning++;
   try {
-    const body = { name, content: toBase64(content.bytes), replacedHash };
-    const { hash } = await call<{ hash: string }>('PUT', 'dev/file', { body });
-    const now = listing.get();
-    if (!now || !kindOf(name)) return undefined;
-    const file = fileOf(now.path, name, hash, content);
-    const models = [
-      ...now.models.filter((one) => one.name !== name),
-      { name, hash, problem: null, status: 'PENDING' as const, file },
-    ];
-    listing.set({ ...now, models: models.sort((a, b) => (a.name < b.name ? -1 : 1)) });
-    return file;
+    return await change();
   } finally {
     saveSteps++;
     savesRunning--;
   }
 }
+
+/** Shows a change in the listing before the next poll does. */
+function relist(removed: string, file?: ModelFile) {
+  const now = listing.get();
+  if (!now) return;
+  const models = now.models.filter(({ name }) => name !== removed && name !== file?.name);
+  if (file) {
+    models.push({ name: file.name, hash: file.folder!.hash, problem: null, status: 'PENDING', file });
+    renamed.delete(file.name);
+  }
+  listing.set({ ...now, models: models.sort((a, b) => (a.name < b.name ? -1 : 1)) });
+}
+
+/** Writes a model or a scenario, and gives the model as it is now. `replacedHash` is null for a new file. */
+export const writeFile = (name: string, content: Content, replacedHash: string | null) =>
+  changing(async () => {
+    const body = { name, content: toBase64(content.bytes), replacedHash };
+    const { hash } = await call<{ hash: string }>('PUT', 'dev/file', { body });
+    const now = listing.get();
+    if (!now || !kindOf(name)) return undefined;
+    const file = fileOf(now.path, name, hash, content);
+    relist(name, file);
+    return file;
+  });
+
+/** Rejects unless the file has the content with this hash, and the new name is free. */
+export const renameFile = (name: string, newName: string, hash: string) =>
+  changing(async () => {
+    await call('POST', 'dev/file/rename', { body: { name, newName, hash } });
+    const file = listing.get()?.models.find((one) => one.name === name)?.file;
+    renamed.set(name, newName);
+    relist(name, file && fileOf(file.folder!.path, newName, hash, file.base));
+  });
+
+/** Rejects unless the file has the content with this hash. */
+export const deleteFile = (name: string, hash: string) =>
+  changing(async () => {
+    await call('POST', 'dev/file/deletion', { body: { name, hash } });
+    relist(name);
+  });

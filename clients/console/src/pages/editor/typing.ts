@@ -53,6 +53,12 @@ export function finishTyping() {
   return new Promise((resolve) => setTimeout(resolve, remainingMs()));
 }
 
+/** Ends the typing in an editor that leaves the page. */
+export function leaveFields() {
+  void finishTyping();
+  document.querySelector<HTMLElement>('.bio-properties-panel-popup__close')?.click();
+}
+
 addEventListener('beforeunload', (event) => {
   if (isTyping()) event.preventDefault();
   void finishTyping();

@@ -64,8 +64,8 @@ final class FolderFiles implements DevFolder {
     this(folder, reader, () -> {});
   }
 
-  /// @param beforeRename runs between the check of a file and its change, so that a test can be
-  ///     the other program
+  /// @param beforeRename runs between the check of a file and its change, so that a test can be the
+  ///   other program
   FolderFiles(Path folder, ProcessReader reader, Runnable beforeRename) {
     this.folder = folder;
     this.beforeRename = beforeRename;

@@ -61,7 +61,8 @@ final class Renames {
     try (var arena = Arena.ofConfined()) {
       MemorySegment source = arena.allocateFrom(from.toString());
       MemorySegment target = arena.allocateFrom(to.toString());
-      return (int) RENAMEAT2.invokeExact(CURRENT_DIRECTORY, source, CURRENT_DIRECTORY, target, flags)
+      return (int)
+              RENAMEAT2.invokeExact(CURRENT_DIRECTORY, source, CURRENT_DIRECTORY, target, flags)
           == 0;
     } catch (Throwable e) {
       throw new IllegalStateException("Cannot call renameat2", e);

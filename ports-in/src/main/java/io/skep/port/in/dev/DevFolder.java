@@ -57,14 +57,14 @@ public interface DevFolder {
   ///
   /// @param hash of the file's content
   /// @throws FolderException with the reason `CHANGED` if the file is not as expected or the new
-  ///     name is taken, and `INVALID_NAME` for a symbolic link or another ending
+  ///   name is taken, and `INVALID_NAME` for a symbolic link or another ending
   void rename(String name, String newName, String hash);
 
   /// Deletes a file.
   ///
   /// @param hash of the content to delete
   /// @throws FolderException with the reason `CHANGED` if the file is not as expected, and
-  ///     `INVALID_NAME` for a symbolic link
+  ///   `INVALID_NAME` for a symbolic link
   void delete(String name, String hash);
 
   /// Runs the folder's scenarios as `skep test` does, with drafts in place of their files. One call
