@@ -5,7 +5,7 @@ import { Button } from '../../ui/Button';
 import { Dialog } from '../../ui/Dialog';
 import { Field } from '../../ui/Field';
 import { count } from '../../ui/format';
-import { Actions, Section } from '../../ui/Page';
+import { Section } from '../../ui/Page';
 import { Table } from '../../ui/Table';
 import { VariablesField, variablesIn } from '../../variables/VariablesField';
 import { type Answer, type Awaited, inputKey } from './answers';
@@ -56,10 +56,10 @@ export function Inputs({ inputs, answers, onChange }: InputsProps) {
                   <Treatment input={input} uses={uses} answer={answer} />
                 </td>
                 <td>
-                  <Actions>
+                  <div class="replay-actions">
                     <Button onClick={() => ask(input)}>{answer ? 'Change answer' : 'Answer'}</Button>
                     {answer && <Button onClick={() => onChange(without(input))}>Remove answer</Button>}
-                  </Actions>
+                  </div>
                 </td>
               </tr>
             );

@@ -6,6 +6,7 @@ import type { ReplayRequest, ReplayResult } from '../../api/types';
 import { Button } from '../../ui/Button';
 import { Empty } from '../../ui/Empty';
 import { count, counted } from '../../ui/format';
+import { Section } from '../../ui/Page';
 import { Table } from '../../ui/Table';
 import { type Answer, answersFor, keepAnswers, toRequest } from './answers';
 import { Changes, Warnings } from './Changes';
@@ -117,33 +118,35 @@ function Groups({ outcome }: { outcome: Outcome }) {
   if (!shown) return null;
   return (
     <>
-      <Table label="Differences">
-        <thead>
-          <tr>
-            <th>Outcome</th>
-            <th class="number">Instances</th>
-            <th>Difference</th>
-            <th>ID</th>
-          </tr>
-        </thead>
-        <tbody>
-          {rows.map((group) => (
-            <tr key={keyOf(group)}>
-              <td>
-                <Button kind="plain" pressed={group === shown} onClick={() => setChosen(keyOf(group))}>
-                  {titleOf(group, changes)}
-                </Button>
-              </td>
-              <td class="number">{count(group.count)}</td>
-              <td class="user-text">{group.description}</td>
-              <td class="user-text">
-                {group.id}
-                {group.isAccepted && ' (accepted)'}
-              </td>
+      <Section title="Outcomes">
+        <Table label="Differences">
+          <thead>
+            <tr>
+              <th>Outcome</th>
+              <th class="number">Instances</th>
+              <th>Difference</th>
+              <th>ID</th>
             </tr>
-          ))}
-        </tbody>
-      </Table>
+          </thead>
+          <tbody>
+            {rows.map((group) => (
+              <tr key={keyOf(group)}>
+                <td>
+                  <Button kind="plain" pressed={group === shown} onClick={() => setChosen(keyOf(group))}>
+                    {titleOf(group, changes)}
+                  </Button>
+                </td>
+                <td class="number">{count(group.count)}</td>
+                <td class="user-text">{group.description}</td>
+                <td class="user-text">
+                  {group.id}
+                  {group.isAccepted && ' (accepted)'}
+                </td>
+              </tr>
+            ))}
+          </tbody>
+        </Table>
+      </Section>
       <Difference title={titleOf(shown, changes)} group={shown} files={files} />
       {changes.length > 0 && <Changes changes={changes} files={files} />}
     </>

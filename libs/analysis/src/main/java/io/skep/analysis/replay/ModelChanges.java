@@ -3,7 +3,6 @@ package io.skep.analysis.replay;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
-import io.skep.port.in.query.InstanceReplays.Outcome;
 import io.skep.analysis.memory.AnalysisMemory.Share;
 import io.skep.analysis.past.NotReplayable;
 import io.skep.analysis.replay.Trace.Evaluated;
@@ -15,6 +14,7 @@ import io.skep.domain.expression.ModelPart.Kind;
 import io.skep.domain.expression.ProcessReader;
 import io.skep.port.in.query.InstanceReplays.Change;
 import io.skep.port.in.query.InstanceReplays.ChangeType;
+import io.skep.port.in.query.InstanceReplays.Outcome;
 import io.skep.port.in.query.InstanceReplays.PartKind;
 import java.util.ArrayList;
 import java.util.HashMap;

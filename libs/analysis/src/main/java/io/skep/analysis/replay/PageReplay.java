@@ -228,7 +228,8 @@ final class PageReplay {
             !stubs.isEmpty() || !answers.isEmpty(),
             allowance.masked());
     Set<Place> places = changes.placesIn(after, models.changed());
-    List<Change> tested = changes.reached(changes.placesIn(before, models.defaults()), places, runs);
+    List<Change> tested =
+        changes.reached(changes.placesIn(before, models.defaults()), places, runs);
     places.retainAll(given);
     List<UnusedModel> unused = newModels.unusedIn(places);
     if (places.isEmpty()) comparison = comparison.withoutChange();
