@@ -1,4 +1,5 @@
 // What a BPMN file says about its elements. It needs no viewer, so pages can ask without loading one.
+import { outlineOf } from './outline';
 
 /** What an element waits for or calls, as the model says it. */
 export type Details = Partial<
@@ -70,10 +71,7 @@ export function readModel(xml: string, processId = ''): Model {
 }
 
 /** The IDs under which a file is deployed. Empty if the text is no XML. */
-export const executableProcessIds = (xml: string) =>
-  [...new DOMParser().parseFromString(xml, 'application/xml').getElementsByTagNameNS('*', 'process')]
-    .filter((one) => /^(true|1)$/.test(attribute(one, 'isExecutable')))
-    .map((one) => one.id);
+export const executableProcessIds = (xml: string) => outlineOf({ kind: 'bpmn', text: xml }).ids;
 
 function nodeOf(element: Element, before: Map<string, ModelNode>, byId: Map<string, Element>): ModelNode {
   const parent = before.get(element.parentElement?.id ?? '');

@@ -9,6 +9,8 @@ import { markOf, readRollouts, type VersionMark } from './statuses';
 export interface Mark extends VersionMark {
   /** The key of its release, if a plain deployment of the same content cannot make it the default. */
   protectedBy?: string;
+  /** The members of its release. */
+  members?: Release['members'];
 }
 
 /** By the key of the version. */
@@ -32,7 +34,7 @@ export async function readMarks(signal?: AbortSignal): Promise<Marks> {
     const mark = OF_MEMBERS[state];
     const protection = isProtected && { protectedBy: deploymentKey };
     for (const { key, isDefault } of members)
-      if (mark && !isDefault) marks.set(key, { ...mark, isWithheld: true, ...protection });
+      if (mark && !isDefault) marks.set(key, { ...mark, isWithheld: true, members, ...protection });
   }
   // A process can be withheld on its own.
   for (const { processDefinitionKey: key } of statuses.flatMap((one) => one.withheldVersions))

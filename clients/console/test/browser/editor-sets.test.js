@@ -385,3 +385,51 @@ test('should open called processes and tagged versions, and not deploy them unch
   await dialog.getByText('No file differs from what new instances get now.').waitFor();
   await dialog.getByText('Unchanged, and not deployed again: child.bpmn, child.dmn, child.form').waitFor();
 });
+
+test('should neither replay nor deploy a draft that is left out', async () => {
+  const page = await edit('process', (await send(filesOf('part'))).process);
+  await switchTo(page, 'part.dmn');
+  await setShare(page, '0.9');
+  await switchTo(page, 'part.bpmn');
+  await rename(page, 'Find rebate');
+  const panel = await showPanel(page, 'Changes');
+
+  await panel.getByRole('checkbox', { name: 'part.dmn' }).uncheck();
+
+  await hasTabs(page, 'part.bpmn Draft', 'part.dmn', 'part.form');
+  const replaying = page.waitForRequest('**/v2/process-instances/replay');
+  await button(panel, 'Replay recent instances').click();
+  assert.deepEqual(
+    (await replaying).postDataJSON().files.map((one) => one.name),
+    ['part.bpmn'],
+  );
+  await button(page.getByRole('dialog'), 'Close').click();
+  const dialog = await deployDialog(page);
+  await dialog.getByText('Left out.').waitFor();
+  await button(dialog, 'Deploy').click();
+  await hasStatus(page, 'Version 2');
+  assert.equal(await discountOf('part'), 0.1);
+  await hasTabs(page, 'part.bpmn', 'part.dmn Draft', 'part.form');
+});
+
+test('should open files that have the same name, and stage the other resources of a release again', async () => {
+  await send(filesOf('script'));
+  await send({ 'rules.dmn': discount('twin', 0.1) });
+  await send({ 'rules.dmn': discount('script', 0.1) });
+  const twin = '<zeebe:calledDecision decisionId="twin-discount" resultVariable="twin"/>';
+  const both = order('script').replace(
+    /userTask id="review"([^>]*>)[^]*?<\/bpmn:userTask/,
+    `businessRuleTask id="review"$1<bpmn:extensionElements>${twin}</bpmn:extensionElements></bpmn:businessRuleTask`,
+  );
+  const { process } = await send({ 'script.bpmn': both, 'prompt.txt': 'Be brief.' }, 'releases');
+  const page = await edit('process', process);
+  await rename(page, 'Find rebate');
+  await hasTabs(page, 'script.bpmn Staged Draft', 'rules.dmn', 'rules.dmn');
+  await (await showPanel(page, 'Problems')).getByText('No problems found.').waitFor();
+
+  const dialog = await deployDialog(page);
+  await dialog.getByText('as they were: prompt.txt (version 1)').waitFor();
+  await button(dialog, 'Stage').click();
+
+  assert.equal((await shownRelease(page, 'Staged')).texts['prompt.txt'], 'Be brief.');
+});

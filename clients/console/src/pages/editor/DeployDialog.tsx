@@ -127,7 +127,8 @@ export function DeployDialog({ files: [open] }: { files: [ModelFile, ...ModelFil
   const isWithheld = release.some((one) => withheldOriginOf(one, set!.marks));
   const isStaged = wantsStaging ?? isWithheld;
   const ending = isStaged ? [] : (effects.data ?? []);
-  const hasWarnings = release.some((one) => factsOf(one, set!.marks).some((fact) => fact.isWarning));
+  const hasWarnings =
+    Boolean(set?.unread.length) || release.some((one) => factsOf(one, set!.marks).some((fact) => fact.isWarning));
   const isRisky = hasWarnings || ending.length > 0 || (isWithheld && !isStaged);
   const verb = isStaged ? 'Stage' : 'Deploy';
   const isReady = set && !isStale && Boolean(effects.data ?? effects.error);
@@ -149,6 +150,12 @@ export function DeployDialog({ files: [open] }: { files: [ModelFile, ...ModelFil
           {release.map((one) => (
             <MemberDifference key={one.file.id} set={set} member={one} />
           ))}
+          {set.unread.length > 0 && (
+            <p class="problem user-text">
+              You cannot read these members of the release that you started from, so their changes are left out:{' '}
+              {set.unread.join(', ')}
+            </p>
+          )}
           {set.attachments.length > 0 && (
             <p class="quiet user-text">
               Deployed with them, as they were:{' '}

@@ -6,7 +6,10 @@ import type { FileSet } from './set';
 
 export function FileTabs({ set, open }: { set: FileSet | undefined; open: ModelFile }) {
   if (!set || (set.members.length < 2 && !set.marks.has(open.version?.key ?? ''))) return null;
-  const tabs = set.members.map(({ file }) => {
+  const files = set.members.map((one) => one.file);
+  // In a folder each file starts a set of its own, so the members have no lasting order.
+  if (open.folder) files.sort((a, b) => a.kind.localeCompare(b.kind) || a.name.localeCompare(b.name));
+  const tabs = files.map((file) => {
     const mark = set.marks.get(file.version?.key ?? '');
     const label = (
       <>

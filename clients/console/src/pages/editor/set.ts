@@ -44,6 +44,8 @@ export interface FileSet {
   outsiders: Outsider[];
   /** Other resources that go with it, such as scripts. The editor cannot open them. */
   attachments: DeployedFile[];
+  /** The IDs in the release of a staged or rolled-back member whose files cannot be read. */
+  unread: string[];
   marks: Marks;
 }
 
@@ -89,6 +91,7 @@ class Search {
   readonly tagged = new Set<ModelFile>();
   readonly outsiders: Outsider[] = [];
   readonly attachments = new Map<string, DeployedFile>();
+  readonly unread = new Set<string>();
   private callerCount = 0;
 
   constructor(
@@ -146,6 +149,9 @@ class Search {
       if (!kindOfVersion(one) && (isWithheld || attachments.includes(one.resourceId)))
         this.attachments.set(one.resourceId, one);
     }
+    const readKeys = [file.version?.key, ...versions.map((one) => one.resourceKey)];
+    for (const { key, id } of this.marks.get(file.version?.key ?? '')?.members ?? [])
+      if (!readKeys.includes(key) && !outlineOf(file).ids.includes(id)) this.unread.add(id);
     return { isWithheld, versions };
   }
 
@@ -204,8 +210,16 @@ export async function readSet(name: string, open: ModelFile, files: ModelFile[])
       for (const own of caller.successions.filter((one) => !one.boundBy))
         for (const bound of await boundVersionsOf(file, own))
           if (successions.every((one) => one.replacedText !== bound.replacedText)) successions.push(bound);
-  const outsiders = search.outsiders.filter((one) => !isMember(one.file));
-  return { name: setNameOf(root), members, outsiders, attachments: [...search.attachments.values()], marks };
+  // A draft that is left out has the ID of the version that takes its place.
+  const outsiders = search.outsiders.filter((one) => !search.files.includes(one.file));
+  return {
+    name: setNameOf(root),
+    members,
+    outsiders,
+    attachments: [...search.attachments.values()],
+    unread: [...search.unread],
+    marks,
+  };
 }
 
 const isBoundTo = (caller: ModelFile, file: ModelFile) =>

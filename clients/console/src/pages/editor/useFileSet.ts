@@ -3,6 +3,7 @@ import { useMemo, useRef } from 'preact/hooks';
 import { about } from '../../api/changes';
 import { address } from '../../app/address';
 import { useLive } from '../../app/live';
+import { session } from '../../app/session';
 import { useStore } from '../../app/store';
 import { outlineOf } from '../../diagram/outline';
 import type { Editing } from '../../editor/editing';
@@ -24,6 +25,7 @@ export const currentSetName = (open: ModelFile) => address().query.get('set') ??
 
 /** Shown for the next file of the set until it is read again. */
 let lastSet: FileSet | undefined;
+session.subscribe(() => (lastSet = undefined));
 
 function othersOf(open: ModelFile, local: ModelFile[], set: FileSet | undefined) {
   if (open.folder) return local.filter((one) => one.name !== open.name);
@@ -51,13 +53,15 @@ export function useFileSet(file: ModelFile, files: ModelFile[]): OpenSet {
     [name, shape, useStore(choices)],
     { concerns: about('deployed-files', 'process-definitions', 'decision-definitions'), keep: true, quiet: true },
   );
-  const read = [data, lastSet].find(
-    (one) => one && (one === data || one.name === name) && one.members.some((member) => member.file.id === file.id),
-  );
+  const isOfFile = lastSet?.name === name && lastSet.members.some((one) => one.file.id === file.id);
+  const read = data ?? (isOfFile ? lastSet : undefined);
   const set = useMemo(() => {
+    // A version can stand in for its own draft, which the user has left out.
     const now = <T extends { file: ModelFile }>(one: T) => ({
       ...one,
-      file: [file, ...local].find(({ id }) => id === one.file.id) ?? one.file,
+      file:
+        [file, ...(one.file.folder || isChanged(one.file) ? local : [])].find(({ id }) => id === one.file.id) ??
+        one.file,
     });
     return read && { ...read, members: read.members.map(now), outsiders: read.outsiders.map(now) };
   }, [read, file, local]);
