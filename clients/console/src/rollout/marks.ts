@@ -1,8 +1,6 @@
 // Which versions of processes, decisions and forms are staged or rolled back.
-import { about } from '../api/changes';
 import { unlessForbidden } from '../api/client';
 import type { Release } from '../api/types';
-import { useLive } from '../app/live';
 import { readReleases } from './releases';
 import { markOf, readRollouts, type VersionMark } from './statuses';
 
@@ -41,13 +39,6 @@ export async function readMarks(signal?: AbortSignal): Promise<Marks> {
     marks.set(key, { ...marks.get(key), ...markOf(statuses, key)! });
   return marks;
 }
-
-const NONE: Marks = new Map();
-
-/** As `readMarks`; empty until it is read. */
-export const useMarks = () =>
-  useLive(readMarks, [], { concerns: about('process-definitions', 'deployed-files'), everyMs: 10_000, quiet: true })
-    .data ?? NONE;
 
 /** Such as `Version 2, staged`. */
 export const withMark = (name: string, mark?: VersionMark) => (mark ? `${name}, ${mark.label.toLowerCase()}` : name);

@@ -100,8 +100,8 @@ async function deploy(set: FileSet, open: ModelFile, way: Way) {
   );
 }
 
-/** The first file is the open one. The dialog reads its set again, so that it never acts on an old one. */
-export function DeployDialog({ files: [open] }: { files: [ModelFile, ...ModelFile[]] }) {
+/** The dialog reads the set of the open file again, so that it never acts on an old one. */
+export function DeployDialog({ open }: { open: ModelFile }) {
   const [name] = useState(currentSetName(open));
   const read = () => readSet(name, open, drafts.get() ?? []);
   const { data: set, error, isStale, retry } = useDelayed(read, [useStore(choices)], 0);

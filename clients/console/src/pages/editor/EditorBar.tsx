@@ -69,17 +69,7 @@ function useSaveKey(action: () => void) {
   }, []);
 }
 
-export function EditorBar({
-  open,
-  badges,
-  files,
-  others,
-}: {
-  open: OpenFile;
-  badges: Badges;
-  files: ModelFile[];
-  others: ModelFile[];
-}) {
+export function EditorBar({ open, badges, files }: { open: OpenFile; badges: Badges; files: ModelFile[] }) {
   const { file, fault, current } = open;
   const { run, busy } = useCommand();
   const isStoring = useStore(unstored).get(file.id) === 'pending';
@@ -103,7 +93,7 @@ export function EditorBar({
     download(copy.name.replace(/^.*[/\\]/, ''), new Blob([bytesOf(copy)], { type: 'application/octet-stream' }));
   }
 
-  const deploy = async () => show(<DeployDialog files={[{ ...(await current()), loss: fault }, ...others]} />);
+  const deploy = async () => show(<DeployDialog open={{ ...(await current()), loss: fault }} />);
 
   useSaveKey(() =>
     file.folder

@@ -79,7 +79,7 @@ export function Workspace({ file: located, files }: { file: ModelFile; files: Mo
 
   return (
     <div class="editor-workspace">
-      <EditorBar open={open} badges={badges} files={files} others={others} />
+      <EditorBar open={open} badges={badges} files={files} />
       <FileTabs set={forEditing.set} open={file} />
       <Notices open={open} />
       <Drawer editing={editing} badges={badges} setBadges={setBadges}>
