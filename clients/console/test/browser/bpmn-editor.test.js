@@ -71,7 +71,7 @@ test('should draw a process that deploys, with a user task and a template', asyn
 test('should offer each element template for an element of its type', async () => {
   const folder = join(HOME, 'packaging/element-templates');
   const templates = readdirSync(folder)
-    .filter((name) => name.endsWith('.json'))
+    .filter((name) => name.endsWith('.json') && !name.startsWith('retry-policy'))
     .map((name) => JSON.parse(readFileSync(join(folder, name), 'utf8')));
   const forTasks = templates.filter(({ appliesTo }) => appliesTo.some((type) => /^bpmn:(Service)?Task$/.test(type)));
   const page = await skep.edit('kept.bpmn', HANDWRITTEN);

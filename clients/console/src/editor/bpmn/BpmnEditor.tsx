@@ -11,6 +11,7 @@ import { IsEditorShown, useSheet } from '../useSheet';
 import sheet from './bpmn.css' with { type: 'css' };
 import { type OpenFile, openFile } from './file';
 import { createModeler, fit, onFailedCommand } from './modeler';
+import { FolderTemplates } from './templates/FolderTemplates';
 import { Tools } from './Tools';
 
 const MOST_NAMED = 3;
@@ -84,6 +85,7 @@ export default function BpmnEditor(props: EditorProps) {
     <div class="bpmn-editor" aria-busy={open === undefined} hidden={open === null}>
       <div class="bpmn-notes">
         {hasFailed && <p role="note">{FAILED}</p>}
+        {open && props.editing.folder && <FolderTemplates modeler={open.modeler} />}
         {open?.file.isCamunda7 && (
           <p role="note">
             This is a Camunda 7 model, and the editor shows only the settings of Camunda 8. Convert it first with{' '}

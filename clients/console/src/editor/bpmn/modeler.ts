@@ -21,7 +21,6 @@ import type { Shape } from 'bpmn-js/lib/model/Types';
 import ZeebeBehaviors from 'camunda-bpmn-js-behaviors/lib/camunda-cloud';
 import type Canvas from 'diagram-js/lib/core/Canvas';
 import type EventBus from 'diagram-js/lib/core/EventBus';
-import templates from 'skep:element-templates';
 import zeebe from 'zeebe-bpmn-moddle/resources/zeebe.json';
 import { textStyles } from '../../diagram/labels';
 import { JobTypesModule } from '../links/job-types';
@@ -29,6 +28,10 @@ import { LinksModule } from '../links/provider';
 import { SharedClipboardModule } from './clipboard';
 import { ReadableIdsModule } from './readable-ids';
 import { TemplateCheckModule } from './template-check';
+import { KeepUnboundModule } from './templates/keeping';
+import { OWN_TEMPLATES } from './templates/own';
+import { ShowUnboundModule } from './templates/panel';
+import { RetryPolicyModule } from './templates/retry-policy';
 
 /** bpmn-js would replace the target of a data association with a placeholder whenever the association moves. */
 function dataInputBehavior(eventBus: EventBus, factory: BpmnFactory) {
@@ -42,6 +45,16 @@ const WITHOUT_CLEAN_UP = {
   cleanUpTimerExpressionBehavior: ['value', null],
   cleanUpConditionalEventBehavior: ['value', null],
   dataInputAssociationBehavior: ['factory', ['eventBus', 'bpmnFactory', dataInputBehavior]],
+};
+
+/** The engine also applies the input mappings of these elements, so a copy or a change of type must keep them. */
+const WITH_INPUTS = ['bpmn:ReceiveTask', 'bpmn:IntermediateCatchEvent'];
+
+const ZEEBE = {
+  ...zeebe,
+  types: zeebe.types.map((type) =>
+    type.name === 'Input' ? { ...type, meta: { allowedIn: [...type.meta!.allowedIn, ...WITH_INPUTS] } } : type,
+  ),
 };
 
 /** The groups of properties without which an element cannot run. */
@@ -58,12 +71,6 @@ const OPEN_GROUPS = [
   'signal',
   'error',
 ];
-
-/** The first group of a template has its required fields. */
-const TEMPLATES = templates.map((template) => ({
-  ...template,
-  ...(template.groups && { groups: template.groups.map((group, at) => ({ openByDefault: at === 0, ...group })) }),
-}));
 
 /** Shorter than the time for which Save waits, see pages/editor/typing.ts. */
 const INPUT_DELAY_MS = 300;
@@ -95,15 +102,18 @@ export function createModeler(container: HTMLElement, properties: HTMLElement) {
       CreateAppendElementTemplatesModule,
       RemoveTemplatesModule,
       ReadableIdsModule,
+      KeepUnboundModule,
+      ShowUnboundModule,
+      RetryPolicyModule,
     ],
-    moddleExtensions: { zeebe },
+    moddleExtensions: { zeebe: ZEEBE },
     propertiesPanel: {
       parent: properties,
       tooltip: ZeebeTooltipProvider,
       layout: { groups: Object.fromEntries(OPEN_GROUPS.map((id) => [id, { open: true }])) },
     },
     debounceInput: INPUT_DELAY_MS,
-    elementTemplates: TEMPLATES,
+    elementTemplates: OWN_TEMPLATES,
     textRenderer: textStyles(),
   });
   keepForeignExtensions(modeler);

@@ -40,6 +40,7 @@ public final class FolderRoutes implements RouteTable.Source {
     table
         .requiring(Operation.DEPLOY)
         .get(FILES, guarded(_ -> list()))
+        .get("/v2/dev/templates", guarded(this::templates))
         .get("/v2/dev/file", guarded(this::read))
         .put("/v2/dev/file", guarded(this::write))
         .post("/v2/dev/file/rename", guarded(this::rename))
@@ -70,6 +71,20 @@ public final class FolderRoutes implements RouteTable.Source {
           .textOrNull("hash", model.hash())
           .textOrNull("problem", model.problem())
           .text("status", model.status().name())
+          .close();
+    return out.closeArray().close();
+  }
+
+  private JsonWriter templates(Request request) {
+    DevFolder.Templates templates = folder.templates(request.query("known"));
+    var out = new JsonWriter().open().text("revision", templates.revision());
+    if (templates.files() == null) return out.close();
+    out.openArray("files");
+    for (DevFolder.TemplateFile file : templates.files())
+      out.open()
+          .text("name", file.name())
+          .textOrNull("text", file.text())
+          .textOrNull("problem", file.problem())
           .close();
     return out.closeArray().close();
   }

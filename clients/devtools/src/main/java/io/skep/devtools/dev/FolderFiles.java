@@ -103,6 +103,15 @@ final class FolderFiles implements DevFolder {
   }
 
   @Override
+  public Templates templates(@Nullable String knownRevision) {
+    try {
+      return FolderTemplates.read(folder, knownRevision);
+    } catch (IOException e) {
+      throw failed("list", folder.toString(), e);
+    }
+  }
+
+  @Override
   public synchronized Content read(String name) {
     try {
       Content content = contentOf(FolderPaths.resolve(folder, name), name);

@@ -41,7 +41,25 @@ public interface DevFolder {
   @SuppressWarnings("ArrayRecordComponent") // never compared
   record Content(byte[] bytes, String hash) {}
 
+  /// A file with element templates.
+  ///
+  /// @param text its content, which is not validated; `null` if it cannot be read
+  /// @param problem why it cannot be read; `null` if it can
+  record TemplateFile(String name, @Nullable String text, @Nullable String problem) {}
+
+  /// The element templates of the folder.
+  ///
+  /// @param revision changes whenever a file does
+  /// @param files sorted by name; `null` if the caller already knows this revision
+  record Templates(String revision, @Nullable List<TemplateFile> files) {}
+
   Listing list();
+
+  /// Reads the JSON files in `.camunda/element-templates`, at any depth. A symbolic link, a file
+  /// above [#MAX_FILE_BYTES] and the files beyond a total of 30 MB are listed with a problem.
+  ///
+  /// @param knownRevision that of an earlier result, or `null`
+  Templates templates(@Nullable String knownRevision);
 
   Content read(String name);
 
