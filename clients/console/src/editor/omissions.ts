@@ -1,6 +1,7 @@
 // bpmn.io's libraries do not write back everything that they read: they drop comments, default values, unknown elements
 // and references that they cannot resolve. This compares a file with what a library makes of it before any change, and
 // puts the difference back into each later version, wherever the user has not changed or deleted that place.
+import { pairUp } from './saving/pairs';
 
 /** Receives the place of the baseline in a later version, if it is still there. */
 type Locate = (place: Element) => Element | undefined;
@@ -155,22 +156,10 @@ const signatureOf = (element: Element): string =>
 
 /** Pairs equal elements first, and then those with the same name in their order. */
 function pair(elements: Element[], candidates: Element[]) {
-  const pairs = new Map<Element, Element>();
   const wanted = new Set(elements.map(nameOf));
-  const free = new Set(candidates.filter((one) => wanted.has(nameOf(one))));
-  const isPlain = wanted.size === elements.length && new Set([...free].map(nameOf)).size === free.size;
-  for (const keyOf of isPlain ? [nameOf] : [signatureOf, nameOf]) {
-    const groups = new Map<string, Element[]>();
-    for (const candidate of free) {
-      const key = keyOf(candidate);
-      if (!groups.get(key)?.push(candidate)) groups.set(key, [candidate]);
-    }
-    for (const element of elements) {
-      const match = pairs.has(element) ? undefined : groups.get(keyOf(element))?.shift();
-      if (match && free.delete(match)) pairs.set(element, match);
-    }
-  }
-  return pairs;
+  const free = candidates.filter((one) => wanted.has(nameOf(one)));
+  const isPlain = wanted.size === elements.length && new Set(free.map(nameOf)).size === free.length;
+  return pairUp(elements, free, ...(isPlain ? [nameOf] : [signatureOf, nameOf]));
 }
 
 /** The libraries remove `extensionElements` with the last extension that they know. */
@@ -199,7 +188,7 @@ const ENTITIES: Record<string, string> = {
   "'": '&#39;',
 };
 
-/** Writes tags as the libraries do, so that other lines of a modeler's file do not change. */
+/** Writes tags as the libraries do, so that new parts look like the rest of a modeler's file. */
 const serialize = (node: Node) =>
   new XMLSerializer()
     .serializeToString(node)

@@ -106,6 +106,22 @@ test('should keep what bpmn-js omits, and restore the file on undo', async () =>
   await until(async () => (await draftText(page)) === moved);
 });
 
+test('should change only what was changed, store no layout for that, and undo a deletion', async () => {
+  const text = HANDWRITTEN.replace('name="Prüfen"', "name = 'Prüfen &#x1F600;'");
+  const page = await skep.edit('kept.bpmn', text);
+  await shape(page, 'check').click();
+  await shape(page, 'check').getByText('Prüfen 😀').waitFor();
+  await property(page, 'name').locator('textarea').fill("Ada's");
+  assert.equal(await draftWith(page, 'Ada&'), text.replace('Prüfen &#x1F600;', 'Ada&#39;s'));
+  await tool(page, 'Undo').click();
+
+  await shape(page, 'start').click();
+  await page.keyboard.press('Delete');
+  await until(async () => !(await draftText(page)).includes('startEvent'));
+  await tool(page, 'Undo').click();
+  assert.equal(await draftWith(page, 'startEvent'), text);
+});
+
 test('should keep omitted parts with an element that changes its type and ID, and delete them with it', async () => {
   const page = await skep.edit('kept.bpmn', HANDWRITTEN);
 
@@ -170,12 +186,34 @@ test('should keep the target of a data association that moves, and take back a c
     added: [],
   });
 
-  // bpmn-js draws a process that has no pool in its collaboration, but cannot move its elements.
+  // bpmn-js draws a process that has no pool directly in its collaboration.
   const poolless = await skep.edit('poolless.bpmn', model('poolless'));
   const name = property(poolless, 'name').locator('textarea');
-  await shape(poolless, 'read').click();
+  await moveAll(poolless);
+  const moved = await draftWith(poolless, 'y="1"');
+  assert.deepEqual(await poolless.evaluate(difference, [model('poolless'), moved]), { lost: [], added: [] });
+  await tool(poolless, 'Undo').click();
+  await poolless.locator('.bpmn-editor .djs-container > svg').click({ position: { x: 400, y: 20 } });
+  const { x, y, height } = await shape(poolless, 'read').boundingBox();
+  await poolless.mouse.move(x + 30, y + height / 2);
+  await poolless.mouse.down();
+  await poolless.mouse.move(x + 130, y + height / 2, { steps: 4 });
+  await poolless.mouse.up();
+  const dragged = await until(async () => [await draftText(poolless)].find((text) => !text.includes('x="200" y="0"')));
+  assert.deepEqual(await poolless.evaluate(difference, [model('poolless'), dragged]), { lost: [], added: [] });
+  await choose(poolless, 'replace', 'User task');
+  assert.match(await draftWith(poolless, '<userTask id="read"'), /<process.*<userTask.*<\/process>/s);
+
   await name.fill('Before');
   await poolless.locator('.bpmn-editor .djs-container > svg').focus();
+  await draftWith(poolless, 'name="Before"');
+  await poolless.locator('.bpmn-editor .djs-container > svg').focus();
+  await poolless.evaluate(() => {
+    document.createElementNS = () => {
+      delete document.createElementNS;
+      throw new TypeError('Drawing has failed');
+    };
+  });
   await poolless.keyboard.press('ArrowDown');
   await poolless.getByRole('note').getByText('The editor could not complete the last change').waitFor();
   await until(() => poolless.problems.some((one) => one.startsWith('TypeError')));
@@ -184,7 +222,10 @@ test('should keep the target of a data association that moves, and take back a c
   await shape(poolless, 'store').click();
   await until(async () => (await property(poolless, 'id').locator('input').inputValue()) === 'store');
   await name.fill('After');
-  assert.match(await draftWith(poolless, 'name="After"'), /<task id="read" name="Before".*x="200" y="0"/s);
+  assert.match(
+    await draftWith(poolless, 'name="After"'),
+    /<userTask id="read" name="Before".*bpmnElement="read">\s*<dc:Bounds x="\d+" y="0"/s,
+  );
   await poolless.getByText('The editor could not complete').waitFor({ state: 'detached' });
 });
 

@@ -1,15 +1,19 @@
-// Opens, changes and saves every BPMN file that deploys in the folder MODELS, at any depth, or else the repository's examples.
+// Opens, changes and saves every BPMN file in the folder MODELS, at any depth, or else the repository's examples.
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { HOME } from '../support/broker.js';
 import { deploy, until } from '../support/console.js';
-import { difference, moveAll } from '../support/drawing.js';
+import { difference, moveAll, property, tool } from '../support/drawing.js';
 import { draftBytes, openFile, useEditor } from '../support/editor.js';
+import { changedLines, expectSmallDiffs } from '../support/losses.js';
 import { decodeXml } from '../support/models.js';
 
 const folder = process.env.MODELS ?? join(HOME, 'examples');
+const names = readdirSync(folder, { recursive: true })
+  .filter((name) => /^(?!.*target\/).*\.bpmn$/.test(name))
+  .sort();
 const skep = useEditor({ settings: ['--zeebe.broker.cluster.partitionsCount=1'] });
 
 /** The reason for a refusal, or null. */
@@ -19,15 +23,64 @@ const refusalOf = (bytes) =>
     ({ message }) => (assert.match(message, /: 400 /), message),
   );
 
+/** Runs in a page. Selects the first activity that is drawn, or else the first event, and returns its ID. */
+function selectFirst(xml) {
+  const elements = [...new DOMParser().parseFromString(xml, 'text/xml').querySelectorAll('[id]')];
+  const shapeOf = ({ id }) => document.querySelector(`.bpmn-editor .djs-shape[data-element-id="${CSS.escape(id)}"]`);
+  const first = (type) => elements.find((one) => type.test(one.localName) && shapeOf(one)?.checkVisibility());
+  const element = first(/[tT]ask$|^callActivity$/) ?? first(/Event$/);
+  shapeOf(element).dispatchEvent(new MouseEvent('click', { bubbles: true }));
+  return element.id;
+}
+
+test('should change only the lines of a changed value, and restore the bytes on undo', async (context) => {
+  const page = await skep.open(null);
+  await page.route('**/v2/drafts/**', (route) => route.abort());
+  const faults = [];
+  const sizes = new Map();
+
+  for (const [at, name] of names.entries()) {
+    const bytes = readFileSync(join(folder, name));
+    const text = decodeXml(bytes);
+    await page.goto(`${skep.broker.url}#/editor`);
+    await openFile(page, `value-${at}.bpmn`, bytes);
+    await page.locator('.bpmn-editor[aria-busy=false]').waitFor({ state: 'attached' });
+    if (await page.locator('.bpmn-editor').isHidden()) {
+      context.diagnostic(`${name} cannot be opened: ${await page.getByRole('alert').allTextContents()}`);
+      if (!(await refusalOf(bytes))) faults.push(`${name} deploys, but cannot be opened`);
+      page.problems.length = 0;
+      continue;
+    }
+    const id = await page.evaluate(selectFirst, text);
+    await until(async () => (await property(page, 'id').locator('input').inputValue()) === id);
+    await property(page, 'name').locator('textarea').fill('Changed');
+
+    const saved = decodeXml(await until(async () => [await draftBytes(page)].find((now) => !now.equals(bytes))));
+    const { lost, added } = await page.evaluate(difference, [text, saved]);
+    const found = [...lost.map((fact) => `lost ${fact}`), ...added.map((fact) => `added ${fact}`)];
+    if (!added.some((fact) => fact.endsWith(`#${id} @name="Changed"`))) found.push('The change is missing');
+    sizes.set(name, changedLines(text, saved));
+
+    await tool(page, 'Undo').click();
+    const undone = await until(async () => [await draftBytes(page)].find((now) => decodeXml(now) !== saved));
+    if (!undone.equals(bytes)) found.push('Undo did not restore it');
+    const others = [...found.filter((one) => !one.includes(`#${id} @name=`)), ...page.problems.splice(0)];
+    faults.push(...others.slice(0, 5).map((fault) => `${name}: ${fault}`));
+  }
+
+  expectSmallDiffs(context, sizes);
+  assert.deepEqual(faults, []);
+  assert.ok(sizes.size > 0, `Expected models in ${folder}, but there are none`);
+});
+
 test('should lose nothing of a model that deploys', async (context) => {
-  const names = readdirSync(folder, { recursive: true }).filter((name) => /^(?!.*target\/).*\.bpmn$/.test(name));
   const page = await skep.open(null);
   // Each check would include all earlier drafts.
   await page.route('**/v2/drafts/**', (route) => route.abort());
   const faults = [];
   let count = 0;
 
-  for (const name of names.sort()) {
+  for (const name of names) {
     const bytes = readFileSync(join(folder, name));
     if (await refusalOf(bytes)) continue;
     await page.goto(`${skep.broker.url}#/editor`);

@@ -8,19 +8,26 @@ import { deploy } from '../support/console.js';
 import { BOXED, pricing, UNUSUAL } from '../support/decisions.js';
 import { draftText, openFile, useEditor } from '../support/editor.js';
 import { form, INPUTS, SHOWN, UNUSUAL_FORM } from '../support/forms.js';
-import { lostInJson, lostInXml } from '../support/losses.js';
+import { changedLines, expectSmallDiffs, lostInJson, lostInXml } from '../support/losses.js';
 
 const skep = useEditor({ settings: ['--zeebe.broker.cluster.partitionsCount=1'] });
 const folder = process.env.MODELS;
 const OWN = {
   'boxed.dmn': BOXED,
   'unusual.dmn': UNUSUAL,
+  '1.1.dmn': pricing()
+    .replace('https://www.omg.org/spec/DMN/20191111/MODEL/', 'http://www.omg.org/spec/DMN/20151101/dmn.xsd')
+    .replace('<informationRequirement id="a"', '<informationRequirement')
+    .replace(/<dmndi:DMNDI>.*<\/dmndi:DMNDI>/s, ''),
   '1.2.dmn': pricing().replaceAll('https://www.omg.org/spec/DMN/20191111', 'http://www.omg.org/spec/DMN/20180521'),
   '1.4.dmn': pricing().replace('20191111/MODEL', '20211108/MODEL'),
   '1.5.dmn': pricing().replaceAll('20191111', '20230324'),
   'all.form': form('all', [...INPUTS, ...SHOWN]),
   'unusual.form': UNUSUAL_FORM,
 };
+
+/** Drafts stay in the browser, so each file gets a name of its own. */
+let opened = 0;
 
 function filesOf(ending) {
   const root = folder ?? HOME;
@@ -35,13 +42,13 @@ function filesOf(ending) {
   return [...found.sort(), ...Object.entries(folder ? {} : OWN).filter(([name]) => name.endsWith(ending))];
 }
 
-/** `change` makes a change in the open file. `check` lists the differences, apart from that change. */
-async function saveAll(context, ending, change, check) {
+/** `change` makes a change in the open file. `check` lists the differences, apart from that change. Returns the sizes of the diffs. */
+async function saveAll(ending, change, check) {
   const page = await skep.open('#/editor');
   // The Problems tab would check each file together with all earlier ones.
   await page.route('**/v2/drafts/check', (route) => route.abort());
   const faults = [];
-  let count = 0;
+  const sizes = new Map();
   for (const [name, text] of filesOf(ending)) {
     const refusal = (content) =>
       deploy(skep.broker, { [`a${ending}`]: content }).then(
@@ -49,29 +56,29 @@ async function saveAll(context, ending, change, check) {
         ({ message }) => message,
       );
     const refused = await refusal(text);
-    if (refused) {
-      assert.ok(folder && refused.includes(': 400 '), `${name}: ${refused}`);
-      continue;
-    }
+    if (refused) assert.ok(folder && refused.includes(': 400 '), `${name}: ${refused}`);
     await page.evaluate(() => (location.hash = '#/workers'));
     await page.locator('.editor-workspace').waitFor({ state: 'detached' });
     await page.evaluate(() => (location.hash = '#/editor'));
-    await openFile(page, `${++count}${ending}`, text);
+    await openFile(page, `${++opened}${ending}`, text);
     await page.locator('.editor-main > [aria-busy=false]').waitFor({ state: 'attached' });
     const alerts = await page.locator('.editor-workspace > [role=alert]').allTextContents();
     if (!alerts.length) await change(page);
     const saved = await draftText(page);
-    const found = [alerts, await check(page, text, saved), (await refusal(saved)) ?? [], page.problems.splice(0)];
+    sizes.set(name, changedLines(text, saved));
+    const newRefusal = refused ? null : await refusal(saved);
+    const found = [alerts, await check(page, text, saved), newRefusal ?? [], page.problems.splice(0)];
+    if (!alerts.length) await page.locator('.view-bar').getByRole('button', { name: 'Undo' }).click();
+    if ((await draftText(page)) !== text) found.push('Undo did not restore it');
     faults.push(...found.flat().map((fault) => `${name}: ${fault.slice(0, 300)}`));
   }
   assert.deepEqual(faults, []);
-  assert.ok(folder || count > 2);
-  context.diagnostic(`${count} files were saved`);
+  assert.ok(folder || sizes.size > 2);
+  return sizes;
 }
 
-test('should save every decision file without loss', (context) =>
-  saveAll(
-    context,
+test('should save every decision file without loss, and change only the line of a changed value', async (context) => {
+  const sizes = await saveAll(
     '.dmn',
     async (page) => {
       const views = page.locator('.view-bar > [role=group] > :not([aria-disabled])');
@@ -84,11 +91,27 @@ test('should save every decision file without loss', (context) =>
       const others = lost.filter((one) => !/^\/definitions\/@name: .* became Changed$/s.test(one));
       return others.length === lost.length ? ['The change is missing', ...lost] : others;
     },
-  ));
+  );
+  expectSmallDiffs(context, sizes);
+});
 
-test('should save every form without loss', (context) =>
+test('should change only the line of a changed value in a form', async (context) => {
+  const sizes = await saveAll(
+    '.form',
+    async (page) => {
+      await page.locator('.fjs-element[data-field-type=default]').dispatchEvent('click');
+      await page.locator('[data-entry-id=id] input').fill('changed');
+    },
+    (_, text, saved) => {
+      const lost = lostInJson(text, saved);
+      return lost.length === 1 && /^\/id: .* became "changed"$/.test(lost[0]) ? [] : ['Expected a new ID', ...lost];
+    },
+  );
+  expectSmallDiffs(context, sizes);
+});
+
+test('should save every form without loss', () =>
   saveAll(
-    context,
     '.form',
     (page) => page.locator('.fjs-palette-field[data-field-type=checkbox]').press('Enter'),
     (_, text, saved) => [

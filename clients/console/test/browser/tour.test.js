@@ -6,6 +6,7 @@ import { HOME } from '../support/broker.js';
 import { until } from '../support/console.js';
 import { property, shape } from '../support/drawing.js';
 import { barButton, hasStatus, showPanel, useEditor } from '../support/editor.js';
+import { changedLines } from '../support/losses.js';
 
 const read = (path) => readFileSync(HOME + path, 'utf8');
 const FILES = ['expense.bpmn', 'approval.form', 'expense.test.yaml'];
@@ -46,5 +47,8 @@ test('should edit, run and save the model as the tour says', async () => {
   await barButton(page, 'Save').click();
   await hasStatus(page, 'Saved and deployed');
   await until(() => /FAIL +A large expense is paid after approval/.test(skep.broker.log.join('')));
-  assert.match(await skep.read(file), /amount &gt; 500/);
+  const saved = await skep.read(file);
+  assert.match(saved, /amount &gt; 500/);
+  // The name, the size of its label, and the condition.
+  assert.ok(changedLines(read(`examples/expense/${file}`), saved) <= 6, saved);
 });

@@ -1,4 +1,5 @@
 // Lists what a saved file lacks of the original. Additions are not listed.
+import assert from 'node:assert/strict';
 
 /**
  * Run it in a page, with `page.evaluate(lostInXml, [before, after])`: the browser's parser shares nothing with that of the
@@ -40,4 +41,28 @@ export function lostInJson(before, after) {
         ? []
         : [`${path}: ${JSON.stringify(original)} became ${JSON.stringify(saved)}`];
   return compare(read(before), read(after), '');
+}
+
+/** The number of lines that `diff` shows: the removed and the added ones, so one changed line counts as two. */
+export function changedLines(before, after) {
+  const [old, now] = [before, after].map((text) => text.split('\n'));
+  let common = new Uint32Array(now.length + 1);
+  for (const line of old) {
+    const next = new Uint32Array(now.length + 1);
+    now.forEach((one, at) => (next[at + 1] = one === line ? common[at] + 1 : Math.max(next[at], common[at + 1])));
+    common = next;
+  }
+  return old.length + now.length - 2 * common[now.length];
+}
+
+/** Reports the sizes of the diffs by file name, and expects a median of at most two lines. */
+export function expectSmallDiffs(context, sizes) {
+  const sorted = [...sizes.values()].sort((a, b) => a - b);
+  if (!sorted.length) return;
+  const median = sorted[sorted.length >> 1];
+  for (const [name, size] of sizes) if (size > 2) context.diagnostic(`${name}: ${size} lines`);
+  context.diagnostic(
+    `The diffs of ${sorted.length} files have a median of ${median} lines, and at most ${sorted.at(-1)}`,
+  );
+  assert.ok(median <= 2, `The median diff has ${median} lines`);
 }

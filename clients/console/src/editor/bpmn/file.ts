@@ -4,7 +4,10 @@ import { type LabeledDefinitions, widenLabels } from '../../diagram/labels';
 import { withLayout } from '../../diagram/layout/layout';
 import { type Definitions, dropLooseEnds } from '../../diagram/loose-ends';
 import { Omissions, parseXml } from '../omissions';
+import { Undoing } from '../saving/undoing';
+import { XmlFile } from '../saving/xml-file';
 import { onReplace } from './modeler';
+import { allowPoolless } from './poolless';
 
 export interface OpenFile {
   /** The text as it is drawn now. It is the original text if nothing has changed. */
@@ -24,7 +27,7 @@ interface Parsed {
 interface Diagram {
   plane?: {
     bpmnElement?: { $type: string; id: string; name?: string };
-    planeElement?: { bpmnElement?: { id: string } }[];
+    planeElement?: { bpmnElement?: { id: string }; label?: object }[];
   };
 }
 
@@ -46,23 +49,38 @@ export async function openFile(modeler: Modeler, text: string, shown: number): P
   onReplace(modeler, (before, after) => {
     for (const known of owners.values()) if (known.includes(before.businessObject)) known.unshift(after.businessObject);
   });
-  await modeler.importXML(withLayout(text));
+  // The library's own parser misreads some valid XML, such as `name = "a"` and `&#x1F600;`.
+  await modeler.importXML(withLayout(new XMLSerializer().serializeToString(file)));
   const all: Diagram[] = modeler.getDefinitions().diagrams;
   if (shown > 0) await modeler.open(all[shown]);
+  allowPoolless(modeler);
   const diagrams = all.flatMap(({ plane: { bpmnElement: root } = {} }, index) =>
     root && /^bpmn:(Process|Collaboration)$/.test(root.$type) ? { index, name: root.name || root.id } : [],
   );
 
-  const serialize = async () => (await modeler.saveXML({ format: true })).xml!;
+  const figures = () => all.flatMap(({ plane }) => plane?.planeElement ?? []);
+  const labels = new Set(figures().map(({ label }) => label));
+  async function serialize() {
+    // bpmn-js adds an empty label to a shape whose name changes.
+    for (const figure of figures())
+      if (figure.label && !labels.has(figure.label) && Object.keys(figure.label).join() === '$type')
+        delete figure.label;
+    return (await modeler.saveXML({ format: true })).xml!;
+  }
   const baseline = await serialize();
   const omissions = new Omissions(file, baseline);
+  const source = new XmlFile(text, omissions.restoreIn(baseline));
+  const undoing = new Undoing();
+  undoing.watch(modeler);
   async function write() {
+    const isUndone = undoing.isComplete;
     const xml = await serialize();
-    return xml === baseline ? text : omissions.restoreIn(xml, (id) => owners.get(id)?.map((one) => one.id) ?? [id]);
+    if (isUndone || xml === baseline) return text;
+    return source.textOf(omissions.restoreIn(xml, (id) => owners.get(id)?.map((one) => one.id) ?? [id]));
   }
 
   // Writing has removed the shapes that bpmn-js could not draw.
-  const drawn = new Set(all.flatMap(({ plane }) => plane?.planeElement ?? []).map((one) => one.bpmnElement?.id));
+  const drawn = new Set(figures().map((one) => one.bpmnElement?.id));
   const undrawn = [...file.getElementsByTagNameNS(BPMN, '*')].filter(
     ({ id, localName }) => HAS_SHAPE.test(localName) && !drawn.has(id),
   );

@@ -40,7 +40,10 @@ export default function DmnEditor(props: EditorProps) {
       await modeler.open((modeler.getDefinitions().drgElement?.length === 1 && first) || diagram!);
       if (!isMounted) return;
       setOpen({ modeler, file });
-      if (file.isUpgraded) latest.current.onFault('This file is DMN 1.1. If you change it, it is saved as DMN 1.3.');
+      if (file.isUpgraded)
+        latest.current.onFault(
+          'This file is DMN 1.1, which cannot store a diagram. If you change the diagram, it is saved as DMN 1.3.',
+        );
     }
     start().catch((error) => {
       if (!isMounted) return;
@@ -94,7 +97,7 @@ function viewsOf(modeler: Modeler): View[] {
       isShown: element === modeler.getActiveView()?.element,
       show: view
         ? () => void modeler.open(view).catch((error) => notify(explain(error), true))
-        : 'This decision is neither a table nor a literal expression, so the editor cannot change it. Saving keeps it.',
+        : 'This decision is neither a table nor a literal expression, so it has no tab to edit it in. Saving keeps it. Change it in the source of the file.',
     };
   });
 }

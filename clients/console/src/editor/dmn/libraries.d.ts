@@ -17,6 +17,7 @@ declare module 'dmn-js/lib/Modeler' {
   export interface Viewer {
     get<T>(name: string): T;
     on(type: string, listener: () => void): void;
+    on<E>(type: string, priority: number, listener: (event: E) => void): void;
   }
 
   export default class Modeler {

@@ -7,7 +7,9 @@ export interface Editable {
   xml: string;
   /** Gives what dmn-js has written the version and the IDs of the file. */
   restore: (xml: string) => string;
-  /** DMN 1.1 cannot hold a diagram, so such a file is saved as DMN 1.3. */
+  /** DMN 1.1 cannot hold a diagram, so this turns such a file into DMN 1.3 once it has one. */
+  upgrade: (xml: string) => string;
+  /** Whether that can happen to this file. */
   isUpgraded: boolean;
 }
 
@@ -27,8 +29,8 @@ export function asEditable(text: string): Editable {
   if (!version.includes('omg.org/spec/DMN/')) throw new Error('The file is not DMN.');
   const diagramVersion =
     childOf(original, 'DMNDI')?.namespaceURI ??
-    // DMN 1.4 has the diagrams of 1.3.
-    (version.includes('/20211108/') ? DMNDI : version.replace('MODEL', 'DMNDI'));
+    // DMN 1.4 has the diagrams of 1.3, and DMN 1.1 has none.
+    (/\/(20151101|20211108)\//.test(version) ? DMNDI : version.replace('MODEL', 'DMNDI'));
   const file = parseXml(withNamespace(withNamespace(text, version, MODEL), diagramVersion, DMNDI));
   complete(file);
 
@@ -39,12 +41,16 @@ export function asEditable(text: string): Editable {
     if (ascii !== id) ids.set(ascii, id);
     return ascii;
   });
-  const isUpgraded = version.includes('/20151101/');
+  const isUpgraded = version.includes('/20151101/') && !childOf(original, 'DMNDI');
   function restore(written: string) {
     const restored = written.replace(ID_VALUES, (id) => ids.get(id) ?? id);
-    return isUpgraded ? restored : withNamespace(withNamespace(restored, MODEL, version), DMNDI, diagramVersion);
+    return withNamespace(withNamespace(restored, MODEL, version), DMNDI, diagramVersion);
   }
-  return { xml, restore, isUpgraded };
+  const upgrade = (written: string) =>
+    isUpgraded && childOf(parseXml(written).documentElement, 'DMNDI')
+      ? withNamespace(written, version, MODEL)
+      : written;
+  return { xml, restore, upgrade, isUpgraded };
 }
 
 const withNamespace = (xml: string, from: string, to: string) =>

@@ -1,6 +1,7 @@
 // Applies the user's changes to the file. What form-js exports differs from the file even without a change: it adds
 // defaults, rounds long numbers, and sets its own schemaVersion.
 import { isLongNumber, parse } from '../../api/json';
+import { withJsonValue } from '../saving/json-file';
 
 type Members = Record<string, unknown>;
 
@@ -68,11 +69,10 @@ export class FormFile {
     this.#components.set(newId, this.#components.get(id) ?? NEW);
   }
 
-  /** The text of the file with the changes in this export, and with the file's indentation. */
+  /** The text of the file with the changes in this export. Its other lines stay as they are. */
   textOf(exported: unknown) {
     if (isSame(this.#form.imported, exported)) return this.#text;
-    const indentation = /^[ \t]+(?=")/m.exec(this.#text)?.[0] ?? '  ';
-    return `${JSON.stringify(this.#merge(this.#form, exported), null, indentation)}\n`;
+    return withJsonValue(this.#text, this.#merge(this.#form, exported));
   }
 
   #merge(origin: Origin, now: unknown, name = ''): unknown {
