@@ -68,6 +68,18 @@ function inLegacyEncoding(text: string, encoding: string) {
   return Uint8Array.from(written, (one) => one.charCodeAt(0));
 }
 
+/** A line that `before` has too keeps its end, and others get the most frequent one. */
+function withLineEnds(text: string, before: string) {
+  const linesOf = (whole: string) => whole.split('\n').slice(0, -1);
+  const bare = (line: string) => line.replace(/\r$/, '');
+  const lines = linesOf(before);
+  const usual = lines.filter((line) => line.endsWith('\r')).length > lines.length / 2 ? '\r' : '';
+  const spellings = new Map<string, string[]>();
+  for (const line of lines.reverse()) if (!spellings.get(bare(line))?.push(line)) spellings.set(bare(line), [line]);
+  const written = linesOf(text).map((line) => spellings.get(bare(line))?.pop() ?? bare(line) + usual);
+  return [...written, text.slice(text.lastIndexOf('\n') + 1)].join('\n');
+}
+
 /** The bytes of `text` in the format of `original`. They are the original's if the text is. */
 export function encode(text: string, original: Content): Bytes {
   if (text === original.text) return original.bytes;
@@ -84,8 +96,7 @@ export function encode(text: string, original: Content): Bytes {
   } else if (encoding !== 'utf-8') {
     written = text.replace(DECLARATION, '$1UTF-16');
   }
-  const hasCrLf = before.split('\r\n').length - 1 > (before.split('\n').length - 1) / 2;
-  written = mark + (hasCrLf ? written.replace(/\r?\n/g, '\r\n') : written);
+  written = withLineEnds(mark + written, before);
   if (encoding === 'utf-8') return new TextEncoder().encode(written);
   return encoding.startsWith('utf-16')
     ? inUtf16(written, encoding === 'utf-16le')

@@ -77,11 +77,16 @@ test('should lay out a decision file, edit a knowledge model, and say what it ca
   const page = await skep.edit('boxed.dmn', BOXED);
   await until(async () => (await page.locator('.dmn-canvas :is(.djs-shape, .djs-connection)').count()) === 5);
   await button(page, 'Parcel').click({ force: true });
-  await page.getByText('Change it in the source').waitFor();
+  await page.getByText('neither a table nor a literal expression').waitFor();
+  await page
+    .getByRole('note')
+    .getByText(/the logic of “Parcel”.*Edit as XML/)
+    .waitFor();
   await button(page, 'twice').click();
   assert.equal(await draftText(page), BOXED);
 
   await typeInto(page, page.locator('.dmn-boxed-expression-container .literal-expression'), 'n * 3');
+  assert.equal(await draftText(page), BOXED.replace('n * 2', 'n * 3'));
 
   const lost = await page.evaluate(lostInXml, [BOXED, await draftText(page)]);
   assert.deepEqual(lost, [
@@ -99,12 +104,14 @@ test('should name what it cannot show or keep', async () => {
     .replace('https://www.omg.org/spec/DMN/20191111/MODEL/', 'http://www.omg.org/spec/DMN/20151101/dmn.xsd')
     .replace(/<dmndi:DMNDI>.*<\/dmndi:DMNDI>/s, '');
   const page = await skep.edit('old.dmn', old);
-  await page.getByText('If you change the diagram, it is saved as DMN 1.3').waitFor();
   await page.locator('#bio-properties-panel-name').selectText();
   await page.keyboard.type('New prices');
   assert.equal(await draftText(page), old.replace('"Pricing"', '"New prices"'));
   await page.locator('.djs-shape[data-element-id=shipping]').click();
+  const notice = page.getByText('the file is saved as DMN 1.3');
+  assert.equal(await notice.count(), 0);
   await page.keyboard.press('ArrowDown');
+  await notice.waitFor();
   assert.match(await draftText(page), /xmlns="[^"]*20191111\/MODEL\/".*<dmndi:DMNShape/s);
   await deploy(skep.broker, { 'old.dmn': await draftText(page) });
   assert.equal(await evaluate('price', { amount: 50, customer: { kind: 'guest' } }), '50');

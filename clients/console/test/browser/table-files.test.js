@@ -95,6 +95,32 @@ test('should save every decision file without loss, and change only the line of 
   expectSmallDiffs(context, sizes);
 });
 
+test('should change a cell and add a rule in DMN 1.1, and keep a change of another view on undo', async () => {
+  const text = OWN['1.1.dmn'];
+  const page = await skep.edit('cell.dmn', text);
+  const button = (name) => page.locator('.view-bar').getByRole('button', { name, exact: true });
+  async function fillLastOutput(value) {
+    await page.locator('tbody td.output-cell').last().click();
+    await page.locator('tbody td.output-cell .cm-content').last().fill(value);
+  }
+  await button('Discount').click();
+  await fillLastOutput('6');
+  const changed = text.replace('>5<', '>6<');
+  assert.equal(await draftText(page), changed);
+
+  await button('Price').click();
+  await button('Discount').click();
+  await page.locator('td.add-rule-add').click();
+  await fillLastOutput('7');
+  const longer = await draftText(page);
+  assert.deepEqual(await page.evaluate(lostInXml, [changed, longer]), []);
+  assert.equal(longer.split('<rule').length, text.split('<rule').length + 1);
+  await deploy(skep.broker, { 'cell.dmn': longer });
+  await button('Undo').click();
+  await button('Undo').click();
+  assert.equal(await draftText(page), changed);
+});
+
 test('should change only the line of a changed value in a form', async (context) => {
   const sizes = await saveAll(
     '.form',

@@ -32,6 +32,12 @@ test('should keep the bytes of an unchanged file, also with mixed line ends', ()
   assert.equal(encode('<a>\n<b/>\n</a>\n', decode(original)), original);
 });
 
+test('should keep the ends of the unchanged lines in a file with mixed line ends', () => {
+  const original = decode(bytes('<a>\r\n<b/>\n<b/>\r\n<c/>\r\n</a>'));
+
+  assert.deepEqual(encode('<a>\n<b/>\n<b/>\n<d/>\n</a>', original), bytes('<a>\r\n<b/>\n<b/>\r\n<d/>\r\n</a>'));
+});
+
 test('should declare the encoding if the editor has dropped the declaration', () => {
   const written = encode('<a name="ü😀"/>\n', decode(bytes(xml('US-ASCII', 'a'))));
 

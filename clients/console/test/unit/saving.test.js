@@ -113,6 +113,11 @@ test('should store what opening has added only when it is changed or referred to
   assert.equal(saved(text, baseline, '6', '7'), '<a><b n="1" id="b"/><c/><layout of="b" x="5"/><layout x="7"/></a>');
 });
 
+test('should store the additions if opening has moved a part of the file into them', () => {
+  const baseline = '<a n="1"><main/><own><shape id="s"/></own></a>';
+  assert.equal(saved('<a n="1"><main><shape id="s"/></main></a>', baseline, '1', '2'), baseline.replace('1', '2'));
+});
+
 test("should use the library's output if the text cannot be changed to mean the same", () => {
   assert.equal(saved('<!DOCTYPE a [<!ENTITY e "1">]><a n="&e;"/>', '<a n="1" />', '1', '2'), '<a n="2" />');
   // The library has put the rules into another order, which the editor shows.

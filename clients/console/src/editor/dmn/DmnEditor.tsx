@@ -12,6 +12,9 @@ import sheet from './dmn.css' with { type: 'css' };
 import { type OpenFile, openFile } from './file';
 import { createModeler } from './modeler';
 
+const UPGRADED = 'DMN 1.1 cannot store a diagram. Because you have changed the diagram, the file is saved as DMN 1.3.';
+const AS_XML = 'To change it, choose More, and then Edit as XML.';
+
 export default function DmnEditor(props: EditorProps) {
   const container = useRef<HTMLDivElement>(null);
   const properties = useRef<HTMLElement>(null);
@@ -33,17 +36,13 @@ export default function DmnEditor(props: EditorProps) {
     });
     modeler.on('views.changed', () => redraw({}));
     async function start() {
-      file = await openFile(modeler, props.text);
+      file = await openFile(modeler, props.text, () => latest.current.onFault(UPGRADED));
       if (!isMounted) return;
       // A file with a single decision opens at its table.
       const [diagram, first] = modeler.getViews();
       await modeler.open((modeler.getDefinitions().drgElement?.length === 1 && first) || diagram!);
       if (!isMounted) return;
       setOpen({ modeler, file });
-      if (file.isUpgraded)
-        latest.current.onFault(
-          'This file is DMN 1.1, which cannot store a diagram. If you change the diagram, it is saved as DMN 1.3.',
-        );
     }
     start().catch((error) => {
       if (!isMounted) return;
@@ -66,14 +65,16 @@ export default function DmnEditor(props: EditorProps) {
 
   const shown = open?.modeler.getActiveView();
   const hidden = open?.file.hidden ?? [];
+  const boxed = open?.file.boxed ?? [];
   return (
     <div class="dmn-editor" aria-busy={open === undefined} hidden={open === null}>
       <ViewBar
         views={open ? viewsOf(open.modeler) : []}
         commands={open?.modeler.getActiveViewer()?.get<Commands>('commandStack')}
       />
-      <p role="note" hidden={!hidden.length}>
-        The editor cannot show {hidden.join(', ')}. Saving keeps that part of the file.
+      <p role="note" hidden={!hidden.length && !boxed.length}>
+        The editor cannot show {[...hidden, ...boxed.slice(0, 3).map((name) => `the logic of “${name}”`)].join(', ')}
+        {boxed.length > 3 && ` and ${boxed.length - 3} more`}. Saving keeps that part of the file. {AS_XML}
       </p>
       {shown?.element.$type === 'dmn:Decision' && (
         <div class="dmn-id">
@@ -97,7 +98,7 @@ function viewsOf(modeler: Modeler): View[] {
       isShown: element === modeler.getActiveView()?.element,
       show: view
         ? () => void modeler.open(view).catch((error) => notify(explain(error), true))
-        : 'This decision is neither a table nor a literal expression, so it has no tab to edit it in. Saving keeps it. Change it in the source of the file.',
+        : `This decision is neither a table nor a literal expression. ${AS_XML}`,
     };
   });
 }

@@ -7,10 +7,8 @@ export interface Editable {
   xml: string;
   /** Gives what dmn-js has written the version and the IDs of the file. */
   restore: (xml: string) => string;
-  /** DMN 1.1 cannot hold a diagram, so this turns such a file into DMN 1.3 once it has one. */
+  /** DMN 1.1 cannot hold a diagram, so this turns such a file into DMN 1.3 once it has one. Returns other files as they are. */
   upgrade: (xml: string) => string;
-  /** Whether that can happen to this file. */
-  isUpgraded: boolean;
 }
 
 const NEEDS_ID = [
@@ -41,16 +39,16 @@ export function asEditable(text: string): Editable {
     if (ascii !== id) ids.set(ascii, id);
     return ascii;
   });
-  const isUpgraded = version.includes('/20151101/') && !childOf(original, 'DMNDI');
+  const needsUpgrade = version.includes('/20151101/') && !childOf(original, 'DMNDI');
   function restore(written: string) {
     const restored = written.replace(ID_VALUES, (id) => ids.get(id) ?? id);
     return withNamespace(withNamespace(restored, MODEL, version), DMNDI, diagramVersion);
   }
   const upgrade = (written: string) =>
-    isUpgraded && childOf(parseXml(written).documentElement, 'DMNDI')
+    needsUpgrade && childOf(parseXml(written).documentElement, 'DMNDI')
       ? withNamespace(written, version, MODEL)
       : written;
-  return { xml, restore, upgrade, isUpgraded };
+  return { xml, restore, upgrade };
 }
 
 const withNamespace = (xml: string, from: string, to: string) =>

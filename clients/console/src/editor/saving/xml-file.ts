@@ -11,7 +11,9 @@ const attributeOf = ({ attributes }: Part, name: string) => attributes.find((one
 export class XmlFile {
   readonly #text: string;
   readonly #baseline: string;
-  #read?: { file: ReturnType<typeof readXml>; baseline: Part; ids: Set<string | undefined> };
+  #read?: { file: ReturnType<typeof readXml>; baseline: Part };
+  /** Whether the file is exactly the baseline without its additions. Otherwise they are all stored. */
+  #mayOmit = true;
   /** For each part of the baseline, that of the file. The rest was added by opening the file. */
   readonly #sources = new Map<Part, Part>();
 
@@ -27,7 +29,7 @@ export class XmlFile {
    */
   textOf(output: string) {
     try {
-      const { file, baseline } = (this.#read ??= this.#open());
+      const { file, baseline } = this.#read ?? this.#open();
       const now = readXml(output).root;
       const referenced = new Set<string>();
       // An addition is needed once the file refers to it, and may refer to further ones.
@@ -52,7 +54,9 @@ export class XmlFile {
     this.#sources.set(baseline, file.root);
     for (const [part, source] of this.#sources)
       for (const [child, match] of pairChildren(part, source)) this.#sources.set(child, match);
-    return { file, baseline, ids: new Set(partsIn(file.root).map(idOf)) };
+    this.#read = { file, baseline };
+    this.#mayOmit = keyOf(this.#edit(baseline, baseline, new Set(), [])) === keyOf(file.root);
+    return this.#read;
   }
 
   /** `now` without the additions that the user has not changed, because opening the file will add them again. */
@@ -63,20 +67,20 @@ export class XmlFile {
 
     const added = now.children.filter((one) => pairs.has(one) && !this.#sources.has(pairs.get(one)!));
     const addedIds = added.flatMap(partsIn).flatMap((one) => idOf(one) ?? []);
-    // A layout is stored completely or not at all. One with shapes of the file is always stored.
+    // A layout is stored completely or not at all.
     const isUntouched =
+      this.#mayOmit &&
       added.length > 0 &&
       (before === this.#read!.baseline
         ? added.length === before.children.filter((one) => !this.#sources.has(one)).length &&
           added.every((one) => keyOf(one) === keyOf(pairs.get(one)!))
         : keyOf(now) === keyOf(before));
-    const omitted = new Set(
-      isUntouched && !addedIds.some((id) => referenced.has(id) || this.#read!.ids.has(id)) ? added : [],
-    );
+    const omitted = new Set(isUntouched && !addedIds.some((id) => referenced.has(id)) ? added : []);
     if (omitted.size) for (const id of addedIds) omittedIds.push(id);
 
     const isAdded = (one: Attribute) => {
-      const was = now.name === before.name && !attributeOf(source, one.name) && attributeOf(before, one.name);
+      const was =
+        this.#mayOmit && now.name === before.name && !attributeOf(source, one.name) && attributeOf(before, one.name);
       if (!was || isDeclaration(one) || meaningOf(was) !== meaningOf(one) || referenced.has(one.value)) return false;
       if (one.name === '{}id') omittedIds.push(one.value);
       return true;
