@@ -93,6 +93,7 @@ test('should lay out a decision file, edit a knowledge model, and say what it ca
     '/definitions/businessKnowledgeModel/encapsulatedLogic/literalExpression/text: n * 2 became n * 3',
   ]);
   await expectWatermark(page);
+  await expectAccessible(page);
   await screenshots(page, 'editor-dmn-function');
 });
 
