@@ -4580,8 +4580,9 @@ components:
         matchedRules: {type: array, items: {type: integer}, description: 'The rows of its table, from 1.'}
     DraftEvaluation:
       type: object
-      required: [output, failureMessage, decisions]
+      required: [output, failureMessage, decisions, evaluationWarnings]
       properties:
+        evaluationWarnings: {type: array, items: {$ref: '#/components/schemas/DraftEvaluationWarning'}, description: The first 20 different ones.}
         output: {type: string, description: JSON text.}
         failureMessage: {type: [string, 'null']}
         decisions: {type: array, items: {$ref: '#/components/schemas/DraftDecision'}, description: In the order of their evaluation.}
@@ -4642,7 +4643,7 @@ components:
         incidentCount: {type: integer}
     DraftRun:
       type: object
-      required: [state, variables, reached, waiting, waitingCount, misfit, warnings]
+      required: [state, variables, reached, waiting, waitingCount, misfit, warnings, evaluationWarnings]
       properties:
         state: {type: string, enum: [ACTIVE, COMPLETED, TERMINATED]}
         variables: {type: object, additionalProperties: true, description: Of the started instance.}
@@ -4652,6 +4653,7 @@ components:
         misfit: {$ref: '#/components/schemas/DraftMisfit'}
         scenario: {$ref: '#/components/schemas/InstanceScenario'}
         warnings: {type: array, items: {type: string}, description: About files and cluster variables that were left out.}
+        evaluationWarnings: {type: array, items: {$ref: '#/components/schemas/DraftEvaluationWarning'}, description: The first 20 different ones that no incident explains.}
     DraftRunRequest:
       type: object
       required: [files, processDefinitionId, time]
@@ -4661,6 +4663,7 @@ components:
         processDefinitionId: {type: string}
         startEventId: {type: string, description: 'Default: the none start event, or the only start event.'}
         variables: {type: object, additionalProperties: true}
+        formFields: {type: array, items: {type: string}, description: 'The fields that the start form must have, as paths with dots.'}
         time: {type: string, format: date-time, description: 'The time of the virtual clock, which does not move.'}
         steps: {type: array, items: {$ref: '#/components/schemas/DraftStep'}}
         scenarioName: {type: string, description: 'If all steps fit, the response has a `scenario` with this name, which repeats the run and expects its outcome.'}
@@ -4681,6 +4684,7 @@ components:
         correlationKey: {type: string, description: 'For `PUBLISH`. Default: that of the oldest subscription.'}
         activityId: {type: string, description: For `ACTIVATE` and `CHOOSE`.}
         variables: {type: object, additionalProperties: true, description: Not for `FIRE` and `RETRY`.}
+        formFields: {type: array, items: {type: string}, description: 'For `COMPLETE`: the fields that the form of the task must have, as paths with dots.'}
     DraftWait:
       type: object
       required: [kind, processDefinitionId, elementId, elementName, detail, formId, variables, steps]
@@ -4693,6 +4697,24 @@ components:
         formId: {type: [string, 'null'], description: The linked form of a user task.}
         variables: {type: object, additionalProperties: true, description: 'Those that a job, a user task or the element of an incident sees.'}
         steps: {type: array, items: {$ref: '#/components/schemas/DraftStep'}, description: The steps that it accepts.}
+        incident: {$ref: '#/components/schemas/DraftIncident'}
+    DraftIncident:
+      type: object
+      description: The cause of an incident, as in the explanation of an instance.
+      required: [errorType, cause, facts, coversMessage]
+      properties:
+        errorType: {type: string}
+        cause: {type: string, description: 'Begins with the variables at fault, if they are known.'}
+        facts: {type: array, items: {$ref: '#/components/schemas/IncidentFact'}}
+        coversMessage: {type: boolean, description: Whether the message in `detail` says nothing more than the cause and its facts.}
+    DraftEvaluationWarning:
+      type: object
+      description: A problem that did not stop an evaluation, such as a missing variable that was taken for null.
+      required: [subject, expression, message]
+      properties:
+        subject: {type: string, description: The name of the element or decision.}
+        expression: {type: [string, 'null'], description: Null for input and output mappings.}
+        message: {type: string}
     DryRun:
       type: object
       required: [processInstanceKey, resultingState, newIncidents, hasMoreSteps, omittedEffects, effects, outdatedJobs]

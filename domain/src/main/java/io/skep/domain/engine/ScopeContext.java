@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// What expressions see in a scope: its variables and those of the scopes around it, the inner ones
@@ -252,6 +253,12 @@ final class ScopeContext implements EvaluationContext {
     if (displayed != null) displayed.add(name);
     else if (observer != null) observer.onVariable(name, value);
     return value;
+  }
+
+  @Override
+  public void warned(String text, Supplier<List<String>> warnings) {
+    ExpressionObserver observer = state.observer();
+    if (observer != null) observer.onWarnings(text, warnings.get());
   }
 
   /// A variable that somebody has set, `null` if there is none.

@@ -5,6 +5,7 @@ import io.skep.domain.engine.HeapLimits;
 import io.skep.domain.engine.process.job.secret.SecretPlace;
 import io.skep.domain.engine.process.job.secret.SecretSight;
 import java.util.List;
+import java.util.function.Supplier;
 
 /// What an expression can see. Valid only during one evaluation.
 public interface EvaluationContext {
@@ -28,6 +29,11 @@ public interface EvaluationContext {
   /// Something was evaluated, in so many steps as the language counts them: some 100 ns each. A
   /// turn that has taken long leaves the rest to later ones.
   default void worked(long steps) {}
+
+  /// An expression of a decision has met problems that did not stop it.
+  ///
+  /// @param warnings gives them as [Evaluation#warnings] does, for a context that wants them
+  default void warned(String expression, Supplier<List<String>> warnings) {}
 
   /// Where parsed variables are kept between evaluations; `null` if they are not kept.
   default ValueCache valueCache() {

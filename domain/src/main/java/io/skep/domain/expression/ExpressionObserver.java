@@ -1,5 +1,6 @@
 package io.skep.domain.expression;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Observes the inputs and results of an engine's expressions, and replaces the inputs that a past
@@ -34,6 +35,9 @@ public interface ExpressionObserver {
 
   /// An expression has been evaluated in a scope.
   default void onResult(Expression expression, long scopeKey, Evaluation result) {}
+
+  /// An expression of the decision that is being evaluated has met problems that did not stop it.
+  default void onWarnings(String expression, List<String> warnings) {}
 
   /// A decision has been evaluated.
   default void onResult(DecisionOutcome result) {}

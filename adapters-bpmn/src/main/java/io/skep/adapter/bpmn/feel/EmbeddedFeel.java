@@ -97,6 +97,8 @@ public final class EmbeddedFeel {
       throws EvaluationException {
     var result = Evaluator.ENGINE.evaluate(expression, new Layer(own, scope));
     if (result.isFailure()) throw new EvaluationException(result.failure().message());
+    if (result.hasSuppressedFailures())
+      scope.context().warned(expression.text(), () -> Evaluator.warnings(result));
     return (Val) result.result();
   }
 

@@ -124,7 +124,7 @@ public final class Evaluator {
         ValueWriter.type(value), ValueWriter.write(value, context), warnings);
   }
 
-  private static List<String> warnings(EvaluationResult result) {
+  static List<String> warnings(EvaluationResult result) {
     if (!result.hasSuppressedFailures()) return List.of();
     var warnings = new ArrayList<String>();
     result.getSuppressedFailures().forEach(failure -> warnings.add(failure.toString()));

@@ -15,11 +15,15 @@ import io.skep.port.in.access.Operation;
 import io.skep.port.in.draft.DraftFiles;
 import io.skep.port.in.draft.DraftRuns;
 import io.skep.port.in.draft.DraftRuns.Action;
+import io.skep.port.in.draft.DraftRuns.Evaluation;
+import io.skep.port.in.draft.DraftRuns.EvaluationWarning;
 import io.skep.port.in.draft.DraftRuns.Reached;
 import io.skep.port.in.draft.DraftRuns.Result;
 import io.skep.port.in.draft.DraftRuns.Script;
 import io.skep.port.in.draft.DraftRuns.Step;
 import io.skep.port.in.draft.DraftRuns.Wait;
+import io.skep.port.in.query.InstanceExplanations.Cause;
+import io.skep.port.in.query.InstanceExplanations.Fact;
 import jakarta.inject.Inject;
 import java.util.Arrays;
 import java.util.EnumSet;
@@ -59,6 +63,7 @@ public final class DraftRunRoutes implements RouteTable.Source {
             body.neededText("processDefinitionId"),
             body.text("startEventId", ""),
             body.object("variables"),
+            body.texts("formFields"),
             time(body),
             body.children("steps").stream().map(DraftRunRoutes::step).toList(),
             body.has("scenarioName") ? body.neededText("scenarioName") : null);
@@ -95,7 +100,8 @@ public final class DraftRunRoutes implements RouteTable.Source {
         hasTarget ? step.neededText("target") : "",
         index,
         argument,
-        WITHOUT_VARIABLES.contains(action) ? JsonObject.empty() : step.object("variables"));
+        WITHOUT_VARIABLES.contains(action) ? JsonObject.empty() : step.object("variables"),
+        action == Action.COMPLETE ? step.texts("formFields") : List.of());
   }
 
   private static @Nullable String argumentOf(Action action) {
@@ -136,7 +142,30 @@ public final class DraftRunRoutes implements RouteTable.Source {
           .text("content", file.content())
           .texts("notes", file.notes())
           .close();
+    write(result.evaluationWarnings(), out);
     return Response.json(out.texts("warnings", result.warnings()).close());
+  }
+
+  private static void write(List<EvaluationWarning> warnings, JsonWriter out) {
+    out.openArray("evaluationWarnings");
+    for (EvaluationWarning warning : warnings)
+      out.open()
+          .text("subject", warning.subject())
+          .textOrNull("expression", warning.expression())
+          .text("message", warning.message())
+          .close();
+    out.closeArray();
+  }
+
+  private static void write(Cause cause, JsonWriter out) {
+    out.open("incident")
+        .text("errorType", cause.errorType().name())
+        .text("cause", cause.text())
+        .bool("coversMessage", cause.coversMessage())
+        .openArray("facts");
+    for (Fact fact : cause.facts())
+      out.open().text("name", fact.name()).text("value", fact.value()).close();
+    out.closeArray().close();
   }
 
   private static void write(Wait wait, JsonWriter out) {
@@ -156,7 +185,10 @@ public final class DraftRunRoutes implements RouteTable.Source {
       if (property != null && step.argument() != null) out.text(property, step.argument());
       out.close();
     }
-    out.closeArray().close();
+    out.closeArray();
+    Cause cause = wait.cause();
+    if (cause != null) write(cause, out);
+    out.close();
   }
 
   private CompletionStage<Response> evaluate(Request request) {
@@ -170,12 +202,14 @@ public final class DraftRunRoutes implements RouteTable.Source {
         .thenApply(DraftRunRoutes::write);
   }
 
-  private static Response write(DecisionResult result) {
+  private static Response write(Evaluation evaluation) {
+    DecisionResult result = evaluation.result();
     var out =
         new JsonWriter()
             .open()
             .text("output", new String(result.output(), UTF_8))
             .textOrNull("failureMessage", result.failureMessage());
+    write(evaluation.warnings(), out);
     out.openArray("decisions");
     for (EvaluatedDecision decision : result.evaluated()) {
       out.open()

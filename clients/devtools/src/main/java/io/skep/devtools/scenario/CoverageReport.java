@@ -9,7 +9,6 @@ import io.skep.domain.expression.ProcessReader;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
 
 /// Writes the coverage of a test run as one HTML page without scripts or external files.
 final class CoverageReport {
@@ -74,34 +73,25 @@ final class CoverageReport {
         model.planes().stream()
             .filter(plane -> plane.stream().anyMatch(figure -> visits.containsKey(figure.id())))
             .toList();
-    for (List<Figure> plane : planes) html.append(DiagramSvg.of(model, plane, visits));
     if (planes.isEmpty()) {
-      html.append(
-          "<p>The file has no diagram. To add one, change and save it in the console's editor.</p>\n");
-      list("Reached", count -> count > 0, visits, model, html);
+      html.append("<p>The file has no diagram, so this one is laid out automatically.</p>\n");
+      planes = SimpleLayout.planesOf(coverage.process(), model, coverage.elements().keySet());
     }
-    list("Not reached", count -> count == 0, visits, model, html);
+    for (List<Figure> plane : planes) html.append(DiagramSvg.of(model, plane, visits));
+    listMissed(visits, model, html);
   }
 
-  private static void list(
-      String title,
-      Predicate<Integer> isListed,
-      Map<String, Integer> visits,
-      ModelDescription model,
-      StringBuilder html) {
-    if (visits.values().stream().noneMatch(isListed)) return;
-    html.append("<h3>").append(title).append("</h3>\n<ul>\n");
+  private static void listMissed(
+      Map<String, Integer> visits, ModelDescription model, StringBuilder html) {
+    if (!visits.containsValue(0)) return;
+    html.append("<h3>Not reached</h3>\n<ul>\n");
     visits.forEach(
         (id, count) -> {
-          if (!isListed.test(count)) return;
+          if (count > 0) return;
           ModelDescription.Element element = model.element(id);
           html.append(
-              "<li>%s <code>%s</code> %s%s</li>\n"
-                  .formatted(
-                      escaped(element.type()),
-                      escaped(id),
-                      escaped(element.label()),
-                      count == 0 ? "" : " <b class=\"covered\">" + count + "</b>"));
+              "<li>%s <code>%s</code> %s</li>\n"
+                  .formatted(escaped(element.type()), escaped(id), escaped(element.label())));
         });
     html.append("</ul>\n");
   }

@@ -29,7 +29,9 @@ final class ScenarioReader {
           "timers",
           "workers",
           "mocks",
-          "clusterVariables");
+          "clusterVariables",
+          "tenantVariables",
+          "formFields");
 
   private static final List<String> OWN = List.of("name", "steps", "expect");
 
@@ -116,7 +118,8 @@ final class ScenarioReader {
             variables("variables"),
             setting("startAt", YamlValue::ids, List.of()),
             setting("businessId", YamlValue::text, ""),
-            setting("time", Times::instant, Scenario.DEFAULT_TIME_MS));
+            setting("time", Times::instant, Scenario.DEFAULT_TIME_MS),
+            setting("formFields", YamlValue::ids, List.of()));
     return new Scenario(
         own.get("name", YamlValue::id, processId),
         own.line(),
@@ -144,7 +147,12 @@ final class ScenarioReader {
     String timers =
         setting("timers", one -> one.oneOf(List.of("automatic", "manual")), "automatic");
     return new Scenario.Environment(
-        workers, processes, decisions, variables("clusterVariables"), timers.equals("manual"));
+        workers,
+        processes,
+        decisions,
+        variables("clusterVariables"),
+        variables("tenantVariables"),
+        timers.equals("manual"));
   }
 
   private static <T> void addAll(

@@ -18,7 +18,8 @@ final class StepReader {
   private static final Map<String, List<String>> ACTIONS = new LinkedHashMap<>();
 
   static {
-    ACTIONS.put("complete", List.of("variables", "result", "input", "where", "index"));
+    ACTIONS.put(
+        "complete", List.of("variables", "formFields", "result", "input", "where", "index"));
     ACTIONS.put(
         "fail", List.of("message", "retries", "backoff", "variables", "input", "where", "index"));
     ACTIONS.put("throw", List.of("error", "message", "variables", "input", "where", "index"));
@@ -120,7 +121,12 @@ final class StepReader {
   }
 
   private static Step work(YamlValue step, YamlValue name, Response response) {
-    return new Step.Work(step.line(), target(step, name), step.variables("input"), response);
+    return new Step.Work(
+        step.line(),
+        target(step, name),
+        step.variables("input"),
+        response,
+        step.get("formFields", YamlValue::ids, List.of()));
   }
 
   private static Target target(YamlValue step, YamlValue name) {

@@ -136,7 +136,7 @@ class TestCommandTest {
   }
 
   @Test
-  void shouldListCoverageOfAModelWithoutADiagram() throws IOException {
+  void shouldDrawAModelWithoutADiagram() throws IOException {
     // given
     write("a.test.yaml", SMALL);
     String model = Files.readString(folder.resolve("expense.bpmn"));
@@ -148,11 +148,14 @@ class TestCommandTest {
 
     // then
     String html = Files.readString(page);
-    String reached = html.substring(html.indexOf("<h3>Reached"), html.indexOf("<h3>Not reached"));
-    assertEquals(5, reached.lines().filter(line -> line.endsWith(">1</b></li>")).count(), html);
-    assertContains("<code>small</code>", reached);
-    assertFalse(reached.contains("<code>approve</code>"));
-    assertContains("<code>approve</code>", html);
+    assertContains("<g class=\"covered\" data-id=\"small\"><title>small</title><polyline", html);
+    assertContains("<g class=\"missed\" data-id=\"approve\"><title>approve</title><rect", html);
+    List<String> boxes =
+        html.lines()
+            .filter(line -> line.contains("<rect"))
+            .map(line -> line.replaceAll(".*(<rect[^>]*>).*", "$1"))
+            .toList();
+    assertEquals(2, boxes.stream().distinct().count(), html);
   }
 
   @Test

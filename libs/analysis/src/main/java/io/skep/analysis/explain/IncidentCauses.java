@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param findings those of the element; empty if the caller may not read the model
 record IncidentCauses(InstanceView view, ElementRun run, List<Finding> findings) {
-  private static final int MAX_FACTS = 20;
+  static final int MAX_FACTS = 20;
   private static final int LARGEST_VARIABLES = 3;
 
   static IncidentErrorType typeOf(Hit incident) {
@@ -58,10 +58,10 @@ record IncidentCauses(InstanceView view, ElementRun run, List<Finding> findings)
     if (diagnosis == null) {
       var facts = new ArrayList<Fact>();
       addJob(incident, facts);
-      String text = describe(type, facts);
+      addFactsOf(type, facts);
       expressions.addFaultyInputs(facts);
       if (IncidentFields.JOB_KEY.of(incident) == null) expressions.addExpressions(facts);
-      diagnosis = new ExpressionCauses.Diagnosis(text, facts, List.of(), false);
+      diagnosis = new ExpressionCauses.Diagnosis(sentenceOf(type), facts, List.of(), false);
     }
     return new Cause(
         incident.id(),
@@ -80,52 +80,64 @@ record IncidentCauses(InstanceView view, ElementRun run, List<Finding> findings)
         : view.models().namesOf(run, model).phrase(element);
   }
 
-  /// For an incident without a known faulty expression. Adds the facts of its type.
-  private String describe(IncidentErrorType type, List<Fact> facts) {
+  /// For an incident without a known faulty expression.
+  static String sentenceOf(IncidentErrorType type) {
     return switch (type) {
       case IO_MAPPING_ERROR -> "An input or output mapping failed.";
       case CONDITION_ERROR, EXTRACT_VALUE_ERROR ->
           "An expression has a result that the element cannot use.";
-      case CALLED_ELEMENT_ERROR -> unavailable("Called process", "start the process", facts);
-      case CALLED_DECISION_ERROR -> unavailable("Called decision", "find the decision", facts);
-      case FORM_NOT_FOUND -> unavailable("Form", "find the form", facts);
-      case RESOURCE_NOT_FOUND -> unavailable("Linked resource", "find a linked resource", facts);
-      case DECISION_EVALUATION_ERROR -> {
-        addDecisions(facts);
-        yield "The evaluation of the decision failed.";
-      }
+      case CALLED_ELEMENT_ERROR -> unavailable("start the process");
+      case CALLED_DECISION_ERROR -> unavailable("find the decision");
+      case FORM_NOT_FOUND -> unavailable("find the form");
+      case RESOURCE_NOT_FOUND -> unavailable("find a linked resource");
+      case DECISION_EVALUATION_ERROR -> "The evaluation of the decision failed.";
       case JOB_NO_RETRIES -> "The job failed and has no retries left.";
       case EXECUTION_LISTENER_NO_RETRIES ->
           "The job of an execution listener failed and has no retries left.";
       case TASK_LISTENER_NO_RETRIES -> "The job of a task listener failed and has no retries left.";
       case AD_HOC_SUB_PROCESS_NO_RETRIES ->
           "The job of the ad-hoc sub-process failed and has no retries left.";
-      case UNHANDLED_ERROR_EVENT -> {
-        addResults("Error code", facts);
-        yield "No boundary event or event sub-process catches the error.";
-      }
-      case SECRET_RESOLUTION_ERROR -> {
-        addSecrets(facts);
-        yield "The job refers to a secret that could not be resolved.";
-      }
-      case MESSAGE_SIZE_EXCEEDED -> {
-        addLargestVariables(facts);
-        yield "The variables exceed a size limit.";
-      }
-      case UNKNOWN, UNSPECIFIED -> {
-        addResults("Signal name", facts);
-        add(facts, "Imported from", ProcessInstanceFields.IMPORT_SOURCE.of(view.past().instance()));
-        addMostRepeated(facts);
-        yield "The instance was stopped by a limit or an internal error, or was imported with this incident. The message says which.";
-      }
+      case UNHANDLED_ERROR_EVENT -> "No boundary event or event sub-process catches the error.";
+      case SECRET_RESOLUTION_ERROR -> "The job refers to a secret that could not be resolved.";
+      case MESSAGE_SIZE_EXCEEDED -> "The variables exceed a size limit.";
+      case UNKNOWN, UNSPECIFIED ->
+          "The instance was stopped by a limit or an internal error, or was imported with this incident. The message says which.";
     };
   }
 
-  private String unavailable(String label, String action, List<Fact> facts) {
-    addResults(label, facts);
-    add(facts, "Tenant", ProcessInstanceFields.TENANT_ID.of(view.past().instance()));
+  private static String unavailable(String action) {
     return "The engine could not %s. Check its ID, its version binding and that it is deployed."
         .formatted(action);
+  }
+
+  /// The label of the expression that names what an incident is about; empty if there is none.
+  static String subjectOf(IncidentErrorType type) {
+    return switch (type) {
+      case CALLED_ELEMENT_ERROR -> "Called process";
+      case CALLED_DECISION_ERROR -> "Called decision";
+      case FORM_NOT_FOUND -> "Form";
+      case RESOURCE_NOT_FOUND -> "Linked resource";
+      case UNHANDLED_ERROR_EVENT -> "Error code";
+      case UNKNOWN, UNSPECIFIED -> "Signal name";
+      default -> "";
+    };
+  }
+
+  private void addFactsOf(IncidentErrorType type, List<Fact> facts) {
+    addResults(subjectOf(type), facts);
+    Hit instance = view.past().instance();
+    switch (type) {
+      case CALLED_ELEMENT_ERROR, CALLED_DECISION_ERROR, FORM_NOT_FOUND, RESOURCE_NOT_FOUND ->
+          add(facts, "Tenant", ProcessInstanceFields.TENANT_ID.of(instance));
+      case DECISION_EVALUATION_ERROR -> addDecisions(facts);
+      case SECRET_RESOLUTION_ERROR -> addSecrets(facts);
+      case MESSAGE_SIZE_EXCEEDED -> addLargestVariables(facts);
+      case UNKNOWN, UNSPECIFIED -> {
+        add(facts, "Imported from", ProcessInstanceFields.IMPORT_SOURCE.of(instance));
+        addMostRepeated(facts);
+      }
+      default -> {}
+    }
   }
 
   private void addResults(String label, List<Fact> facts) {
@@ -224,7 +236,7 @@ record IncidentCauses(InstanceView view, ElementRun run, List<Finding> findings)
     return view.timeline().visible(run, _ -> true);
   }
 
-  private static void add(List<Fact> facts, String name, @Nullable String value) {
+  static void add(List<Fact> facts, String name, @Nullable String value) {
     if (value != null && !value.isEmpty()) facts.add(new Fact(name, Reads.abbreviated(value)));
   }
 }

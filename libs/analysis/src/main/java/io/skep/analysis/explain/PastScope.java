@@ -19,6 +19,7 @@ import io.skep.port.in.query.InstanceExplanations.Read;
 import io.skep.port.in.query.InstanceExplanations.ReadState;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -42,7 +43,7 @@ final class PastScope implements EvaluationContext {
   private static final int MAX_SUSPECTS = 5;
 
   /// The warnings that only repeat that a variable is missing.
-  private static final String ABOUT_MISSING =
+  static final String ABOUT_MISSING =
       "(?s)\\[(NO_(VARIABLE|CONTEXT_ENTRY|PROPERTY)_FOUND|(NOT_COMPARABLE|INVALID_TYPE).*'null').*";
 
   /// A value of one type.
@@ -58,11 +59,34 @@ final class PastScope implements EvaluationContext {
           new Sample("a text", "\"a\"", "\""),
           new Sample("a list", "[1]", "["));
 
-  private final Values values;
+  /// Supplies values, and limits the evaluations of one request.
+  interface Budget {
+    boolean isMasked(String name);
+
+    /// Counts an expression, and says whether it may still be evaluated.
+    boolean admit();
+
+    boolean isSpent();
+
+    HeapLimits limits();
+
+    void worked(long steps);
+
+    /// As JSON; `null` if the budget is spent or the history has lost the value.
+    byte @Nullable [] of(VariableVersion version);
+
+    /// The variable `camunda`.
+    byte[] about();
+  }
+
+  private final Budget values;
   private final Map<String, VariableVersion> visible;
   private final long timeMs;
   private final Predicate<Feature> features;
   private final Map<String, byte[]> loaded = new HashMap<>();
+
+  /// Further names to suggest for a missing variable.
+  private final Set<String> otherNames = new HashSet<>();
 
   /// What the current mapping got from other ones, and the names that derive from masked values.
   private JsonObject assigned = JsonObject.empty();
@@ -85,7 +109,7 @@ final class PastScope implements EvaluationContext {
   /// @param timeMs epoch milliseconds, for `now()`
   /// @param features see [PastFeatures]
   PastScope(
-      Values values,
+      Budget values,
       Map<String, VariableVersion> visible,
       long timeMs,
       Predicate<Feature> features) {
@@ -98,6 +122,11 @@ final class PastScope implements EvaluationContext {
   /// Adds a variable that the engine provides without storing it.
   void provide(String name, long number) {
     loaded.put(name, Long.toString(number).getBytes(UTF_8));
+  }
+
+  /// Names variables of the scope whose values only an observed evaluation supplies.
+  void mention(Collection<String> names) {
+    otherNames.addAll(names);
   }
 
   /// Mappings must be evaluated in their order, and in a scope of their own.
@@ -250,6 +279,7 @@ final class PastScope implements EvaluationContext {
     if (isSecret(path)) return new Read(String.join(".", path), ReadState.SECRET, null, null);
     int index = assigned.indexOf(name);
     var names = new HashSet<>(visible.keySet());
+    names.addAll(otherNames);
     for (int i = 0; i < assigned.size(); i++) names.add(assigned.name(i));
     return Reads.of(path, index >= 0 ? assigned.value(index) : valueOf(name), names);
   }

@@ -18,7 +18,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// The whole values that the evaluations of one request read, and the budget that they share.
-final class Values {
+final class Values implements PastScope.Budget {
   /// About a second: see [EvaluationContext#worked].
   private static final long MAX_STEPS = 10_000_000;
 
@@ -40,30 +40,34 @@ final class Values {
     library = view.models().library;
   }
 
-  boolean isMasked(String name) {
+  @Override
+  public boolean isMasked(String name) {
     return reader.scope().masked().has(name);
   }
 
-  /// Counts an expression, and says whether it may still be evaluated.
-  boolean admit() {
+  @Override
+  public boolean admit() {
     expressions++;
     return !isSpent();
   }
 
-  boolean isSpent() {
+  @Override
+  public boolean isSpent() {
     return steps > MAX_STEPS || expressions > MAX_EXPRESSIONS || loadedChars > MAX_LOADED_CHARS;
   }
 
-  HeapLimits limits() {
+  @Override
+  public HeapLimits limits() {
     return reader.memory().workLimits();
   }
 
-  void worked(long more) {
+  @Override
+  public void worked(long more) {
     steps += more;
   }
 
-  /// As JSON; `null` if the budget is spent or the history has lost the value.
-  byte @Nullable [] of(VariableVersion version) {
+  @Override
+  public byte @Nullable [] of(VariableVersion version) {
     byte[] known = loaded.get(version);
     if (known != null || isSpent()) return known;
     String text = version.readWhole(reader);
@@ -77,7 +81,8 @@ final class Values {
   }
 
   /// The variable `camunda`, with the cluster variables that the caller may read now.
-  byte[] about() {
+  @Override
+  public byte[] about() {
     if (about != null) return about;
     String businessId = requireNonNullElse(ProcessInstanceFields.BUSINESS_ID.of(instance), "");
     JsonObject process =

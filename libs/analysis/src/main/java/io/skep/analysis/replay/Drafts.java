@@ -1,5 +1,6 @@
 package io.skep.analysis.replay;
 
+import io.skep.analysis.memory.AnalysisMemory.Share;
 import io.skep.analysis.past.HistoryReader;
 import io.skep.analysis.past.NotReplayable;
 import io.skep.analysis.sandbox.Sandbox;
@@ -14,7 +15,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 
-/// Runs the work on drafts on the replay thread, within the limits of a replay.
+/// Runs the work on drafts on the threads of replays, within the limits of a replay.
 public final class Drafts {
   private final Queries queries;
   private final Provider<ProcessReader> reader;
@@ -41,21 +42,31 @@ public final class Drafts {
   /// [ReadingException] if too much work is waiting.
   public <T> CompletionStage<T> compute(
       TenantScope scope, DraftFiles files, Function<Draft, T> work) {
-    return threads.compute(
-        memory -> {
-          var draft =
-              new Draft(files, new HistoryReader(queries, scope, memory), reader.get(), nanoTime);
-          try {
-            // The client may have sent a newer draft while this one was waiting.
-            draft.take(0);
-            ChangedFiles.reserve(files.files(), memory);
-            return work.apply(draft);
-          } catch (Sandbox.OutOfRoom e) {
-            throw tooCostly(e);
-          } catch (NotReplayable _) {
-            throw tooCostly(draft.tooLarge());
-          }
-        });
+    return threads.compute(onDraft(scope, files, work));
+  }
+
+  /// Like [#compute], but waits only for other checks.
+  public <T> CompletionStage<T> check(
+      TenantScope scope, DraftFiles files, Function<Draft, T> work) {
+    return threads.check(onDraft(scope, files, work));
+  }
+
+  private <T> Function<Share, T> onDraft(
+      TenantScope scope, DraftFiles files, Function<Draft, T> work) {
+    return memory -> {
+      var draft =
+          new Draft(files, new HistoryReader(queries, scope, memory), reader.get(), nanoTime);
+      try {
+        // The client may have sent a newer draft while this one was waiting.
+        draft.take(0);
+        ChangedFiles.reserve(files.files(), memory);
+        return work.apply(draft);
+      } catch (Sandbox.OutOfRoom e) {
+        throw tooCostly(e);
+      } catch (NotReplayable _) {
+        throw tooCostly(draft.tooLarge());
+      }
+    };
   }
 
   private static QueryRejectedException tooCostly(Sandbox.OutOfRoom cause) {

@@ -70,8 +70,6 @@ final class InstanceScenariosUseCase implements InstanceScenarios {
 
   private static ScenarioFile save(
       Recording recording, ModelSet models, List<InheritedRules> inherited, Allowance allowance) {
-
-    JsonObject clusterVariables = ScenarioVariables.visible(recording.inputs().clusterVariables());
     Predicate<Scenario> passes =
         scenario -> {
           try (Allowance ofRun = allowance.part()) {
@@ -86,7 +84,7 @@ final class InstanceScenariosUseCase implements InstanceScenarios {
       Scenario scenario;
       List<String> unchecked;
       try (Allowance ofDraft = allowance.part()) {
-        var draft = new ScenarioDraft(recording, models, clusterVariables, ofDraft, keepsTimes);
+        var draft = new ScenarioDraft(recording, models, ofDraft, keepsTimes);
         scenario = draft.build();
         unchecked = draft.omittedVariables();
       }

@@ -58,12 +58,7 @@ final class ScenarioDraft {
 
   /// @param keepsTimes whether each input arrives at its recorded time and timers fire by hand.
   ///   Otherwise, time passes only until timers are due, which is easier to read and to change
-  ScenarioDraft(
-      Recording recording,
-      ModelSet models,
-      JsonObject clusterVariables,
-      Allowance allowance,
-      boolean keepsTimes) {
+  ScenarioDraft(Recording recording, ModelSet models, Allowance allowance, boolean keepsTimes) {
     this.recording = recording;
     this.allowance = allowance;
 
@@ -72,7 +67,7 @@ final class ScenarioDraft {
             "Instance " + recording.processInstanceKey(),
             0,
             startOf(recording.inputs().all().getFirst()),
-            new Scenario.Environment(Map.of(), Map.of(), Map.of(), clusterVariables, keepsTimes),
+            ScenarioVariables.environment(recording.inputs().clusterVariables(), keepsTimes),
             List.of(),
             List.of());
     run = new ScenarioRun(outline, models, models.files(), (_, _) -> "");

@@ -66,7 +66,9 @@ public final class ScenarioYaml {
     line("time", Instant.ofEpochMilli(start.timeMs()).toString());
     if (scenario.environment().hasManualTimers()) line("timers", "manual");
     variables("clusterVariables", scenario.environment().clusterVariables());
+    variables("tenantVariables", scenario.environment().tenantVariables());
     variables("variables", start.variables());
+    if (!start.formFields().isEmpty()) list("formFields", start.formFields());
     if (!scenario.steps().isEmpty()) yaml.append("steps:\n");
     scenario.steps().forEach(this::write);
     yaml.append("expect:\n");
@@ -81,16 +83,23 @@ public final class ScenarioYaml {
 
   private void write(Step step) {
     switch (step) {
-      case Step.Work(_, Target target, _, Response.Complete(var variables, JobResult result)) -> {
+      case Step.Work(
+              _,
+              Target target,
+              _,
+              Response.Complete(var variables, JobResult result),
+              var formFields) -> {
         target("  - complete", target);
         variables("    variables", variables);
+        if (!formFields.isEmpty()) list("    formFields", formFields);
         if (result != null) line("    result", result(result));
       }
       case Step.Work(
               _,
               Target target,
               _,
-              Response.Throw(String code, String message, var variables)) -> {
+              Response.Throw(String code, String message, var variables),
+              _) -> {
         target("  - throw", target);
         line("    error", text(code));
         if (!message.isEmpty()) line("    message", text(message));
@@ -100,7 +109,8 @@ public final class ScenarioYaml {
               _,
               Target target,
               _,
-              Response.Fail(String message, Integer retries, long backoffMs, var variables))
+              Response.Fail(String message, Integer retries, long backoffMs, var variables),
+              _)
           when backoffMs == 0 -> {
         target("  - fail", target);
         if (!message.isEmpty()) line("    message", text(message));
@@ -165,11 +175,17 @@ public final class ScenarioYaml {
   }
 
   private void ids(String key, List<String> ids) {
+    list("  " + key, ids);
+  }
+
+  /// @param key with its indentation
+  private void list(String key, List<String> ids) {
     String inline = ids.stream().map(ScenarioYaml::text).collect(joining(", ", "[", "]"));
-    if (inline.length() <= MAX_INLINE_CHARACTERS) line("  " + key, inline);
+    if (inline.length() <= MAX_INLINE_CHARACTERS) line(key, inline);
     else {
-      yaml.append("  ").append(key).append(":\n");
-      for (String id : ids) yaml.append("    - ").append(text(id)).append('\n');
+      yaml.append(key).append(":\n");
+      String indentation = " ".repeat(key.length() - key.stripLeading().length() + 2);
+      for (String id : ids) yaml.append(indentation).append("- ").append(text(id)).append('\n');
     }
   }
 

@@ -1,5 +1,6 @@
 package io.skep.analysis.run;
 
+import io.skep.analysis.explain.RunExplainer;
 import io.skep.analysis.replay.Draft;
 import io.skep.analysis.replay.DraftModels;
 import io.skep.analysis.replay.Drafts;
@@ -48,11 +49,14 @@ final class DraftRunsUseCase implements DraftRuns {
     int steps = known == null ? script.steps().size() : known.index();
     Misfit misfit;
     try (var played = new ScriptRun(ScriptRun.scenarioOf(script, steps, models), models, draft)) {
-      misfit = played.play();
+      var explainer = new RunExplainer(played.sandbox(), models.names(), draft);
+      played.sandbox().observe(explainer);
+      misfit = played.play(explainer::onEvent);
       if (misfit == null) {
         ScenarioRun run = played.run();
         draft.take(Footprint.of(run.variables()));
-        var next = new NextSteps(run.sandbox(), models.names(), script.processId(), draft);
+        var next =
+            new NextSteps(run.sandbox(), models.names(), script.processId(), draft, explainer);
         boolean isSaved = known == null && script.scenarioName() != null;
         return new Result(
             State.valueOf(run.state().name()),
@@ -62,7 +66,8 @@ final class DraftRunsUseCase implements DraftRuns {
             next.count(),
             known,
             isSaved ? new SavedRun(played, models, draft).file() : null,
-            models.warnings());
+            models.warnings(),
+            explainer.warnings());
       }
     }
     // A step may have had effects before it failed.
@@ -110,7 +115,7 @@ final class DraftRunsUseCase implements DraftRuns {
   }
 
   @Override
-  public CompletionStage<DecisionResult> evaluate(
+  public CompletionStage<Evaluation> evaluate(
       TenantScope scope, DraftFiles files, String decisionId, JsonObject variables, long timeMs) {
     return drafts.compute(
         scope,
@@ -119,12 +124,15 @@ final class DraftRunsUseCase implements DraftRuns {
           var models = new DraftModels(draft);
           var sandbox = new Sandbox(models, timeMs, 0);
           sandbox.limitMemory(draft);
+          var explainer = new RunExplainer(sandbox, models.names(), draft);
+          sandbox.observe(explainer);
           accepted(sandbox.deploy(models.files()));
           for (CreateClusterVariable each : models.clusterVariables())
             accepted(sandbox.process(each));
           Answer answer =
               sandbox.process(new EvaluateDecision(decisionId, -1, variables, Tenants.DEFAULT));
-          return ((Answer.DecisionEvaluated) accepted(answer)).result();
+          DecisionResult result = ((Answer.DecisionEvaluated) accepted(answer)).result();
+          return new Evaluation(result, explainer.warnings());
         });
   }
 

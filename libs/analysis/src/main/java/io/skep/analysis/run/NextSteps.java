@@ -1,7 +1,9 @@
 package io.skep.analysis.run;
 
 import io.skep.analysis.check.CaughtCodes;
+import io.skep.analysis.explain.RunExplainer;
 import io.skep.analysis.sandbox.Sandbox;
+import io.skep.analysis.scenario.Forms;
 import io.skep.analysis.scenario.ModelNames;
 import io.skep.analysis.scenario.Waiting;
 import io.skep.domain.engine.process.deployment.DeployedResource;
@@ -14,7 +16,6 @@ import io.skep.domain.engine.process.element.event.Subscription;
 import io.skep.domain.engine.process.element.event.definition.ErrorDefinition;
 import io.skep.domain.engine.process.element.model.Element;
 import io.skep.domain.engine.process.element.model.ProcessModel;
-import io.skep.domain.engine.process.element.task.Assignment;
 import io.skep.domain.engine.process.element.task.UserJobTask;
 import io.skep.domain.engine.process.incident.Incident;
 import io.skep.domain.engine.process.job.Job;
@@ -22,13 +23,13 @@ import io.skep.domain.engine.process.job.JobKind;
 import io.skep.domain.engine.process.message.ProcessSubscription;
 import io.skep.domain.engine.process.signal.SignalSubscription;
 import io.skep.domain.engine.process.timer.Timer;
-import io.skep.domain.json.Json;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.limit.Footprint;
 import io.skep.port.in.draft.DraftRuns.Action;
 import io.skep.port.in.draft.DraftRuns.Kind;
 import io.skep.port.in.draft.DraftRuns.Step;
 import io.skep.port.in.draft.DraftRuns.Wait;
+import io.skep.port.in.query.InstanceExplanations.Cause;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -46,20 +47,25 @@ final class NextSteps {
   /// So that a large multi-instance activity does not hide everything else.
   private static final int MAX_PER_ELEMENT = 10;
 
-  private static final String FORM_HEADER = "io.camunda.zeebe:formKey";
-
   private record Source(Kind kind, String processId, String elementId) {}
 
   private final Sandbox sandbox;
   private final ModelNames names;
   private final String processId;
   private final Sandbox.Room room;
+  private final RunExplainer explainer;
   private final List<Wait> listed = new ArrayList<>();
   private final Map<Source, Integer> counts = new HashMap<>();
 
   /// @param processId of the started instance
   /// @param room for the variables of the result
-  NextSteps(Sandbox sandbox, ModelNames names, String processId, Sandbox.Room room) {
+  NextSteps(
+      Sandbox sandbox,
+      ModelNames names,
+      String processId,
+      Sandbox.Room room,
+      RunExplainer explainer) {
+    this.explainer = explainer;
     this.sandbox = sandbox;
     this.names = names;
     this.processId = processId;
@@ -97,7 +103,8 @@ final class NextSteps {
           incident.created().message(),
           "",
           variablesOf(place),
-          steps);
+          steps,
+          explainer.causeOf(incident.created()));
     }
   }
 
@@ -125,28 +132,15 @@ final class NextSteps {
           place,
           place.element(),
           type,
-          isUserTask ? formIdOf(one, job) : "",
+          isUserTask ? formIdOf(one) : "",
           variablesOf(place),
           steps);
     }
   }
 
-  private String formIdOf(Waiting task, @Nullable Job job) {
-    long key =
-        job == null
-            ? sandbox.state().userTasks().get(task.key()).details().formKey()
-            : formKeyOf(job);
-    DeployedResource form = key < 0 ? null : sandbox.state().resources().get(key);
+  private String formIdOf(Waiting task) {
+    DeployedResource form = new Forms(sandbox, names).linkedTo(task);
     return form == null ? "" : form.id();
-  }
-
-  /// -1 unless the job is that of a user task with a linked form.
-  private static long formKeyOf(Job job) {
-    if (!(job.place().element() instanceof UserJobTask task)) return -1;
-    Assignment.Form form = task.assignment().form();
-    if (form == null || form.binding() == null) return -1;
-    JsonObject headers = job.origin().headers();
-    return Long.parseLong(Json.unquote(headers.value(headers.indexOf(FORM_HEADER))));
   }
 
   /// The codes that the element's process or one of its callers catches.
@@ -263,6 +257,18 @@ final class NextSteps {
       String formId,
       JsonObject variables,
       List<Step> steps) {
+    add(kind, place, element, detail, formId, variables, steps, null);
+  }
+
+  private void add(
+      Kind kind,
+      Place place,
+      Element element,
+      String detail,
+      String formId,
+      JsonObject variables,
+      List<Step> steps,
+      @Nullable Cause cause) {
     String owner = place.definition().bpmnProcessId();
     listed.add(
         new Wait(
@@ -273,7 +279,8 @@ final class NextSteps {
             detail,
             formId,
             variables,
-            steps));
+            steps,
+            cause));
   }
 
   private JsonObject variablesOf(Place place) {

@@ -19,7 +19,6 @@ import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 
 /// Writes a run as a scenario that expects its outcome, and runs the scenario before it returns it.
 final class SavedRun {
@@ -39,10 +38,9 @@ final class SavedRun {
 
   ScenarioFile file() {
     Scenario outline = played.scenario();
-    JsonObject visible = ScenarioVariables.visible(models.clusterVariables());
-    var environment = new Scenario.Environment(Map.of(), Map.of(), Map.of(), visible, false);
     var complete =
-        new Scenario(outline.name(), 0, outline.start(), environment, outline.steps(), checks());
+        new Scenario(
+            outline.name(), 0, outline.start(), outline.environment(), outline.steps(), checks());
     ScenarioResult result = resultOf(complete);
     if (!result.passed())
       throw ScriptRun.invalid(

@@ -27,8 +27,8 @@ import io.skep.port.in.draft.DraftRuns.Script;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// One run of a script as a scenario without expectations. Closing it gives its memory back.
@@ -57,15 +57,13 @@ final class ScriptRun implements AutoCloseable {
 
   /// @param steps how many steps of the script to include
   static Scenario scenarioOf(Script script, int steps, DraftModels models) {
-    JsonObject global =
-        ScenarioVariables.visible(
-            models.clusterVariables().stream().filter(one -> one.tenantId().isEmpty()).toList());
     List<String> at = script.startEventId().isEmpty() ? List.of() : List.of(script.startEventId());
     return new Scenario(
         requireNonNullElse(script.scenarioName(), script.processId()),
         0,
-        new Scenario.Start(script.processId(), script.variables(), at, "", script.timeMs()),
-        new Scenario.Environment(Map.of(), Map.of(), Map.of(), global, false),
+        new Scenario.Start(
+            script.processId(), script.variables(), at, "", script.timeMs(), script.formFields()),
+        ScenarioVariables.environment(models.clusterVariables(), false),
         script.steps().stream().limit(steps).map(ScriptRun::stepOf).toList(),
         List.of());
   }
@@ -74,7 +72,13 @@ final class ScriptRun implements AutoCloseable {
     var target = new Target(step.target(), JsonObject.empty(), step.index());
     JsonObject variables = step.variables();
     return switch (step.action()) {
-      case COMPLETE -> work(target, new Response.Complete(variables, null));
+      case COMPLETE ->
+          new Step.Work(
+              0,
+              target,
+              JsonObject.empty(),
+              new Response.Complete(variables, null),
+              step.formFields());
       case FAIL -> work(target, new Response.Fail("The job failed in a test", 0, 0, variables));
       case THROW ->
           work(target, new Response.Throw(requireNonNull(step.argument()), "", variables));
@@ -110,10 +114,13 @@ final class ScriptRun implements AutoCloseable {
   /// @return the step that failed, and may have changed the sandbox; `null` if none did
   /// @throws QueryRejectedException if the instance cannot start, or the run does not end
   @Nullable Misfit play() {
-    // A scenario has only global cluster variables.
-    for (var variable : models.clusterVariables())
-      if (!variable.tenantId().isEmpty()) sandbox().process(variable);
-    if (!run.start(this::count)) throw invalid(run.failures().getFirst().message());
+    return play(_ -> {});
+  }
+
+  /// @param listener gets the events of the run
+  @Nullable Misfit play(Consumer<Event> listener) {
+    if (!run.start(listener.andThen(this::count)))
+      throw invalid(run.failures().getFirst().message());
     for (int i = 0; i < scenario.steps().size(); i++) {
       Step step = scenario.steps().get(i);
       // A scenario may broadcast a signal without effect, but here the draft must have changed.

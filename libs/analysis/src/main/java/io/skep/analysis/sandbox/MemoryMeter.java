@@ -13,6 +13,7 @@ import io.skep.domain.expression.Evaluation;
 import io.skep.domain.expression.Expression;
 import io.skep.domain.expression.ExpressionObserver;
 import io.skep.domain.problem.FrozenTexts;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Estimates the heap that a sandbox and its listener keep, and takes it from a room.
@@ -113,6 +114,11 @@ final class MemoryMeter implements ExpressionObserver {
   @Override
   public void onVariable(String name, byte @Nullable [] value) {
     next.onVariable(name, value);
+  }
+
+  @Override
+  public void onWarnings(String expression, List<String> warnings) {
+    next.onWarnings(expression, warnings);
   }
 
   @Override

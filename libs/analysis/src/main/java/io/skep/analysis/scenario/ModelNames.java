@@ -71,6 +71,9 @@ public final class ModelNames {
   /// What each process calls, by its ID.
   private final Map<String, Known> calls = new HashMap<>();
 
+  /// By process ID, where they are available.
+  private final Map<String, ModelDescription> described = new HashMap<>();
+
   /// The processes that a message or a signal can start.
   private final Set<String> triggered = new HashSet<>();
 
@@ -90,8 +93,10 @@ public final class ModelNames {
       if (!(reader.read(file.name(), file.content()) instanceof ProcessReader.Readable readable))
         continue;
       ModelDescription description = descriptions.apply(file);
-      for (ProcessModel process : readable.processes())
+      for (ProcessModel process : readable.processes()) {
         add(process, description == null ? Map.of() : description.names());
+        if (description != null) described.put(process.bpmnProcessId(), description);
+      }
       addEvents(description, "message", messages);
       addEvents(description, "signal", signals);
     }
@@ -152,6 +157,11 @@ public final class ModelNames {
       if (!entry.name().isEmpty())
         byName.computeIfAbsent(prefix + entry.name(), _ -> new LinkedHashSet<>()).add(entry);
     }
+  }
+
+  /// Of the file that has a process; `null` if it is not available.
+  public @Nullable ModelDescription descriptionOf(String processId) {
+    return described.get(processId);
   }
 
   /// Modelers break names into lines, which a scenario need not repeat.

@@ -32,12 +32,25 @@ public record Scenario(
   ///   event, or else the only start event
   /// @param businessId empty for none
   /// @param timeMs epoch milliseconds
+  /// @param formFields those that the form of the start event must have, as paths with dots
   public record Start(
       String processId,
       JsonObject variables,
       List<String> elementIds,
       String businessId,
-      long timeMs) {}
+      long timeMs,
+      List<String> formFields) {
+
+    /// A start that expects nothing of a form.
+    public Start(
+        String processId,
+        JsonObject variables,
+        List<String> elementIds,
+        String businessId,
+        long timeMs) {
+      this(processId, variables, elementIds, businessId, timeMs, List.of());
+    }
+  }
 
   /// What surrounds the tested instance. Each list of responses or results is used in order, and
   /// its last item repeats.
@@ -45,15 +58,28 @@ public record Scenario(
   /// @param workers by element, job type or [#ANY_JOB]
   /// @param processes called processes that are mocked, by ID
   /// @param decisions mocked decisions by ID, with their results as canonical JSON
+  /// @param clusterVariables the global ones
+  /// @param tenantVariables the cluster variables of the instance's tenant
   /// @param hasManualTimers whether timers fire only in a [Step.Fire]
   public record Environment(
       Map<String, List<Response>> workers,
       Map<String, List<Response>> processes,
       Map<String, List<String>> decisions,
       JsonObject clusterVariables,
+      JsonObject tenantVariables,
       boolean hasManualTimers) {
 
     /// The name of the worker for all jobs that no other worker handles, except user tasks.
     public static final String ANY_JOB = "*";
+
+    /// An environment whose tenant has no cluster variables of its own.
+    public Environment(
+        Map<String, List<Response>> workers,
+        Map<String, List<Response>> processes,
+        Map<String, List<String>> decisions,
+        JsonObject clusterVariables,
+        boolean hasManualTimers) {
+      this(workers, processes, decisions, clusterVariables, JsonObject.empty(), hasManualTimers);
+    }
   }
 }

@@ -222,6 +222,9 @@ public final class ScenarioRun {
     JsonObject variables = scenario.environment().clusterVariables();
     for (int i = 0; i < variables.size(); i++)
       process(new CreateClusterVariable(variables.name(i), variables.value(i), ""));
+    JsonObject ofTenant = scenario.environment().tenantVariables();
+    for (int i = 0; i < ofTenant.size(); i++)
+      process(new CreateClusterVariable(ofTenant.name(i), ofTenant.value(i), DEFAULT));
   }
 
   private Command creation(Scenario.Start start) {
@@ -239,6 +242,7 @@ public final class ScenarioRun {
             .map(Element::id)
             .toList();
     int none = model.root().startEvent();
+    new Forms(sandbox, names).requireAtStart(id, start.formFields());
     if (none >= 0 && at.equals(List.of(model.element(none).id()))) at = List.of();
     if (at.isEmpty() && none < 0) {
       if (startEvents.size() != 1)
@@ -314,6 +318,7 @@ public final class ScenarioRun {
       throw new StepFailure(
           Checks.withLines(
               "Expected other input for '%s':".formatted(work.label(names)), differences));
+    new Forms(sandbox, names).require(work, step.formFields());
     workers.respond(work, Stubs.withIds(step.response(), names, targets.processId()));
   }
 

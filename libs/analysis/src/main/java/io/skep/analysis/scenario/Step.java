@@ -20,7 +20,15 @@ public sealed interface Step {
   /// Responds to a job or completes a user task.
   ///
   /// @param input variables that the job or task is expected to see
-  record Work(int line, Target target, JsonObject input, Response response) implements Step {}
+  /// @param formFields those that the task's form must have, as paths with dots
+  record Work(int line, Target target, JsonObject input, Response response, List<String> formFields)
+      implements Step {
+
+    /// A step that expects nothing of a form.
+    public Work(int line, Target target, JsonObject input, Response response) {
+      this(line, target, input, response, List.of());
+    }
+  }
 
   /// Publishes a message. Without a time to live, a subscription must take it.
   ///

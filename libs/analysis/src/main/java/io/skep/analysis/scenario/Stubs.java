@@ -85,6 +85,7 @@ public final class Stubs {
             written.processes(),
             written.decisions(),
             written.clusterVariables(),
+            written.tenantVariables(),
             written.hasManualTimers());
   }
 

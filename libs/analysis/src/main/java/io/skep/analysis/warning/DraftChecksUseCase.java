@@ -42,7 +42,7 @@ final class DraftChecksUseCase implements DraftChecks {
   @Override
   public CompletionStage<Report> check(
       TenantScope scope, DraftFiles files, @Nullable String fileName, boolean includesDeployed) {
-    return drafts.compute(
+    return drafts.check(
         scope,
         files,
         draft -> {

@@ -3,6 +3,7 @@ package io.skep.port.in.draft;
 import io.skep.domain.engine.process.decision.DecisionResult;
 import io.skep.domain.json.JsonObject;
 import io.skep.port.in.TenantScope;
+import io.skep.port.in.query.InstanceExplanations.Cause;
 import io.skep.port.in.query.InstanceScenarios.ScenarioFile;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -42,18 +43,34 @@ public interface DraftRuns {
   ///   set variables of the instance
   /// @param index among the targets of this name, oldest first, from 1
   /// @param argument see [Action]; `null` for none
+  /// @param formFields for [Action#COMPLETE]: the fields that the task's form must still have, as
+  ///   paths with dots
   record Step(
-      Action action, String target, int index, @Nullable String argument, JsonObject variables) {}
+      Action action,
+      String target,
+      int index,
+      @Nullable String argument,
+      JsonObject variables,
+      List<String> formFields) {
+
+    /// A step that expects nothing of a form.
+    public Step(
+        Action action, String target, int index, @Nullable String argument, JsonObject variables) {
+      this(action, target, index, argument, variables, List.of());
+    }
+  }
 
   /// How an instance starts, and what happens to it.
   ///
   /// @param startEventId empty for the none start event, or else the only start event
+  /// @param formFields those that the start form must still have, as paths with dots
   /// @param timeMs of the virtual clock, epoch milliseconds
   /// @param scenarioName of the scenario to write; `null` for none
   record Script(
       String processId,
       String startEventId,
       JsonObject variables,
+      List<String> formFields,
       long timeMs,
       List<Step> steps,
       @Nullable String scenarioName) {}
@@ -76,6 +93,7 @@ public interface DraftRuns {
   ///   timer's due date in ISO 8601; empty for other kinds
   /// @param formId of a user task's linked form; otherwise empty
   /// @param variables those that a job, a user task or the element of an incident sees
+  /// @param cause of an incident; `null` for other kinds
   record Wait(
       Kind kind,
       String processId,
@@ -84,7 +102,19 @@ public interface DraftRuns {
       String detail,
       String formId,
       JsonObject variables,
-      List<Step> steps) {}
+      List<Step> steps,
+      @Nullable Cause cause) {}
+
+  /// A problem that did not stop an evaluation, such as a missing variable that was taken for null.
+  ///
+  /// @param subject the name of the element or decision
+  /// @param expression empty for input and output mappings
+  record EvaluationWarning(String subject, String expression, String message) {}
+
+  /// The result of a decision.
+  ///
+  /// @param warnings the first 20 different ones
+  record Evaluation(DecisionResult result, List<EvaluationWarning> warnings) {}
 
   /// An element or sequence flow that the run has reached.
   ///
@@ -111,6 +141,7 @@ public interface DraftRuns {
   /// @param waitingCount including those that are not listed
   /// @param scenario `null` if the script has no name for it, or if there is a misfit
   /// @param warnings about files and cluster variables that were left out
+  /// @param evaluationWarnings the first 20 different ones that no incident explains
   record Result(
       State state,
       JsonObject variables,
@@ -119,7 +150,8 @@ public interface DraftRuns {
       int waitingCount,
       @Nullable Misfit misfit,
       @Nullable ScenarioFile scenario,
-      List<String> warnings) {}
+      List<String> warnings,
+      List<EvaluationWarning> evaluationWarnings) {}
 
   /// Runs a script as `skep test` would run its scenario.
   ///
@@ -133,6 +165,6 @@ public interface DraftRuns {
   /// Evaluates a decision. Takes its files and fails as [#run] does.
   ///
   /// @param timeMs of the virtual clock, epoch milliseconds
-  CompletionStage<DecisionResult> evaluate(
+  CompletionStage<Evaluation> evaluate(
       TenantScope scope, DraftFiles files, String decisionId, JsonObject variables, long timeMs);
 }

@@ -314,10 +314,14 @@ class DraftRunsTest extends DraftSessions {
         runs.evaluate(TenantScope.OFF, decision, "doubled", JsonObject.empty(), TIME_MS);
 
     assertEquals("[3,5,5]", new String(variables.value(0), UTF_8));
-    assertEquals("[3,5,5]", new String(evaluation.toCompletableFuture().join().output(), UTF_8));
+    assertEquals(
+        "[3,5,5]", new String(evaluation.toCompletableFuture().join().result().output(), UTF_8));
     ScenarioFile file =
         new Session("p", "{}", script("camunda.vars.env.rate")).assertSavedPasses("Rate", "");
-    assertTrue(file.content().contains("clusterVariables: {rate: 5}\n"), file.content());
+    assertTrue(file.content().contains("\ntenantVariables: {rate: 5}\n"), file.content());
+    assertFalse(file.content().contains("clusterVariables"), file.content());
+    String both = new Session("p", "{}", script(rates)).assertSavedPasses("Rates", "").content();
+    assertTrue(both.contains("clusterVariables: {rate: 3}\ntenantVariables: {rate: 5}\n"), both);
   }
 
   @Test
@@ -383,7 +387,8 @@ class DraftRunsTest extends DraftSessions {
     var result =
         runs.evaluate(TenantScope.OFF, files, "doubled", json("{\"u\":21}"), TIME_MS)
             .toCompletableFuture()
-            .join();
+            .join()
+            .result();
 
     assertFalse(result.isFailure());
     assertEquals("42", new String(result.output(), UTF_8));

@@ -125,6 +125,7 @@ abstract class DraftSessions {
     private final String processId;
     private final JsonObject variables;
     final List<Step> steps = new ArrayList<>();
+    List<String> formFields = List.of();
     List<Resource> files;
     TenantScope scope = TenantScope.OFF;
 
@@ -135,7 +136,9 @@ abstract class DraftSessions {
     }
 
     Result run(String scenarioName) {
-      var script = new Script(processId, "", variables, TIME_MS, List.copyOf(steps), scenarioName);
+      var script =
+          new Script(
+              processId, "", variables, formFields, TIME_MS, List.copyOf(steps), scenarioName);
       return runs.run(scope, new DraftFiles(files, Tenants.DEFAULT), script)
           .toCompletableFuture()
           .join();
