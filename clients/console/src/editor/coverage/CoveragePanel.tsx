@@ -1,4 +1,5 @@
-// The tab Tests: the folder's scenarios against the draft, and what they cover.
+// The tab Tests: the folder's scenarios against the draft, and what they cover. They also run while it is hidden,
+// so that its badge shows a failure.
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { post } from '../../api/client';
 import { Button } from '../../ui/Button';
@@ -43,11 +44,11 @@ export default function CoveragePanel({ editing, isShown, onBadge }: PanelProps)
     data: tests,
     problem,
     isStale,
-  } = useAnswer(editing, isShown && editing.folder ? runAll : null, [round, editing.folder?.scenarioChangeCount]);
+  } = useAnswer(editing, editing.folder ? runAll : null, [round, editing.folder?.scenarioChangeCount]);
   const chosen = tests?.scenarios.find((one) => keyOf(one) === chosenKey);
   const marks = useMemo(
-    () => (chosen ? [chosen] : (tests?.coverage ?? [])).flatMap(({ visits }) => Object.entries(visits).map(markOf)),
-    [tests, chosen],
+    () => (!isShown ? [] : chosen ? [chosen] : (tests?.coverage ?? [])).flatMap(({ visits }) => Object.entries(visits).map(markOf)),
+    [tests, chosen, isShown],
   );
   useMarks(editing.modeler, marks);
   const failedCount = tests?.scenarios.filter(({ details }) => details).length ?? 0;
@@ -100,9 +101,9 @@ export default function CoveragePanel({ editing, isShown, onBadge }: PanelProps)
               </p>
             ))}
             <p class="hint">
-              {chosen
+              {chosen && editing.kind === 'bpmn'
                 ? 'The diagram shows the path of the selected scenario.'
-                : tests.coverage.length
+                : editing.kind !== 'bpmn' ? 'Open a process to see its coverage.' : tests.coverage.length
                   ? 'Green is covered, red and dashed is not. Select a scenario to see its path.'
                   : 'No scenario reaches a process of this file.'}
             </p>

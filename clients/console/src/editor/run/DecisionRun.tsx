@@ -1,39 +1,37 @@
 // Evaluates a decision of the draft, again after each change.
-import { useMemo, useState } from 'preact/hooks';
+import { useMemo } from 'preact/hooks';
 import { explain, post } from '../../api/client';
 import type { DraftEvaluation } from '../../api/types';
 import { REPLAY } from '../../app/needs';
 import { notify } from '../../app/notice';
 import { lacks } from '../../app/user';
-import type { Variables } from '../../form/values';
-import { readModel } from '../../pages/decisions/model';
-import { sampleFor } from '../../pages/decisions/sample';
+import { childOf, childrenOf, type GraphNode, logicOf, textOf } from '../../pages/decisions/model';
+import { isName, sampleFor } from '../../pages/decisions/sample';
 import { Button } from '../../ui/Button';
 import { Empty } from '../../ui/Empty';
 import { Field } from '../../ui/Field';
 import { engineNow } from '../../ui/format';
 import { Section } from '../../ui/Page';
-import { VariablesField, variablesIn } from '../../variables/VariablesField';
+import { variablesIn } from '../../variables/VariablesField';
 import type { PanelProps } from '../editing';
+import { decisionsOf } from './draft';
+import { EvaluationWarnings } from './Explanations';
 import { filesOf } from './files';
+import { evaluationsOf } from './real';
+import { RealChoice, SampleField, variablesOf } from './SampleFields';
+import { asText, type Sample, useRunState } from './session';
 import { useAnswer } from './useAnswer';
 
-/** Those that no other decision requires come first. */
-function decisionsOf(xml: string) {
-  try {
-    const { nodes } = readModel(xml);
-    const required = new Set(nodes.flatMap(({ requires }) => requires.map(({ node }) => node)));
-    return nodes
-      .filter(({ kind }) => kind === 'decision')
-      .sort((a, b) => Number(required.has(a)) - Number(required.has(b)));
-  } catch {
-    return [];
-  }
+/** The input columns of a file that only name a variable, by their IDs. */
+function pathsOf(decisions: GraphNode[]) {
+  const results = decisions.flatMap(({ id, name, element }) => [id, name, childOf(element, 'variable')?.getAttribute('name')]);
+  const columns = decisions.flatMap(({ element }) => childrenOf(logicOf(element), 'input'));
+  const paths = columns.map((one) => [one.id, textOf(childOf(one, 'inputExpression')).split('.')] as const);
+  return new Map(paths.filter(([, path]) => path.every(isName) && !results.includes(path[0])));
 }
 
 export function DecisionRun({ editing, isShown }: PanelProps) {
-  const [chosenId, setChosenId] = useState('');
-  const [variables, setVariables] = useState<Variables | null>(null);
+  const [{ chosenId, sample, evaluated: variables }, update] = useRunState(editing);
   const decisions = useMemo(() => (isShown ? decisionsOf(editing.draft.text) : []), [isShown, editing.draft.text]);
   const decision = decisions.find(({ id }) => id === chosenId) ?? decisions[0];
   const evaluate = (signal: AbortSignal) =>
@@ -51,18 +49,22 @@ export function DecisionRun({ editing, isShown }: PanelProps) {
   function submit(event: SubmitEvent) {
     event.preventDefault();
     try {
-      setVariables(variablesIn(event.currentTarget as HTMLFormElement));
+      update({ evaluated: variablesIn(event.currentTarget as HTMLFormElement) });
     } catch (error) {
       notify(explain(error), true);
     }
   }
+  const isRead = (name: string) => editing.draft.text.includes(name);
+  const source = evaluationsOf(decision.id, editing.tenantId, pathsOf(decisions), isRead);
+  const take = (sample: Sample) => update({ sample, evaluated: lacks(REPLAY) ? undefined : variablesOf(sample) });
   const failure = problem ?? data?.failureMessage;
   return (
     <form class="run-start run-decision" aria-busy={isStale} onSubmit={submit}>
-      <VariablesField initial={JSON.stringify(variables ?? sampleFor(decision), null, 2)} />
+      <SampleField label="Variables" sample={sample ?? { text: asText(sampleFor(decision)) }} onChange={(sample) => update({ sample })} />
+<RealChoice source={source} isShown={isShown} onRead={take} />
       <div class="form">
         <Field label="Decision">
-          <select value={decision.id} onChange={(event) => setChosenId(event.currentTarget.value)}>
+          <select value={decision.id} onChange={(event) => update({ chosenId: event.currentTarget.value })}>
             {decisions.map(({ id, name }) => (
               <option key={id} value={id}>
                 {name}
@@ -99,6 +101,7 @@ export function DecisionRun({ editing, isShown }: PanelProps) {
               ))}
             </dl>
           )}
+<EvaluationWarnings warnings={data?.evaluationWarnings} />
         </Section>
       )}
     </form>

@@ -1,5 +1,5 @@
 // Steps through a process. The server keeps nothing: each request has the draft and all steps so far.
-import { useEffect, useMemo, useState } from 'preact/hooks';
+import { useEffect, useMemo } from 'preact/hooks';
 import { call } from '../../api/client';
 import { parse } from '../../api/json';
 import type { DraftRun } from '../../api/types';
@@ -13,18 +13,16 @@ import { State } from '../../ui/State';
 import type { PanelProps } from '../editing';
 import { StepDialog } from './dialogs';
 import { type Start, startsOf } from './draft';
+import { EvaluationWarnings } from './Explanations';
 import { filesOf } from './files';
 import { type Mark, useMarks } from './marks';
-import { SaveDialog } from './SaveDialog';
+import { MissingValues } from './SampleFields';
+import { nameFor, SaveDialog } from './SaveDialog';
+import { useRunState } from './session';
 import { StartForm } from './StartForm';
 import { type Taken, taken } from './steps';
 import { useAnswer } from './useAnswer';
 import { Waiting } from './Waiting';
-
-interface Script {
-  time: string;
-  steps: Taken[];
-}
 
 const MINUTE_MS = 60_000;
 
@@ -39,9 +37,7 @@ function marksOf(run: DraftRun, starts: Start[]): Mark[] {
 }
 
 export function ProcessRun({ editing, isShown, onBadge }: PanelProps) {
-  const [startId, setStartId] = useState('');
-  const [variables, setVariables] = useState<Variables>({});
-  const [script, setScript] = useState<Script | null>(null);
+  const [{ chosenId: startId, script, sample, atForms }, update] = useRunState(editing);
   const isNeeded = isShown || !!script;
   const starts = useMemo(() => (isNeeded ? startsOf(editing.draft.text) : []), [isNeeded, editing.draft.text]);
   // A run follows the only start event when that is replaced, but does not move to one of several.
@@ -53,37 +49,41 @@ export function ProcessRun({ editing, isShown, onBadge }: PanelProps) {
       ...filesOf(editing),
       processDefinitionId: start.processId,
       startEventId: start.id,
-      variables,
+      variables: script.variables,
+      formFields: script.formFields,
       time: script.time,
       steps: script.steps.map(({ step }) => step),
       scenarioName,
     };
     return parse<DraftRun>(await call<string>('POST', 'drafts/run', { body, signal, unparsed: true }));
   }
-  const { data: run, problem, isStale } = useAnswer(editing, script && ((signal) => send(undefined, signal)), [script]);
+  const { data: run, problem, isStale } = useAnswer(editing, script ? (signal) => send(undefined, signal) : null, [script]);
   const misfit = run?.misfit;
   useMarks(
     editing.modeler,
     useMemo(() => (run && isShown ? marksOf(run, starts) : []), [run, isShown]),
   );
+  useEffect(() => {
+    const atTasks = run?.waiting.flatMap(({ formId, variables }) => (formId ? [[formId, variables] as const] : []));
+    if (atTasks?.length) update({ atForms: { ...atForms, ...Object.fromEntries(atTasks) } });
+  }, [run]);
   const isBroken = Boolean(problem || misfit);
   useEffect(() => onBadge(isBroken ? { text: '!', isBad: true } : null), [isBroken]);
 
   if (!script) {
+    if (!isShown) return null;
     if (!start) return <Empty title="Nothing to run">Add a start event to an executable process.</Empty>;
-    const begin = (given: Variables) => {
-      setStartId(start.id);
-      setVariables(given);
-      setScript({ time: new Date(Math.floor(engineNow() / MINUTE_MS) * MINUTE_MS).toISOString(), steps: [] });
+    const begin = (variables: Variables, formFields?: string[]) => {
+      const time = new Date(Math.floor(engineNow() / MINUTE_MS) * MINUTE_MS).toISOString();
+      update({ chosenId: start.id, script: { variables, formFields, time, steps: [] } });
     };
-    return (
-      <StartForm {...{ editing, starts, start, variables }} onChoose={({ id }) => setStartId(id)} onStart={begin} />
-    );
+    return <StartForm {...{ editing, starts, start }} onStart={begin} />;
   }
 
   const { time, steps } = script;
   const fitting = steps.slice(0, misfit?.index);
-  const take = (step: Taken) => setScript({ time, steps: [...fitting, step] });
+  const setSteps = (steps: Taken[]) => update({ script: { ...script, steps } });
+  const take = (step: Taken) => setSteps([...fitting, step]);
   const setSome = () =>
     show(
       <StepDialog
@@ -101,11 +101,11 @@ export function ProcessRun({ editing, isShown, onBadge }: PanelProps) {
         <Button
           disabled={!steps.length}
           busy={isStale}
-          onClick={() => setScript({ time, steps: misfit ? fitting : steps.slice(0, -1) })}
+          onClick={() => setSteps(misfit ? fitting : steps.slice(0, -1))}
         >
           Back
         </Button>
-        <Button onClick={() => setScript(null)}>Restart</Button>
+        <Button onClick={() => update({ script: undefined })}>Restart</Button>
         <Button disabled={run?.state !== 'ACTIVE'} busy={isStale} onClick={setSome}>
           Set variables
         </Button>
@@ -113,7 +113,7 @@ export function ProcessRun({ editing, isShown, onBadge }: PanelProps) {
           kind={run?.state === 'ACTIVE' ? undefined : 'primary'}
           disabled={!run || (misfit && 'Go back or take another step first.')}
           busy={isStale}
-          onClick={() => show(<SaveDialog editing={editing} runAs={send} />)}
+          onClick={() => show(<SaveDialog editing={editing} runAs={send} suggestedName={run ? nameFor(run, editing) : ''} />)}
         >
           Save as test
         </Button>
@@ -130,6 +130,8 @@ export function ProcessRun({ editing, isShown, onBadge }: PanelProps) {
           ) : (
             !problem && <Loading />
           )}
+          <MissingValues sample={sample} given={script.variables} />
+          <EvaluationWarnings warnings={run?.evaluationWarnings} />
           {run?.warnings.map((warning) => (
             <p key={warning} class="hint user-text">
               {warning}

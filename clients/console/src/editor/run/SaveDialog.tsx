@@ -5,14 +5,27 @@ import { download } from '../../ui/csv';
 import { Dialog } from '../../ui/Dialog';
 import { Field } from '../../ui/Field';
 import type { Editing } from '../editing';
+import { all, parse } from './draft';
 
 interface SaveDialogProps {
   editing: Editing;
+  suggestedName: string;
   /** Repeats the run, and asks for its scenario. */
   runAs: (scenarioName: string) => Promise<DraftRun>;
 }
 
-export function SaveDialog({ editing: { folder }, runAs }: SaveDialogProps) {
+/** Such as `Order ends at Paid`. */
+export function nameFor({ reached, waiting }: DraftRun, { draft }: Editing) {
+  const file = parse(draft.text);
+  const nameOf = (element?: Element | null) => element?.getAttribute('name')?.trim().replace(/\s+/g, ' ');
+  const process = all(file, 'process').find(({ id }) => reached.some((one) => one.processDefinitionId === id));
+  const ends = all(file, 'endEvent').filter((one) => one.parentElement === process);
+  const end = nameOf(ends.findLast(({ id }) => reached.some((one) => one.elementId === id)));
+  const outcome = waiting[0] ? `waits at ${waiting[0].elementName}` : end ? `ends at ${end}` : 'ends';
+  return `${nameOf(process) || process?.id || 'The process'} ${outcome}`;
+}
+
+export function SaveDialog({ editing: { folder }, suggestedName, runAs }: SaveDialogProps) {
   async function save(form: HTMLFormElement) {
     const { scenario, misfit } = await runAs((form.elements.namedItem('scenario') as HTMLInputElement).value.trim());
     if (!scenario) throw new Error(misfit?.message);
@@ -24,7 +37,7 @@ export function SaveDialog({ editing: { folder }, runAs }: SaveDialogProps) {
   return (
     <Dialog title="Save as test" confirm={folder ? 'Create file' : 'Download'} onConfirm={save}>
       <Field label="Name" hint="What the test shows, such as: A large order needs approval">
-        <input name="scenario" required pattern=".*\S.*" autocomplete="off" />
+        <input name="scenario" required pattern=".*\S.*" autocomplete="off" defaultValue={suggestedName} onFocus={(event) => event.currentTarget.select()} />
       </Field>
       <p class="quiet">
         The test repeats these steps, and expects the same path and variables.{' '}

@@ -1,29 +1,37 @@
 // How a run begins: its start event and variables.
+import { useMemo, useRef } from 'preact/hooks';
+import { explain } from '../../api/client';
 import { REPLAY } from '../../app/needs';
 import { notify } from '../../app/notice';
 import { lacks } from '../../app/user';
-import { explain } from '../../api/client';
 import type { Variables } from '../../form/values';
 import { Button } from '../../ui/Button';
 import { show } from '../../ui/Dialog';
 import { Field } from '../../ui/Field';
-import { VariablesField, variablesIn } from '../../variables/VariablesField';
+import { variablesIn } from '../../variables/VariablesField';
 import type { Editing } from '../editing';
 import { FormDialog } from './dialogs';
 import type { Start } from './draft';
-import { useRef } from 'preact/hooks';
+import { startsOfInstances } from './real';
+import { RealChoice, SampleField } from './SampleFields';
+import { asText, useRunState } from './session';
+import { suggestedFor } from './suggest';
 
 interface StartFormProps {
   editing: Editing;
   starts: Start[];
   start: Start;
-  /** Those of the previous run. */
-  variables: Variables;
-  onChoose: (start: Start) => void;
-  onStart: (variables: Variables) => void;
+  /** @param formFields those of the start form, if it was filled in */
+  onStart: (variables: Variables, formFields?: string[]) => void;
 }
 
-export function StartForm({ editing, starts, start, variables, onChoose, onStart }: StartFormProps) {
+export function StartForm({ editing, starts, start, onStart }: StartFormProps) {
+  const { draft, others, tenantId } = editing;
+  const [{ sample }, update] = useRunState(editing);
+  const suggested = useMemo(
+    () => (sample ? '' : asText(suggestedFor(draft.text, start.processId, others))),
+    [!sample, draft.text, start.processId, others],
+  );
   const form = useRef<HTMLFormElement>(null);
   function withTyped(then: (typed: Variables) => void) {
     try {
@@ -32,6 +40,7 @@ export function StartForm({ editing, starts, start, variables, onChoose, onStart
       notify(explain(error), true);
     }
   }
+  // Suggested values are only placeholders, so they do not fill in the form.
   const openForm = (typed: Variables) =>
     show(
       <FormDialog
@@ -39,22 +48,29 @@ export function StartForm({ editing, starts, start, variables, onChoose, onStart
         confirm="Start"
         source={start.form!}
         editing={editing}
-        variables={typed}
-        onSubmit={(entered) => onStart({ ...typed, ...entered })}
+        variables={sample ? typed : {}}
+        onSubmit={(entered, fields) => {
+          const variables = { ...typed, ...entered };
+          update({ sample: { text: asText(variables), missing: sample?.missing } });
+          onStart(variables, fields);
+        }}
       />,
     );
   return (
     <form ref={form} class="run-start" onSubmit={(event) => event.preventDefault()}>
-      <VariablesField
+      <SampleField
         label="Start variables"
-        initial={Object.keys(variables).length ? JSON.stringify(variables, null, 2) : ''}
+        sample={sample ?? { text: suggested }}
+        hint={suggested ? 'The process reads these variables. Enter their values as JSON.' : undefined}
+        onChange={(sample) => update({ sample })}
       />
+      <RealChoice source={startsOfInstances(start.processId, tenantId)} isShown onRead={(sample) => update({ sample })} />
       <div class="form">
         {starts.length > 1 && (
           <Field label="Start event">
             <select
               value={starts.indexOf(start)}
-              onChange={(event) => onChoose(starts[Number(event.currentTarget.value)]!)}
+              onChange={(event) => update({ chosenId: starts[Number(event.currentTarget.value)]!.id })}
             >
               {starts.map(({ id, label }, at) => (
                 <option key={id} value={at}>

@@ -7,6 +7,7 @@ import { count } from '../../ui/format';
 import type { Editing } from '../editing';
 import { FormDialog, StepDialog } from './dialogs';
 import { embeddedForm } from './draft';
+import { IncidentCause } from './Explanations';
 import { describe, type Taken, taken, takesVariables, verbOf } from './steps';
 
 interface Props {
@@ -55,7 +56,7 @@ function Row({ wait, editing, processId, time, busy, onTake }: Props & { wait: D
         source={form!}
         editing={editing}
         variables={variables}
-        onSubmit={(given) => take(steps[0]!, given)}
+        onSubmit={(given, formFields) => take({ ...steps[0]!, formFields }, given)}
       />,
     );
   return (
@@ -63,6 +64,7 @@ function Row({ wait, editing, processId, time, busy, onTake }: Props & { wait: D
       <div class="run-subject">
         <strong>{name}</strong>{' '}
         <span class={`user-text ${kind === 'INCIDENT' ? 'wrong' : 'quiet'}`}>{describe(wait, time)}</span>
+        {wait.incident && <IncidentCause incident={wait.incident} message={wait.detail} />}
       </div>
       <div class="actions" role="group" aria-label={name}>
         {form && (

@@ -11,6 +11,7 @@ import { Field } from '../../ui/Field';
 import { VariablesField, variablesIn } from '../../variables/VariablesField';
 import type { Editing } from '../editing';
 import { type FormSource, schemaOf } from './draft';
+import { fieldsOf, formIn, rootOf } from './fields';
 import { verbOf } from './steps';
 
 interface StepDialogProps {
@@ -57,7 +58,8 @@ interface FormDialogProps {
   source: FormSource;
   editing: Editing;
   variables: Variables;
-  onSubmit: (variables: Variables) => void;
+  /** @param fields those of the form that belong to the variables, as paths with dots */
+  onSubmit: (variables: Variables, fields: string[]) => void;
 }
 
 /** A run stores nothing, so the reference describes a picked file without leading to it. */
@@ -79,7 +81,9 @@ export function FormDialog({ title, confirm, source, editing, variables, onSubmi
   }, []);
   async function submit() {
     const submission = await filled.current?.submit();
-    return submission ? onSubmit(submission.variables) : false;
+    if (!submission) return false;
+    const fields = fieldsOf(formIn(form.schema!)).filter((path) => Object.hasOwn(submission.variables, rootOf(path)));
+    return onSubmit(submission.variables, [...new Set(fields)]);
   }
   return (
     <Dialog title={title} confirm={confirm} disabled={!form.schema} wide onConfirm={submit}>

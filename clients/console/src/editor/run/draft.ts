@@ -1,7 +1,9 @@
-// What Run reads from the models in the editor: their start events and forms.
+// What Run reads from the models in the editor: their start events, forms and decisions.
 import { get, search } from '../../api/client';
 import type { Form } from '../../api/types';
-import type { Editing } from '../editing';
+import { readModel } from '../../pages/decisions/model';
+import type { Editing, TextFile } from '../editing';
+import { formIn } from './fields';
 
 const EMBEDDED = 'camunda-forms:bpmn:';
 
@@ -15,8 +17,8 @@ export interface Start {
 /** A linked form, or one that is embedded in its model. */
 export type FormSource = { formId: string } | { schema: string };
 
-const parse = (xml: string) => new DOMParser().parseFromString(xml, 'text/xml');
-const all = (parent: Document | Element, name: string) => [...parent.getElementsByTagNameNS('*', name)];
+export const parse = (xml: string) => new DOMParser().parseFromString(xml, 'text/xml');
+export const all = (parent: Document | Element, name: string) => [...parent.getElementsByTagNameNS('*', name)];
 const nameOf = (element: Element) => element.getAttribute('name')?.trim() || element.id;
 
 /** The start events of the executable processes, those without a trigger first. */
@@ -61,19 +63,32 @@ export function embeddedForm({ draft, others }: Editing, processId: string, task
   return task ? embeddedIn(task) : null;
 }
 
-function idOfForm(text: string): unknown {
+/** The decisions of a file. Those that no other decision requires come first. */
+export function decisionsOf(xml: string) {
   try {
-    return JSON.parse(text).id;
+    const { nodes } = readModel(xml);
+    const required = new Set(nodes.flatMap(({ requires }) => requires.map(({ node }) => node)));
+    return nodes
+      .filter(({ kind }) => kind === 'decision')
+      .sort((a, b) => Number(required.has(a)) - Number(required.has(b)));
   } catch {
-    return null;
+    return [];
   }
 }
+
+/** The user tasks of these files that link a form. */
+export const tasksWithForm = (files: TextFile[], formId: string) =>
+  files
+    .filter(({ name, text }) => /\.bpmn$/i.test(name) && text.includes(formId))
+    .flatMap(({ text }) => all(parse(text), 'userTask'))
+    .filter((task) => all(task, 'formDefinition')[0]?.getAttribute('formId') === formId)
+    .map((task) => ({ processId: task.closest('process')?.id ?? '', id: task.id }));
 
 /** The text of a form: from the open files with their unsaved changes, or else the latest deployed version. */
 export async function schemaOf(source: FormSource, { others, tenantId }: Editing) {
   if ('schema' in source) return source.schema;
   const { formId } = source;
-  const file = others.find(({ name, text }) => /\.form$/i.test(name) && idOfForm(text) === formId);
+  const file = others.find(({ name, text }) => /\.form$/i.test(name) && formIn(text)?.id === formId);
   if (file) return file.text;
   const [deployed] = (await search<Form>('forms', { filter: { formId, tenantId, isLatestVersion: true } })).items;
   if (!deployed) throw new Error(`The form '${formId}' is neither in an open file nor deployed.`);

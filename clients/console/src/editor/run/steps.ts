@@ -38,7 +38,7 @@ export function taken(step: DraftStep, subject: string, variables?: Record<strin
 export function describe({ kind, detail, steps }: DraftWait, time: string) {
   const key = steps[0]?.correlationKey;
   const words: Record<DraftWait['kind'], string> = {
-    INCIDENT: `Incident: ${detail}`,
+    INCIDENT: 'Incident',
     USER_TASK: 'User task',
     JOB: `Job ${detail}`,
     AD_HOC_SUB_PROCESS: 'Ad-hoc sub-process',

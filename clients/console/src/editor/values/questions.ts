@@ -91,6 +91,7 @@ export function questionsOf(element: Element, history: History): Question[] {
     ...those(isCollection, start),
     ...mappings('input', first, loop),
     ...those((place) => !isCollection(place) && !AT_END.test(place), first, locals),
+    ...summariesOf(element).map((text) => ask('Summary', text, first, locals)),
     ...mappings('output', end, beforeOutputs),
     ...those(
       (place) => AT_END.test(place),
@@ -100,6 +101,13 @@ export function questionsOf(element: Element, history: History): Question[] {
     ...conditions,
   ];
 }
+
+/** The only extension property that the engine evaluates. */
+const summariesOf = (element: Element) =>
+  [...(extension(element, 'properties')?.children ?? [])]
+    .filter((one) => element.localName === 'userTask' && one.getAttribute('name') === 'skep.summary')
+    .map((one) => one.getAttribute('value') ?? '')
+    .filter((text) => text.trimStart().startsWith('='));
 
 /** `moment` is a text if there is none. */
 function ask(label: string, text: string, moment: Moment | string, bindings: Binding[] = [], place = ''): Question {

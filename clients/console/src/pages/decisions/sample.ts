@@ -5,6 +5,8 @@ type Sample = Record<string, unknown>;
 
 const EMPTY: Record<string, unknown> = { string: '', boolean: false, number: 0, integer: 0, long: 0, double: 0 };
 
+export const isName = (part: string) => /^[\p{L}_][\p{L}\d_]*$/u.test(part) && !/^(true|false|null)$/.test(part);
+
 /** The inputs that a decision and those it requires declare, and the variables that their tables name. */
 export function sampleFor(decision: GraphNode): Sample {
   const needed = new Set([decision]);
@@ -27,7 +29,6 @@ export function sampleFor(decision: GraphNode): Sample {
   for (const input of decisions.flatMap(({ element }) => childrenOf(logicOf(element), 'input'))) {
     const expression = childOf(input, 'inputExpression');
     const path = textOf(expression).split('.');
-    const isName = (part: string) => /^[\p{L}_][\p{L}\d_]*$/u.test(part) && !/^(true|false|null)$/.test(part);
     if (expression && path.every(isName) && !results.has(path[0])) put(path, expression);
   }
   return sample;
