@@ -47,7 +47,10 @@ export default function CoveragePanel({ editing, isShown, onBadge }: PanelProps)
   } = useAnswer(editing, editing.folder ? runAll : null, [round, editing.folder?.scenarioChangeCount]);
   const chosen = tests?.scenarios.find((one) => keyOf(one) === chosenKey);
   const marks = useMemo(
-    () => (!isShown ? [] : chosen ? [chosen] : (tests?.coverage ?? [])).flatMap(({ visits }) => Object.entries(visits).map(markOf)),
+    () =>
+      (!isShown ? [] : chosen ? [chosen] : (tests?.coverage ?? [])).flatMap(({ visits }) =>
+        Object.entries(visits).map(markOf),
+      ),
     [tests, chosen, isShown],
   );
   useMarks(editing.modeler, marks);
@@ -103,9 +106,11 @@ export default function CoveragePanel({ editing, isShown, onBadge }: PanelProps)
             <p class="hint">
               {chosen && editing.kind === 'bpmn'
                 ? 'The diagram shows the path of the selected scenario.'
-                : editing.kind !== 'bpmn' ? 'Open a process to see its coverage.' : tests.coverage.length
-                  ? 'Green is covered, red and dashed is not. Select a scenario to see its path.'
-                  : 'No scenario reaches a process of this file.'}
+                : editing.kind !== 'bpmn'
+                  ? 'Open a process to see its coverage.'
+                  : tests.coverage.length
+                    ? 'Green is covered, red and dashed is not. Select a scenario to see its path.'
+                    : 'No scenario reaches a process of this file.'}
             </p>
             {tests.warnings.map((warning) => (
               <p key={warning} class="hint user-text">

@@ -2,9 +2,9 @@
 import { FormEditor as Editor } from '@bpmn-io/form-js-editor';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { explain } from '../../api/client';
-import { FormView } from '../../form/FormView';
 import { readSchema } from '../../form/schema';
 import type { EditorProps } from '../editing';
+import { SamplePreview } from '../run/SamplePreview';
 import { useSheet } from '../useSheet';
 import { type Commands, ViewBar } from '../ViewBar';
 import { FormClipboardModule } from './clipboard';
@@ -75,7 +75,7 @@ export default function FormEditor(props: EditorProps) {
       {isPreview && (
         <section class="form-preview" aria-label="Preview" tabIndex={0}>
           <div class="card">
-            <FormView schema={props.editing.draft.text} />
+            <SamplePreview editing={props.editing} />
           </div>
         </section>
       )}

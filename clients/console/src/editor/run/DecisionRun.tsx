@@ -24,7 +24,11 @@ import { useAnswer } from './useAnswer';
 
 /** The input columns of a file that only name a variable, by their IDs. */
 function pathsOf(decisions: GraphNode[]) {
-  const results = decisions.flatMap(({ id, name, element }) => [id, name, childOf(element, 'variable')?.getAttribute('name')]);
+  const results = decisions.flatMap(({ id, name, element }) => [
+    id,
+    name,
+    childOf(element, 'variable')?.getAttribute('name'),
+  ]);
   const columns = decisions.flatMap(({ element }) => childrenOf(logicOf(element), 'input'));
   const paths = columns.map((one) => [one.id, textOf(childOf(one, 'inputExpression')).split('.')] as const);
   return new Map(paths.filter(([, path]) => path.every(isName) && !results.includes(path[0])));
@@ -60,8 +64,12 @@ export function DecisionRun({ editing, isShown }: PanelProps) {
   const failure = problem ?? data?.failureMessage;
   return (
     <form class="run-start run-decision" aria-busy={isStale} onSubmit={submit}>
-      <SampleField label="Variables" sample={sample ?? { text: asText(sampleFor(decision)) }} onChange={(sample) => update({ sample })} />
-<RealChoice source={source} isShown={isShown} onRead={take} />
+      <SampleField
+        label="Variables"
+        sample={sample ?? { text: asText(sampleFor(decision)) }}
+        onChange={(sample) => update({ sample })}
+      />
+      <RealChoice source={source} isShown={isShown} onRead={take} />
       <div class="form">
         <Field label="Decision">
           <select value={decision.id} onChange={(event) => update({ chosenId: event.currentTarget.value })}>
@@ -101,7 +109,7 @@ export function DecisionRun({ editing, isShown }: PanelProps) {
               ))}
             </dl>
           )}
-<EvaluationWarnings warnings={data?.evaluationWarnings} />
+          <EvaluationWarnings warnings={data?.evaluationWarnings} />
         </Section>
       )}
     </form>

@@ -57,7 +57,11 @@ export function ProcessRun({ editing, isShown, onBadge }: PanelProps) {
     };
     return parse<DraftRun>(await call<string>('POST', 'drafts/run', { body, signal, unparsed: true }));
   }
-  const { data: run, problem, isStale } = useAnswer(editing, script ? (signal) => send(undefined, signal) : null, [script]);
+  const {
+    data: run,
+    problem,
+    isStale,
+  } = useAnswer(editing, script ? (signal) => send(undefined, signal) : null, [script]);
   const misfit = run?.misfit;
   useMarks(
     editing.modeler,
@@ -98,11 +102,7 @@ export function ProcessRun({ editing, isShown, onBadge }: PanelProps) {
         <span role="status">
           {run && <State state={run.state} hasIncident={run.waiting.some(({ kind }) => kind === 'INCIDENT')} />}
         </span>
-        <Button
-          disabled={!steps.length}
-          busy={isStale}
-          onClick={() => setSteps(misfit ? fitting : steps.slice(0, -1))}
-        >
+        <Button disabled={!steps.length} busy={isStale} onClick={() => setSteps(misfit ? fitting : steps.slice(0, -1))}>
           Back
         </Button>
         <Button onClick={() => update({ script: undefined })}>Restart</Button>
@@ -113,7 +113,9 @@ export function ProcessRun({ editing, isShown, onBadge }: PanelProps) {
           kind={run?.state === 'ACTIVE' ? undefined : 'primary'}
           disabled={!run || (misfit && 'Go back or take another step first.')}
           busy={isStale}
-          onClick={() => show(<SaveDialog editing={editing} runAs={send} suggestedName={run ? nameFor(run, editing) : ''} />)}
+          onClick={() =>
+            show(<SaveDialog editing={editing} runAs={send} suggestedName={run ? nameFor(run, editing) : ''} />)
+          }
         >
           Save as test
         </Button>

@@ -21,7 +21,10 @@ function faultOf(text: string) {
 
 export default function SamplePanel({ editing, isShown }: PanelProps) {
   const { formId, sample, runs, choose } = useFormSample(editing);
-  const tasks = useMemo(() => (isShown ? tasksWithForm(editing.others, formId) : []), [isShown, editing.others, formId]);
+  const tasks = useMemo(
+    () => (isShown ? tasksWithForm(editing.others, formId) : []),
+    [isShown, editing.others, formId],
+  );
   if (!isShown) return null;
   return (
     <div class="run-start">

@@ -37,7 +37,14 @@ export function SaveDialog({ editing: { folder }, suggestedName, runAs }: SaveDi
   return (
     <Dialog title="Save as test" confirm={folder ? 'Create file' : 'Download'} onConfirm={save}>
       <Field label="Name" hint="What the test shows, such as: A large order needs approval">
-        <input name="scenario" required pattern=".*\S.*" autocomplete="off" defaultValue={suggestedName} onFocus={(event) => event.currentTarget.select()} />
+        <input
+          name="scenario"
+          required
+          pattern=".*\S.*"
+          autocomplete="off"
+          defaultValue={suggestedName}
+          onFocus={(event) => event.currentTarget.select()}
+        />
       </Field>
       <p class="quiet">
         The test repeats these steps, and expects the same path and variables.{' '}

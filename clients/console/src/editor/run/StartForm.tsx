@@ -64,7 +64,11 @@ export function StartForm({ editing, starts, start, onStart }: StartFormProps) {
         hint={suggested ? 'The process reads these variables. Enter their values as JSON.' : undefined}
         onChange={(sample) => update({ sample })}
       />
-      <RealChoice source={startsOfInstances(start.processId, tenantId)} isShown onRead={(sample) => update({ sample })} />
+      <RealChoice
+        source={startsOfInstances(start.processId, tenantId)}
+        isShown
+        onRead={(sample) => update({ sample })}
+      />
       <div class="form">
         {starts.length > 1 && (
           <Field label="Start event">

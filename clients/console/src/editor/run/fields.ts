@@ -15,7 +15,10 @@ export function fieldsOf(container: Component | undefined, prefix = ''): string[
   const components = Array.isArray(container?.components) ? container.components : [];
   return components
     .filter((one) => one && one.disabled !== true)
-    .flatMap((one) => [...(one.key ? [prefix + one.key] : []), ...fieldsOf(one, one.path ? `${prefix}${one.path}.` : prefix)]);
+    .flatMap((one) => [
+      ...(one.key ? [prefix + one.key] : []),
+      ...fieldsOf(one, one.path ? `${prefix}${one.path}.` : prefix),
+    ]);
 }
 
 export const rootOf = (path: string) => path.split('.')[0]!;

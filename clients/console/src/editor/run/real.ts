@@ -64,7 +64,7 @@ async function sampleOf(origin: string, changes: InstanceStepChange[], steps: In
 /** The variables that an element instance saw when it started. */
 async function seenBy(elementKey: string, steps: InstanceStep[]) {
   const scopeKeys: string[] = [];
-  for (let key: string | null | undefined = elementKey; key && key !== steps[0]?.elementInstanceKey; ) {
+  for (let key: string | null | undefined = elementKey; key && key !== steps[0]?.elementInstanceKey;) {
     scopeKeys.unshift(key);
     const element: ElementInstance = await get<ElementInstance>(`element-instances/${key}`);
     key = element.elementInstanceScopeKey;
@@ -76,7 +76,9 @@ async function seenBy(elementKey: string, steps: InstanceStep[]) {
 
 async function instanceWith(key: string, tenantId: string) {
   const filter = { processInstanceKey: key, tenantId };
-  const [instance] = /^\d{1,18}$/.test(key) ? (await search<ProcessInstance>('process-instances', { filter })).items : [];
+  const [instance] = /^\d{1,18}$/.test(key)
+    ? (await search<ProcessInstance>('process-instances', { filter })).items
+    : [];
   if (!instance) throw new Error(`No instance that you may read has the key ${key}. Copy the key from its page.`);
   return instance;
 }
@@ -90,7 +92,12 @@ async function recentInstances(processIds: string[], tenantId: string, signal: A
   });
   return items.map(({ processInstanceKey: key, processDefinitionId, businessId, state, startDate }) => ({
     key,
-    label: [processIds.length !== 1 && processDefinitionId, businessId || key, words(state).toLowerCase(), when(startDate)]
+    label: [
+      processIds.length !== 1 && processDefinitionId,
+      businessId || key,
+      words(state).toLowerCase(),
+      when(startDate),
+    ]
       .filter(Boolean)
       .join(', '),
   }));
@@ -162,7 +169,8 @@ export function evaluationsOf(
     const variables: Variables = Object.create(null);
     const masked = new Set<string>();
     for (const { decisionEvaluationInstanceKey: key } of items)
-      for (const { inputId, inputValue } of (await get<DecisionInstance>(`decision-instances/${key}`)).evaluatedInputs ?? []) {
+      for (const { inputId, inputValue } of (await get<DecisionInstance>(`decision-instances/${key}`))
+        .evaluatedInputs ?? []) {
         const [name, ...members] = paths.get(inputId) ?? [];
         if (name === undefined) continue;
         if (isMasked(masks, name)) masked.add(name);
@@ -186,7 +194,9 @@ export function evaluationsOf(
       const key = /^(\d{1,18})(-\d+)?$/.exec(typed)?.[1];
       const [made] = key ? await find({ $or: [{ decisionEvaluationKey: key }, { processInstanceKey: key }] }) : [];
       if (!made)
-        throw new Error(`No evaluation of this decision that you may read has the key ${typed}, or an instance with it.`);
+        throw new Error(
+          `No evaluation of this decision that you may read has the key ${typed}, or an instance with it.`,
+        );
       if (!hasInstance(made)) return fromInputs(made);
       const steps = await stepsOf(made.processInstanceKey);
       const seen = (await seenBy(made.elementInstanceKey, steps)).filter(({ name }) => isRead(name));

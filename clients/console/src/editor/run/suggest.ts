@@ -75,16 +75,23 @@ export function suggestedFor(xml: string, processId: string, others: TextFile[])
     .filter(({ id }) => decisionIds.includes(id));
   const reads = [...expressions.map(({ value, place = '' }) => readsOf(value, place)), ...decisions.map(sampleFor)];
 
-  const formIds = valuesOf('formId', all(process, 'userTask').flatMap((task) => all(task, 'formDefinition')));
+  const formIds = valuesOf(
+    'formId',
+    all(process, 'userTask').flatMap((task) => all(task, 'formDefinition')),
+  );
   const forms = textsOf('.form')
     .map(formIn)
     .filter((form) => form && formIds.includes(form.id));
   // A mapping such as `amount` to `amount` passes a variable on.
-  const setting = inside.filter((one) => one.getAttribute('source')?.replace(/^=\s*/, '').trim() !== (one.getAttribute('target') ?? ''));
+  const setting = inside.filter(
+    (one) => one.getAttribute('source')?.replace(/^=\s*/, '').trim() !== (one.getAttribute('target') ?? ''),
+  );
   const written = new Set(
     [...TARGETS.flatMap((name) => valuesOf(name, setting)), ...forms.flatMap((form) => fieldsOf(form))].map(rootOf),
   );
   return Object.fromEntries(
-    Object.entries(reads.reduce(merged, {}) as Variables).filter(([name]) => !written.has(name) && !OF_ENGINE.test(name)),
+    Object.entries(reads.reduce(merged, {}) as Variables).filter(
+      ([name]) => !written.has(name) && !OF_ENGINE.test(name),
+    ),
   );
 }

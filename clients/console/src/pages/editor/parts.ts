@@ -31,6 +31,13 @@ export const PANELS: PanelPart[] = [
 
   { name: 'Run', kinds: ['bpmn', 'dmn'], load: () => import('../../editor/run/RunPanel') },
   { name: 'Tests', kinds: ['bpmn'], load: () => import('../../editor/coverage/CoveragePanel') },
+  { name: 'Sample data', kinds: ['form'], load: () => import('../../editor/run/SamplePanel') },
+  {
+    name: 'Tests',
+    kinds: ['dmn', 'form'],
+    needsFolder: true,
+    load: () => import('../../editor/coverage/CoveragePanel'),
+  },
 
   { name: 'Values', kinds: ['bpmn'], load: () => import('../../editor/values/ValuesPanel') },
   { name: 'Changes', kinds: ['bpmn', 'dmn', 'form'], load: () => import('../../editor/changes/ChangesPanel') },

@@ -10,6 +10,7 @@ import io.skep.domain.engine.Tenants;
 import io.skep.domain.engine.process.deployment.Resource;
 import io.skep.domain.json.JsonObject;
 import io.skep.port.in.TenantScope;
+import io.skep.port.in.draft.DraftChecks;
 import io.skep.port.in.draft.DraftFiles;
 import io.skep.port.in.draft.DraftRuns.Action;
 import io.skep.port.in.draft.DraftRuns.EvaluationWarning;
@@ -181,9 +182,8 @@ class DraftFeedbackTest extends DraftSessions {
     var end = new CompletableFuture<String>();
     production.drafts.compute(TenantScope.OFF, files, _ -> end.join());
     try {
-      var check =
-          DraftChecksUseCase_Factory.newInstance(production.drafts)
-              .check(TenantScope.OFF, files, null, false);
+      DraftChecks checks = DraftChecksUseCase_Factory.newInstance(production.drafts);
+      var check = checks.check(TenantScope.OFF, files, null, false);
 
       assertEquals(1, check.toCompletableFuture().get(30, TimeUnit.SECONDS).searches().size());
     } finally {
