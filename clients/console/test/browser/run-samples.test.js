@@ -97,7 +97,7 @@ describe('in skep dev', () => {
     await switchTo(page, 'review.form');
     await page.getByText('Preview', { exact: true }).click();
     await page.getByText('The amount is 250').waitFor();
-    const sample = await showPanel(page, 'Sample data');
+    const sample = await showPanel(page, 'Variables');
     await sample.getByLabel('Variables of the preview').fill('{"amount": 3}');
     await page.getByText('The amount is 3').waitFor();
     await click(sample, 'Copy from the run of order.bpmn');
@@ -178,7 +178,7 @@ describe('with real instances', () => {
     const page = await skep.edit('review.form', REVIEW, { user: 'clerk' });
     await page.getByText('Preview', { exact: true }).click();
 
-    await (await showPanel(page, 'Sample data')).getByLabel('Copy from an instance').selectOption(key);
+    await (await showPanel(page, 'Variables')).getByLabel('Copy from an instance').selectOption(key);
 
     const preview = page.getByRole('region', { name: 'Preview' });
     await preview.getByText(/The amount is 4[01]/).waitFor();

@@ -1,4 +1,4 @@
-// The tab Sample data of a form.
+// The tab Variables of a form: the sample data of its preview.
 import { useMemo } from 'preact/hooks';
 import { explain } from '../../api/client';
 import { Button } from '../../ui/Button';

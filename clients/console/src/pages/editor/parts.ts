@@ -31,7 +31,7 @@ export const PANELS: PanelPart[] = [
 
   { name: 'Run', kinds: ['bpmn', 'dmn'], load: () => import('../../editor/run/RunPanel') },
   { name: 'Tests', kinds: ['bpmn'], load: () => import('../../editor/coverage/CoveragePanel') },
-  { name: 'Sample data', kinds: ['form'], load: () => import('../../editor/run/SamplePanel') },
+  { name: 'Variables', kinds: ['form'], load: () => import('../../editor/run/SamplePanel') },
   {
     name: 'Tests',
     kinds: ['dmn', 'form'],
