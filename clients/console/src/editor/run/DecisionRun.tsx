@@ -5,7 +5,6 @@ import type { DraftEvaluation } from '../../api/types';
 import { REPLAY } from '../../app/needs';
 import { notify } from '../../app/notice';
 import { lacks } from '../../app/user';
-import { childOf, childrenOf, type GraphNode, logicOf, textOf } from '../../pages/decisions/model';
 import { isName, sampleFor } from '../../pages/decisions/sample';
 import { Button } from '../../ui/Button';
 import { Empty } from '../../ui/Empty';
@@ -14,7 +13,7 @@ import { engineNow } from '../../ui/format';
 import { Section } from '../../ui/Page';
 import { variablesIn } from '../../variables/VariablesField';
 import type { PanelProps } from '../editing';
-import { decisionsOf } from './draft';
+import { all, decisionsOf, parse } from './draft';
 import { EvaluationWarnings } from './Explanations';
 import { filesOf } from './files';
 import { evaluationsOf } from './real';
@@ -23,15 +22,18 @@ import { asText, type Sample, useRunState } from './session';
 import { useAnswer } from './useAnswer';
 
 /** The input columns of a file that only name a variable, by their IDs. */
-function pathsOf(decisions: GraphNode[]) {
-  const results = decisions.flatMap(({ id, name, element }) => [
-    id,
-    name,
-    childOf(element, 'variable')?.getAttribute('name'),
+function pathsOf(xml: string) {
+  // `readModel` replaces the IDs.
+  const decisions = all(parse(xml), 'decision');
+  const results = decisions.flatMap((one) => [
+    one.id,
+    one.getAttribute('name'),
+    all(one, 'variable')[0]?.getAttribute('name'),
   ]);
-  const columns = decisions.flatMap(({ element }) => childrenOf(logicOf(element), 'input'));
-  const paths = columns.map((one) => [one.id, textOf(childOf(one, 'inputExpression')).split('.')] as const);
-  return new Map(paths.filter(([, path]) => path.every(isName) && !results.includes(path[0])));
+  const paths = decisions
+    .flatMap((one) => all(one, 'inputExpression'))
+    .map((one) => [one.parentElement!.id, one.textContent.trim().split('.')] as const);
+  return new Map(paths.filter(([id, path]) => id && path.every(isName) && !results.includes(path[0])));
 }
 
 export function DecisionRun({ editing, isShown }: PanelProps) {
@@ -59,7 +61,7 @@ export function DecisionRun({ editing, isShown }: PanelProps) {
     }
   }
   const isRead = (name: string) => editing.draft.text.includes(name);
-  const source = evaluationsOf(decision.id, editing.tenantId, pathsOf(decisions), isRead);
+  const source = evaluationsOf(decision.id, editing.tenantId, () => pathsOf(editing.draft.text), isRead);
   const take = (sample: Sample) => update({ sample, evaluated: lacks(REPLAY) ? undefined : variablesOf(sample) });
   const failure = problem ?? data?.failureMessage;
   return (

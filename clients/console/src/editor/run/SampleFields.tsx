@@ -92,7 +92,9 @@ export function RealChoice({ source, isShown, onRead }: RealChoiceProps) {
     if (latest.current !== request) return;
     setBusy(false);
     setProblem(typeof outcome === 'string' ? outcome : '');
-    if (typeof outcome !== 'string') onRead(outcome);
+    if (typeof outcome === 'string') return;
+    setTyped('');
+    onRead(outcome);
   }
   function readTyped(event: Event) {
     event.preventDefault();

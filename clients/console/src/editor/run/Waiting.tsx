@@ -64,7 +64,6 @@ function Row({ wait, editing, processId, time, busy, onTake }: Props & { wait: D
       <div class="run-subject">
         <strong>{name}</strong>{' '}
         <span class={`user-text ${kind === 'INCIDENT' ? 'wrong' : 'quiet'}`}>{describe(wait, time)}</span>
-        {wait.incident && <IncidentCause incident={wait.incident} message={wait.detail} />}
       </div>
       <div class="actions" role="group" aria-label={name}>
         {form && (
@@ -89,6 +88,7 @@ function Row({ wait, editing, processId, time, busy, onTake }: Props & { wait: D
           </Button>
         )}
       </div>
+      {wait.incident && <IncidentCause incident={wait.incident} message={wait.detail} />}
     </li>
   );
 }

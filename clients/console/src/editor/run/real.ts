@@ -144,13 +144,13 @@ export const tasksOfInstances = (tasks: { processId: string; id: string }[], ten
 /**
  * The variables with which a decision was evaluated.
  *
- * @param paths the input columns that only name a variable, by their IDs
+ * @param readPaths gives the input columns that only name a variable, by their IDs
  * @param isRead whether the file may read a variable
  */
 export function evaluationsOf(
   decisionDefinitionId: string,
   tenantId: string,
-  paths: Map<string, string[]>,
+  readPaths: () => Map<string, string[]>,
   isRead: (name: string) => boolean,
 ): Source {
   const find = async (more: object, signal?: AbortSignal) => {
@@ -167,6 +167,7 @@ export function evaluationsOf(
       search<DecisionInstance>('decision-instances', { filter: { decisionEvaluationKey }, limit: 100 }),
     ]);
     const variables: Variables = Object.create(null);
+    const paths = readPaths();
     const masked = new Set<string>();
     for (const { decisionEvaluationInstanceKey: key } of items)
       for (const { inputId, inputValue } of (await get<DecisionInstance>(`decision-instances/${key}`))
