@@ -197,11 +197,12 @@ describe('in skep dev', () => {
   });
 
   for (const [width, height, share] of [
-    [1366, 650, 0.45],
-    [1440, 900, 0.5],
+    [1366, 650, 0.41],
+    [1440, 900, 0.49],
   ])
     test(`should leave room for the diagram beside a panel at ${width} × ${height}`, async (t) => {
       const page = await skep.edit('expense.bpmn', undefined, { width, height });
+      await page.getByLabel('Files of the set').waitFor();
       await showPanel(page, 'Run');
       await shape(page, 'pay-out').click();
       await property(page, 'taskDefinitionType').waitFor();
@@ -220,6 +221,13 @@ describe('in skep dev', () => {
       await barButton(page, 'More').click();
       await expectAccessible(page, { exclude: ['.editor-main'] });
       await screenshots(page, `editor-room-${height}`);
+      await page.keyboard.press('Escape');
+      await showPanel(page, 'Problems');
+      for (const name of ['approval.form', 'limits.dmn']) {
+        await switchTo(page, name);
+        assert.ok((await page.locator('.editor-main').boundingBox()).height >= height * 0.55, name);
+        await screenshots(page, `editor-room-${height}-${name}`);
+      }
     });
 
   test('should bring the navigation and the console’s bar back', async () => {

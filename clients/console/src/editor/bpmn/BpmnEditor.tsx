@@ -1,6 +1,7 @@
 // The editor for processes: bpmn-js with its properties panel.
 import '../../diagram/diagram.css';
 import type Modeler from 'bpmn-js/lib/Modeler';
+import type CommandStack from 'diagram-js/lib/command/CommandStack';
 import type Canvas from 'diagram-js/lib/core/Canvas';
 import { useContext, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { explain } from '../../api/client';
@@ -38,12 +39,15 @@ export default function BpmnEditor(props: EditorProps) {
     const sizes = new ResizeObserver(() => container.current?.isConnected && canvas.resized());
     let isMounted = true;
     async function start() {
-      const file = await openFile(modeler, text.current, diagram);
+      const opened = text.current;
+      const file = await openFile(modeler, opened, diagram);
       if (!isMounted) return;
       modeler.on('commandStack.changed', () => {
         setFailed(false);
+        // An undo leaves traces, such as the empty shape of a label.
+        const isUndone = !modeler.get<CommandStack>('commandStack').canUndo();
         file.write().then(
-          (written) => latest.current.onChange((text.current = written)),
+          (written) => latest.current.onChange((text.current = isUndone ? opened : written)),
           (error) => isMounted && latest.current.onFault(`The last change is not in the draft. ${explain(error)}`),
         );
       });
