@@ -89,6 +89,7 @@ test("should list, open and create the forms of the file's tenant", async () => 
     .waitFor({ state: 'attached' });
 
   await select(page, 'start');
+  await until(async () => (await property(page, 'id').locator('input').inputValue()) === 'start');
   await choice(page, 'form').selectOption('review-2');
   await until(async () => (await draftText(page)).split('formId="review-2"').length === 3);
   await tool(page, 'Undo').click();

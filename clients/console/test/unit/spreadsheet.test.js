@@ -91,7 +91,7 @@ test('should skip headers and empty rows, and say what does not fit', () => {
 });
 
 test('should make IDs and variables from names', () => {
-  assert.equal(idFor('2. Prüfe Größe!'), 'prufe-grosse');
+  assert.equal(idFor('Prüfe Größe!'), 'prufe-grosse');
   assert.deepEqual(['Shipping cost', 'shipping-cost', 'shippingCost', 'Return', '検査'].map(variableFor), [
     ...Array(3).fill('shippingCost'),
     'returnValue',

@@ -7,7 +7,7 @@ import { Button } from '../../ui/Button';
 import { useDelayed } from '../useDelayed';
 import { type Call, calledId, formsBefore, link } from './calls';
 import type { Services } from './extensions';
-import type { Links, Target } from './links';
+import type { Links } from './links';
 
 interface LinkerProps {
   services: Services;
@@ -31,20 +31,19 @@ export function Linker({ services, links, element, call }: LinkerProps) {
     await links.settle();
     const typed = calledId(element, call);
     const { name, $parent } = element.businessObject;
-    const created = await links.create(kind, {
+    const target = {
       id: typed && !typed.startsWith('=') && !find() ? typed : undefined,
       name: name?.replace(/\s+/g, ' ').trim() || `${$parent.name || $parent.id} ${noun}`,
       formIds: formsBefore(element),
-    });
-    link(services, element, call, created.id);
-    await created.open();
+    };
+    await links.create(kind, target, (created) => link(services, element, call, created));
   }
 
   async function open() {
     await links.settle();
     const target = find();
     if (!target) throw new Error(`The ${noun} ${calledId(element, call)} was not found.`);
-    await target.open();
+    await links.open(kind, target);
   }
 
   function whyNotOpen() {
@@ -70,7 +69,7 @@ export function Linker({ services, links, element, call }: LinkerProps) {
               .filter((one) => one.place === place)
               .map((one) => (
                 <option key={one.id} value={one.id}>
-                  {labelOf(one)}
+                  {one.id}
                 </option>
               ))}
           </optgroup>
@@ -91,5 +90,3 @@ export function Linker({ services, links, element, call }: LinkerProps) {
     </div>
   );
 }
-
-const labelOf = ({ id, name }: Target) => (name && name !== id ? `${name} (${id})` : id);

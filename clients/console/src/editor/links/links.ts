@@ -4,9 +4,9 @@ import type { Kind } from '../editing';
 /** A form, a decision or a process. */
 export interface Target {
   id: string;
-  name: string;
   place: 'Folder' | 'Drafts' | 'Deployed';
-  open: () => Promise<void>;
+  /** Of its file, if it is deployed. */
+  key?: string;
 }
 
 export interface NewTarget {
@@ -28,8 +28,10 @@ export interface Links {
   local: (kind: Kind) => Target[];
   /** Those of the file's tenant that the user may read. */
   deployed: (kind: Kind, signal: AbortSignal) => Promise<Target[]>;
-  /** Creates a file beside the open one. Never replaces a file. */
-  create: (kind: Kind, target: NewTarget) => Promise<Target>;
+  /** Creates a file beside the open one, calls `link` with its ID, and opens it. Never replaces a file. */
+  create: (kind: Kind, target: NewTarget, link: (id: string) => void) => Promise<void>;
+  /** Opens the version that the process uses. */
+  open: (kind: Kind, target: Target) => Promise<void>;
   /** Resolves when the model has all that was typed. */
   settle: () => Promise<unknown>;
 }

@@ -1,14 +1,8 @@
 // IDs and variable names that are derived from what the user calls a thing.
+import { idOfName } from '../bpmn/id-of-name';
 
 /** `Prüfe Order 2` as `prufe-order-2`. Empty if the name has no Latin letter. */
-export const idFor = (name: string) =>
-  name
-    .normalize('NFD')
-    .replace(/\p{M}/gu, '')
-    .replaceAll('ß', 'ss')
-    .toLowerCase()
-    .replace(/[^a-z0-9]+/g, '-')
-    .replace(/^[^a-z]+|-$/g, '');
+export const idFor = (name: string) => idOfName(name, () => false) ?? '';
 
 /** Words that FEEL or a form would not read as a variable. */
 const RESERVED =

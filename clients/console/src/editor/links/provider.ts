@@ -8,6 +8,7 @@ import { type Call, CALLS, hasOtherForm } from './calls';
 import type { Services } from './extensions';
 import { Linker } from './Linker';
 import type { Links } from './links';
+import { StartSelectionModule } from './start-selection';
 
 interface EntryProps {
   id: string;
@@ -53,6 +54,7 @@ function addLinkers(panel: { registerProvider(priority: number, provider: object
 
 /** The page sets the store `links`, see pages/editor/useLinks.ts. */
 export const LinksModule = {
+  __depends__: [StartSelectionModule],
   __init__: [['propertiesPanel', 'injector', addLinkers]],
   links: ['factory', () => store<Links | null>(null)],
 };
