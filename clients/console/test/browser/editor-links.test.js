@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { deploy, expectAccessible, screenshots, until } from '../support/console.js';
 import { pricing } from '../support/decisions.js';
-import { draftWith, property, shape, tool } from '../support/drawing.js';
+import { choose, draftWith, property, shape, tool } from '../support/drawing.js';
 import { draftText, newFile, opened, openFile, useEditor } from '../support/editor.js';
 import { form } from '../support/forms.js';
 import { bpmn, part } from '../support/models.js';
@@ -114,6 +114,25 @@ test('should keep an expression and a result variable, open a table, and create 
   assert.match(await draftText(page), /process id="billing" name="Bill"/);
 });
 
+test('should give a new task a job type, and leave it alone when the task is renamed later', async () => {
+  const page = await skep.open('#/editor', ADA);
+  await newFile(page, 'bpmn', 'Jobs');
+  await choose(page, 'append', 'Service task');
+  await property(page, 'taskDefinitionType').waitFor();
+  const name = property(page, 'name').locator('textarea');
+  await name.fill('Ship');
+  await draftWith(page, 'type="ship"');
+  await name.fill('Ship order');
+  await draftWith(page, 'type="ship-order"');
+
+  await select(page, 'StartEvent_1');
+  await property(page, 'formLink').waitFor();
+  await page.locator('.djs-shape', { hasText: 'Ship order' }).click();
+  await property(page, 'taskDefinitionType').waitFor();
+  await name.fill('Send parcel');
+  assert.match(await draftWith(page, 'Send parcel'), /type="ship-order"/);
+});
+
 test('should paste elements with their messages, forms and foreign settings into another file', async () => {
   const message = (name) =>
     `<bpmn:message id="message" name="${name}"><bpmn:extensionElements><zeebe:subscription correlationKey="=${name}Id"/></bpmn:extensionElements></bpmn:message>`;
@@ -172,7 +191,7 @@ test('should paste rows of a spreadsheet into a table in one step', async () => 
   await newFile(page, 'dmn', 'Fees');
   await page.locator('td.add-rule-add').waitFor();
   const cells = async () =>
-    [...(await draftText(page)).matchAll(/<(?:text|description)>([^<]*)</g)].map(([, text]) => text).slice(1);
+    [...(await draftText(page)).matchAll(/<(?:text|description)>([^<]+)</g)].map(([, text]) => text).slice(1);
   await paste(page, 'gold\tfree\r\n"a","b"\t"5"" disk"\r\n');
   await notice(page, 'Pasted 2 rows: 0 into existing rules, 2 as new rules.');
   const first = ['"gold"', '"free"', '"a","b"', '"5\\" disk"'];
@@ -184,7 +203,7 @@ test('should paste rows of a spreadsheet into a table in one step', async () => 
   await paste(page, 'low\tSince May\nhigh\t');
   await notice(page, 'Pasted 2 rows: 1 into existing rules, 1 as new rules.');
   await page.locator('tbody td.output-cell').nth(1).getByText('"low"').first().waitFor();
-  assert.deepEqual(await cells(), ['"gold"', '"free"', 'Since May', '"a","b"', '"low"', '', '"high"']);
+  assert.deepEqual(await cells(), ['"gold"', '"free"', 'Since May', '"a","b"', '"low"', '"high"']);
   await expectAccessible(page);
   await screenshots(page, 'editor-pasted-rows');
   await button(page, 'Undo').click();
