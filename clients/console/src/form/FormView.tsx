@@ -39,6 +39,8 @@ export interface FormViewProps {
   onSubmit?: () => void;
   /** Takes the picked files in place of an upload. */
   store?: Store;
+  /** Whether the first field gets the focus, if it takes plain text or a number. Other fields would open a list. */
+  takesFocus?: boolean;
   handle?: { current: FormHandle | null };
 }
 
@@ -68,7 +70,12 @@ export function FormView(props: FormViewProps) {
     };
     filling.current = import('./filling').then(({ Filling }) => Filling.open(element, options, end.signal));
     filling.current.then(
-      () => setOutcome({}),
+      () => {
+        setOutcome({});
+        const first = latest.current.takesFocus ? element.querySelector<HTMLElement>('input, textarea, select') : null;
+        if (first?.closest('.fjs-form-field-textfield, .fjs-form-field-textarea, .fjs-form-field-number'))
+          first.focus();
+      },
       (error) => end.signal.aborted || setOutcome({ problem: explain(error) }),
     );
     return () => end.abort();

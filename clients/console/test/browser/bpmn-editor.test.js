@@ -41,7 +41,6 @@ test('should draw a process that deploys, with a user task and a template', asyn
   const page = await skep.open('#/editor?new=bpmn');
   await page.getByRole('dialog').getByRole('textbox').first().fill('Drawn');
   await page.getByRole('dialog').getByRole('button', { name: 'Create' }).click();
-  await shape(page, 'StartEvent_1').click();
 
   await choose(page, 'append', 'User task');
   await draftWith(page, '<zeebe:userTask />');

@@ -93,6 +93,7 @@ export function FormDialog({ title, confirm, source, editing, variables, onSubmi
             schema={form.schema}
             variables={variables}
             handle={filled}
+            takesFocus
             store={describeFile}
             onSubmit={() => around.current?.closest('form')?.requestSubmit()}
           />
