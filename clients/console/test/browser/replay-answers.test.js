@@ -149,6 +149,16 @@ test('should not call a renamed key of a form the same outcome', async () => {
   assert.equal(await missed.getByText('Same outcome').count(), 0);
 });
 
+test('should offer each process that uses the open form', async () => {
+  const dialog = await openReplay(await skep.edit('review.form', FORM('accepted')));
+
+  for (const id of ['live', 'order']) {
+    await dialog.getByLabel('Instances of').selectOption(id);
+    await row(dialog, new RegExp(`Different result 2 .* ${id}/review/form-field/approved`)).waitFor();
+  }
+  await expectAccessible(dialog.page());
+});
+
 test('should reject malformed answers', async () => {
   const files = [{ name: 'order.bpmn', content: Buffer.from(order()).toString('base64') }];
   const answer = { processDefinitionId: 'order', elementId: LOG, kind: 'JOB' };

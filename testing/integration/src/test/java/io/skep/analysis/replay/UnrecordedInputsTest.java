@@ -131,6 +131,26 @@ class UnrecordedInputsTest {
   }
 
   @Test
+  void shouldLetAnAnswerChooseTheEventBehindAGateway() {
+    // given
+    String signal = WAITING.get(InputKind.SIGNAL) + flow("either", "new") + flow("new", "end");
+    String message =
+        "<intermediateCatchEvent id='paid'><messageEventDefinition messageRef='m'/></intermediateCatchEvent>";
+    Resource model =
+        replaced(
+            order("<eventBasedGateway id='either'/>", message, FEE),
+            "</process>",
+            signal + "</process>");
+    assertEquals(List.of("paid MESSAGE NONE 2", "new SIGNAL NONE 2"), inputs(replay(model)));
+
+    // when
+    production.answers = List.of(answer("new", InputKind.SIGNAL, null));
+
+    // then
+    assertEquals(List.of("new SIGNAL ANSWER 2"), inputs(replay(model)));
+  }
+
+  @Test
   void shouldStopInALoopThatAnAssumptionNeverLeaves() {
     Resource live = replaced(order(task("poll"), FEE), flow("fee", "end"), flow("fee", "poll"));
     production.deploy(live);
