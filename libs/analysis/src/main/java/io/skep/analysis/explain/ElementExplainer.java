@@ -51,7 +51,7 @@ final class ElementExplainer {
           IncidentErrorType.RESOURCE_NOT_FOUND);
 
   private final InstanceView view;
-  private final Values values;
+  private final PastScope.Budget values;
   private final ProcessReader language;
   private final PastEvaluations engine;
   private final ElementRun run;
@@ -67,7 +67,7 @@ final class ElementExplainer {
 
   ElementExplainer(
       InstanceView view,
-      Values values,
+      PastScope.Budget values,
       ProcessReader language,
       PastEvaluations engine,
       ElementRun run) {

@@ -112,9 +112,10 @@ final class InstanceExplanationsUseCase implements InstanceExplanations {
           InstanceView view = view(scope, processInstanceKey, scopeKey, share);
           ElementRun run = view.past().run(scopeKey);
           Moment at = step < 0 ? view.timeline().end(run) : momentOf(view, step);
+          PastScope.Budget budget = new Values(view);
           var past =
               new PastScope(
-                  new Values(view),
+                  budget,
                   view.timeline().visible(run, value -> at == null || !at.isBefore(value.since())),
                   at == null ? view.timeline().lastMs() : at.timeMs(),
                   view.features().of(run, at));

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /// give now. It reads the same variables as the engine does in a retry with current inputs.
 final class MappedInputs {
   private final InstanceView view;
-  private final Values values;
+  private final PastScope.Budget values;
   private final ElementRun run;
   private final @Nullable Expression mappings;
   private final List<Slot> slots;
@@ -51,7 +51,7 @@ final class MappedInputs {
     boolean isUnrepeatable;
   }
 
-  MappedInputs(InstanceView view, Values values, ElementRun run) {
+  MappedInputs(InstanceView view, PastScope.Budget values, ElementRun run) {
     this.view = view;
     this.values = values;
     this.run = run;
