@@ -106,9 +106,10 @@ describe('in skep dev', () => {
     await screenshots(page, 'editor-form-sample');
 
     await skep.write('review.form', REVIEW.replace('"approved"', '"accepted"'));
-    await page.getByRole('tab', { name: 'Tests 1' }).waitFor();
+    const failure = page.locator('.editor-bar').getByRole('button', { name: 'Tests: 1 failed' });
+    await failure.waitFor();
     await switchTo(page, 'order.bpmn');
-    await page.getByRole('tab', { name: 'Tests 1' }).waitFor();
+    await failure.waitFor();
     await showPanel(page, 'Run');
     await run.getByText(/Step 1 does not fit.*field 'approved', but it has 'accepted'/).waitFor();
   });

@@ -223,12 +223,13 @@ describe('on a cluster', () => {
 
     await click(panel, 'Save as test');
     await dialog.getByLabel('Name').fill('Größer: 600');
+    await dialog.getByText('Put it next to order.bpmn, review.form.').waitFor();
     const [download] = await Promise.all([page.waitForEvent('download'), click(dialog, 'Download')]);
 
     assert.equal(download.suggestedFilename(), 'gro-er-600.test.yaml');
     assert.match(
       await readFile(await download.path(), 'utf8'),
-      /add their files: form 'review'\nname: "Größer: 600"\n/,
+      /\nname: "Größer: 600"\n/,
     );
     await (await showPanel(page, 'Tests')).getByText('run skep dev in the folder of your models').waitFor();
     await expectMarked(page, 'active', []);
@@ -263,7 +264,7 @@ describe('on a cluster', () => {
     await click(panel, 'Evaluate');
     await panel.getByRole('alert').getByText('No amount').waitFor();
 
-    await panel.getByRole('textbox').fill('{"amount": 200, "customer": {"kind": "member"}}');
+    await panel.getByLabel('Variables').fill('{"amount": 200, "customer": {"kind": "member"}}');
     await click(panel, 'Evaluate');
 
     await panel.getByText('rule 2').waitFor();

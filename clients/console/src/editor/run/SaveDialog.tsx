@@ -25,7 +25,7 @@ export function nameFor({ reached, waiting }: DraftRun, { draft }: Editing) {
   return `${nameOf(process) || process?.id || 'The process'} ${outcome}`;
 }
 
-export function SaveDialog({ editing: { folder }, suggestedName, runAs }: SaveDialogProps) {
+export function SaveDialog({ editing: { folder, draft, others }, suggestedName, runAs }: SaveDialogProps) {
   async function save(form: HTMLFormElement) {
     const { scenario, misfit } = await runAs((form.elements.namedItem('scenario') as HTMLInputElement).value.trim());
     if (!scenario) throw new Error(misfit?.message);
@@ -46,9 +46,9 @@ export function SaveDialog({ editing: { folder }, suggestedName, runAs }: SaveDi
           onFocus={(event) => event.currentTarget.select()}
         />
       </Field>
-      <p class="quiet">
-        The test repeats these steps, and expects the same path and variables.{' '}
-        {!folder && 'Put it next to the models. '}
+      <p class="quiet user-text">
+        The test repeats these steps, and expects the same path, variables and form fields.{' '}
+        {!folder && `Put it next to ${[draft, ...others].map(({ name }) => name).join(', ')}. `}
         <code>skep test</code> runs it.
       </p>
       {folder && folder.unsaved.length > 0 && (

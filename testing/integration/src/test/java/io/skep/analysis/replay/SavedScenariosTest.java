@@ -7,6 +7,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.domain.engine.Tenants;
 import io.skep.devtools.scenario.TestRunner;
 import io.skep.devtools.scenario.TextReport;
 import io.skep.domain.engine.Answer;
@@ -129,6 +130,20 @@ class SavedScenariosTest {
     ScenarioFile file = save(runOrder(model, "{}"));
 
     assertTrue(file.content().contains("clusterVariables: {rate: 3}\n"), file.content());
+    assertPass(List.of(file), model);
+  }
+
+  @Test
+  void shouldKeepTheClusterVariablesOfTheTenantApart() throws IOException {
+    production.process(new CreateClusterVariable("rate", "3".getBytes(UTF_8), ""));
+    production.process(new CreateClusterVariable("rate", "5".getBytes(UTF_8), Tenants.DEFAULT));
+    Resource model = model("camunda.vars.cluster.rate * camunda.vars.tenant.rate");
+
+    ScenarioFile file = save(runOrder(model, "{}"));
+
+    assertTrue(
+        file.content().contains("clusterVariables: {rate: 3}\ntenantVariables: {rate: 5}\n"),
+        file.content());
     assertPass(List.of(file), model);
   }
 
