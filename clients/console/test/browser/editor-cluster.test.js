@@ -24,7 +24,7 @@ const NOTE = form('note', [{ type: 'textfield', key: 'note', label: 'Note' }]);
 let processKey;
 
 const skep = useEditor({
-  users: { ada: 'operate', paul: '' },
+  users: { ada: 'operate', paul: '', dora: '' },
   settings: [
     '--zeebe.broker.cluster.partitionsCount=1',
     '--zeebe.gateway.multiTenancy.enabled=true',
@@ -203,4 +203,25 @@ test('should warn before a deployment changes the rules of an edited file', asyn
   await barButton(page, 'Deploy').click();
 
   assert.match(await page.getByRole('dialog').getByText('The default version').textContent(), /rules of 0\.5/);
+});
+
+test('should warn a user who may not read all files of a staged version', async () => {
+  for (const [resourceType, resourceId, permission] of [
+    ['COMPONENT', 'operate', 'ACCESS'],
+    ['PROCESS_DEFINITION', '*', 'READ_PROCESS_DEFINITION'],
+    ['RESOURCE', '*', 'CREATE'],
+  ]) {
+    const grant = { ownerType: 'USER', ownerId: 'dora', resourceType, resourceId, permissionTypes: [permission] };
+    await skep.broker.api('POST', 'authorizations', grant);
+  }
+  const files = { 'hidden.bpmn': script('hidden', '1'), 'secret.form': form('secret', []) };
+  const { deployments } = await deploy(skep.broker, files, TENANT, { path: 'releases' });
+  await until(async () => (await versionsOf('process-definitions', { processDefinitionId: 'hidden' })).length);
+  const { processDefinitionKey: key } = deployments.find((one) => one.processDefinition).processDefinition;
+  const page = await skep.open(`#/editor?process=${key}`, { user: 'dora' });
+
+  await barButton(page, 'Deploy').click();
+
+  await page.getByRole('dialog').getByText('so their changes are left out: secret').waitFor();
+  await button(page.getByRole('dialog'), 'Stage anyway').waitFor();
 });
