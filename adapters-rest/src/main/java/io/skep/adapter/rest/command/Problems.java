@@ -2,6 +2,7 @@ package io.skep.adapter.rest.command;
 
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Rejection;
+import io.skep.domain.expression.SyntaxMessages;
 import io.skep.http.Problem;
 import io.skep.port.out.Reply;
 import io.skep.port.out.Reply.Refused;
@@ -26,7 +27,8 @@ public final class Problems {
           case ALREADY_EXISTS, INVALID_STATE -> 409;
           case PROCESSING_ERROR -> 500;
         };
-    return new Problem(status, rejection.reason().name(), detail).withCode(rejection.code());
+    return new Problem(status, rejection.reason().name(), SyntaxMessages.explain(detail))
+        .withCode(rejection.code());
   }
 
   /// For a reply that is a refusal or a rejection.

@@ -10,6 +10,7 @@ import io.skep.adapter.rest.command.Problems;
 import io.skep.adapter.rest.http.Handler;
 import io.skep.adapter.rest.http.Request;
 import io.skep.domain.engine.Rejection;
+import io.skep.domain.expression.SyntaxMessages;
 import io.skep.domain.limit.Footprint;
 import io.skep.domain.limit.JsonLimits;
 import io.skep.domain.limit.Limit;
@@ -153,7 +154,7 @@ public final class ReadCall {
       case NOT_FOUND -> Problem.notFound(rejected.getMessage());
       case INVALID_STATE -> new Problem(409, "INVALID_STATE", rejected.getMessage());
       case FORBIDDEN -> new Problem(403, "FORBIDDEN", rejected.getMessage());
-      default -> Problem.invalid(rejected.getMessage());
+      default -> Problem.invalid(SyntaxMessages.explain(String.valueOf(rejected.getMessage())));
     };
   }
 }

@@ -6,6 +6,7 @@ import io.skep.cli.argument.ModelFolder;
 import io.skep.domain.engine.process.deployment.Resource;
 import io.skep.domain.expression.ModelDescription;
 import io.skep.domain.expression.ProcessReader;
+import io.skep.domain.expression.SyntaxMessages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -154,7 +155,7 @@ final class TestModels {
 
   private static @Nullable String problemOf(ProcessReader.Reading reading) {
     return switch (reading) {
-      case ProcessReader.Unreadable(String problems, _) -> problems;
+      case ProcessReader.Unreadable(String problems, _) -> SyntaxMessages.explain(problems);
       case ProcessReader.Readable model ->
           model.objections().isEmpty() ? null : model.objections().getFirst().text();
       case ProcessReader.Decisions(var model) ->

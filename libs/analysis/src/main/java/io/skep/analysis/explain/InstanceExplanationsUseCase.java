@@ -11,6 +11,7 @@ import io.skep.analysis.replay.PastEvaluations;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.expression.Expression;
 import io.skep.domain.expression.ProcessReader;
+import io.skep.domain.expression.SyntaxMessages;
 import io.skep.domain.search.QueryRejectedException;
 import io.skep.port.in.TenantScope;
 import io.skep.port.in.query.InstanceExplanations;
@@ -139,7 +140,8 @@ final class InstanceExplanationsUseCase implements InstanceExplanations {
       return language.get().readExpression(text.startsWith("=") ? text : "=" + text);
     } catch (IllegalArgumentException e) {
       throw new QueryRejectedException(
-          Rejection.Reason.INVALID_ARGUMENT, Reads.abbreviated(String.valueOf(e.getMessage())));
+          Rejection.Reason.INVALID_ARGUMENT,
+          Reads.abbreviated(SyntaxMessages.explain(String.valueOf(e.getMessage()))));
     }
   }
 

@@ -36,6 +36,7 @@ import io.skep.domain.engine.process.timer.TimerCommand.PauseStartTimers;
 import io.skep.domain.engine.process.usertask.UserTaskCommand.AssignUserTask;
 import io.skep.domain.engine.process.variable.VariableCommand.SetVariables;
 import io.skep.domain.expression.ProcessReader;
+import io.skep.domain.expression.SyntaxMessages;
 import io.skep.domain.json.JsonObject;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -407,6 +408,6 @@ public final class ScenarioRun {
 
   private void process(Command command) {
     if (sandbox.process(command) instanceof Rejection rejection)
-      throw new StepFailure(rejection.message());
+      throw new StepFailure(SyntaxMessages.explain(rejection.message()));
   }
 }
