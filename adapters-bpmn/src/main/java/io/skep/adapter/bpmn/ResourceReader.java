@@ -2,6 +2,7 @@ package io.skep.adapter.bpmn;
 
 import io.skep.adapter.bpmn.decision.DecisionEffects;
 import io.skep.adapter.bpmn.decision.DmnFile;
+import io.skep.adapter.bpmn.decision.TableCheck;
 import io.skep.adapter.bpmn.description.DescriptionCache;
 import io.skep.adapter.bpmn.description.ModelDrawing;
 import io.skep.adapter.bpmn.description.PartScan;
@@ -22,6 +23,7 @@ import io.skep.domain.engine.process.decision.Decisions;
 import io.skep.domain.engine.process.deployment.Resource;
 import io.skep.domain.engine.process.deployment.ResourceKind;
 import io.skep.domain.engine.process.deployment.ResourceNames;
+import io.skep.domain.expression.DecisionOutline;
 import io.skep.domain.expression.Expression;
 import io.skep.domain.expression.ModelDescription;
 import io.skep.domain.expression.ModelPart;
@@ -31,6 +33,7 @@ import io.skep.domain.expression.RuleEffect;
 import io.skep.domain.expression.SourcePosition;
 import io.skep.domain.expression.StartForm;
 import io.skep.domain.expression.StaticText;
+import io.skep.domain.expression.VariableRead;
 import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -82,6 +85,20 @@ final class ResourceReader implements ProcessReader {
       case "bpmn", "xml" -> ReferenceScan.of(file.content());
       default -> List.of();
     };
+  }
+
+  @Override
+  public List<VariableRead> variableReads(Resource file) {
+    return switch (ResourceNames.ending(file.name())) {
+      case "bpmn", "xml" -> ReferenceScan.reads(file.content());
+      default -> List.of();
+    };
+  }
+
+  @Override
+  public DecisionOutline outline(Resource file) {
+    boolean isDmn = ResourceNames.ending(file.name()).equals("dmn");
+    return isDmn ? TableCheck.of(file.content()) : DecisionOutline.EMPTY;
   }
 
   @Override

@@ -61,6 +61,21 @@ public interface ProcessReader {
     return List.of();
   }
 
+  /// Finds where the executable processes of a file read variables, in document order.
+  ///
+  /// @return empty if the file is not a readable process model
+  default List<VariableRead> variableReads(Resource file) {
+    return List.of();
+  }
+
+  /// Analyzes the tables of a DMN file, also of one with invalid cells. Takes about as long as
+  /// [#read], and up to a second more for large tables.
+  ///
+  /// @return [DecisionOutline#EMPTY] for other files
+  default DecisionOutline outline(Resource file) {
+    return DecisionOutline.EMPTY;
+  }
+
   /// Finds the places of a BPMN or DMN file whose results can differ between two sets of rules, as
   /// far as the file shows that. Takes about as long as [#read].
   ///

@@ -177,7 +177,7 @@ public final class DmnFile {
   }
 
   /// Names of variables, parameters and parts of values.
-  private static Set<String> declaredNames(DmnModelInstance model) {
+  static Set<String> declaredNames(DmnModelInstance model) {
     var names = namesOf(model, InformationItem.class);
     names.addAll(namesOf(model, ItemDefinition.class));
     names.removeAll(namesOf(model, Column.class));

@@ -1,6 +1,7 @@
 package io.skep.adapter.bpmn.decision;
 
 import io.skep.adapter.bpmn.feel.SyntaxWalk;
+import io.skep.adapter.bpmn.feel.VariablePaths;
 import java.util.ArrayList;
 import java.util.List;
 import org.camunda.feel.syntaxtree.AtLeastOne;
@@ -17,6 +18,11 @@ final class Syntax {
     var nodes = new ArrayList<Object>(List.of(expression));
     for (int i = 0; i < nodes.size(); i++) nodes.addAll(SyntaxWalk.parts(nodes.get(i)));
     return nodes.stream().filter(Exp.class::isInstance).map(Exp.class::cast).toList();
+  }
+
+  /// Empty unless the expression is a name followed by any number of properties.
+  static List<String> pathOf(Exp expression) {
+    return VariablePaths.pathOf(expression);
   }
 
   /// The comma-separated items of unary tests.

@@ -9,7 +9,7 @@ import org.camunda.feel.syntaxtree.Ref;
 import scala.jdk.javaapi.CollectionConverters;
 
 /// Finds the variables and properties that an expression names.
-final class VariablePaths {
+public final class VariablePaths {
   private VariablePaths() {}
 
   /// See [Expression#paths].
@@ -26,7 +26,7 @@ final class VariablePaths {
   }
 
   /// Empty unless the node is a name followed by any number of properties.
-  static List<String> pathOf(Object node) {
+  public static List<String> pathOf(Object node) {
     var properties = new ArrayList<String>();
     Object at = node;
     while (at instanceof PathExpression path) {

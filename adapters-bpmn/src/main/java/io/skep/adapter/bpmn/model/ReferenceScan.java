@@ -5,6 +5,7 @@ import static io.skep.domain.engine.process.camunda7.Camunda7Rules.LOCAL;
 import io.skep.adapter.bpmn.feel.Feel;
 import io.skep.adapter.bpmn.feel.FunctionNames;
 import io.skep.adapter.bpmn.feel.VariableNames;
+import io.skep.adapter.bpmn.feel.VariableUses;
 import io.skep.adapter.bpmn.feel.syntax.FeelSyntaxException;
 import io.skep.adapter.bpmn.model.xml.BpmnXml;
 import io.skep.domain.engine.process.usertask.TaskSummary;
@@ -12,6 +13,8 @@ import io.skep.domain.expression.Expression;
 import io.skep.domain.expression.ModelReference;
 import io.skep.domain.expression.ModelReference.Kind;
 import io.skep.domain.expression.ModelReference.Trap;
+import io.skep.domain.expression.VariableRead;
+import io.skep.domain.expression.VariableRead.Use;
 import io.skep.domain.search.Likeness;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -58,6 +61,10 @@ public final class ReferenceScan extends DefaultHandler {
   private final Deque<Owner> owners = new ArrayDeque<>();
   private final StringBuilder text = new StringBuilder();
   private int depth;
+
+  /// `null` unless they are asked for, because finding them loads FEEL.
+  private @Nullable List<VariableRead> reads;
+
   private boolean isInExpression;
 
   /// A process, or an element of it that is shown in diagrams.
@@ -71,12 +78,24 @@ public final class ReferenceScan extends DefaultHandler {
   /// See [io.skep.domain.expression.ProcessReader#references].
   public static List<ModelReference> of(byte[] content) {
     var scan = new ReferenceScan();
+    return scan.read(content) ? scan.found : List.of();
+  }
+
+  /// See [io.skep.domain.expression.ProcessReader#variableReads].
+  public static List<VariableRead> reads(byte[] content) {
+    var scan = new ReferenceScan();
+    var reads = new ArrayList<VariableRead>();
+    scan.reads = reads;
+    return scan.read(content) ? reads : List.of();
+  }
+
+  private boolean read(byte[] content) {
     try {
-      VersionTagScan.parser().parse(new ByteArrayInputStream(content), scan);
+      VersionTagScan.parser().parse(new ByteArrayInputStream(content), this);
+      return true;
     } catch (SAXException | IOException | ParserConfigurationException e) {
-      return List.of();
+      return false;
     }
-    return scan.found;
   }
 
   @Override
@@ -143,7 +162,7 @@ public final class ReferenceScan extends DefaultHandler {
     if (NOT_EVALUATED.contains(name)) return;
     for (int i = 0; i < attributes.getLength(); i++) {
       if (TARGETS.contains(attributes.getLocalName(i))) addTarget(attributes.getValue(i));
-      else addExpression(attributes.getValue(i), name.equals("input"));
+      else addExpression(attributes.getValue(i), name, attributes.getLocalName(i));
     }
     String target = attributes.getValue("", "target");
     if (target != null)
@@ -157,8 +176,9 @@ public final class ReferenceScan extends DefaultHandler {
     // The source of an `out` mapping names variables of the called process.
     if (name.startsWith(OUT)) addTarget(name.substring(OUT.length()).replace(LOCAL, ""));
     if (name.startsWith("skep.in.") || name.equals("skep.errorMessage"))
-      addExpression(value, false);
-    if (name.strip().equals(TaskSummary.PROPERTY)) addExpression(value.strip(), false);
+      addExpression(value, "property", "value");
+    if (name.strip().equals(TaskSummary.PROPERTY))
+      addExpression(value.strip(), "property", "value");
   }
 
   private void addTarget(@Nullable String path) {
@@ -178,13 +198,15 @@ public final class ReferenceScan extends DefaultHandler {
             owners.getFirst().id, owners.getLast().id, kind, id, isLatest));
   }
 
-  private void addExpression(String value, boolean isInput) {
+  /// @param attribute of the tag; empty if the value is its text
+  private void addExpression(String value, String tag, String attribute) {
     if (owners.isEmpty() || !value.startsWith("=")) return;
     try {
       String source = value.substring(1).strip();
       Expression expression = Feel.parse(value.substring(1));
       owners.getLast().expressions.add(expression);
-      if (!isInput
+      addReads(expression, tag, attribute);
+      if (!tag.equals("input")
           && source.contains("secrets")
           && expression.paths().stream()
               .anyMatch(path -> Collections.indexOfSubList(path, SECRETS) == 0))
@@ -199,6 +221,21 @@ public final class ReferenceScan extends DefaultHandler {
     }
   }
 
+  private void addReads(Expression expression, String tag, String attribute) {
+    if (reads == null) return;
+    Use whole = tag.startsWith("condition") ? Use.BOOLEAN : Use.UNKNOWN;
+    if (attribute.equals("inputCollection")) whole = Use.COLLECTION;
+    for (VariableUses.Occurrence each : VariableUses.of(expression, whole))
+      reads.add(
+          new VariableRead(
+              owners.getFirst().id,
+              owners.getLast().id,
+              each.path(),
+              tag.equals("output"),
+              each.use(),
+              each.literal()));
+  }
+
   private static boolean fitsInVariable(BigInteger number) {
     return number.bitLength() < Long.SIZE + (number.signum() < 0 ? 0 : 1);
   }
@@ -210,7 +247,7 @@ public final class ReferenceScan extends DefaultHandler {
 
   @Override
   public void endElement(String namespace, String name, String qualified) {
-    if (isInExpression) addExpression(text.toString().strip(), false);
+    if (isInExpression) addExpression(text.toString().strip(), name, "");
     isInExpression = false;
     if (!owners.isEmpty() && owners.getLast().depth == depth) {
       String processId = owners.getFirst().id;

@@ -47,8 +47,16 @@ public final class Check implements ModelCommand, Callable<Integer> {
   @Option(names = "--json", description = "The same as --format json")
   private boolean json;
 
-  @Option(names = "--strict", description = "Exit with 1 if there are warnings")
+  @Option(
+      names = "--strict",
+      description =
+          "Exit with 1 if there are warnings, except those of the rules from table-overlap on")
   private boolean strict;
+
+  @Option(
+      names = "--fail-on-warning",
+      description = "Exit with 1 if there is a warning of any rule")
+  private boolean failsOnWarning;
 
   @Option(
       names = "--ignore",
@@ -111,7 +119,20 @@ public final class Check implements ModelCommand, Callable<Integer> {
           case SARIF -> CheckSarif.of(report).toPrettyString() + "\n";
         };
     Objects.requireNonNull(command).commandLine().getOut().print(text);
-    return report.hasErrors() || (strict && report.warnings() > 0) ? Terminal.FAILED : 0;
+    int strictWarnings =
+        report
+            .without(Stream.of(Rule.values()).filter(rule -> !rule.failsStrict()).toList())
+            .warnings();
+    if (report.hasErrors()
+        || (failsOnWarning && report.warnings() > 0)
+        || (strict && strictWarnings > 0)) return Terminal.FAILED;
+    if (strict && report.warnings() > 0)
+      command
+          .commandLine()
+          .getErr()
+          .println(
+              "These warnings do not fail --strict. Use --fail-on-warning to fail for them too.");
+    return 0;
   }
 
   private static ModelRules rulesNamed(String release) {

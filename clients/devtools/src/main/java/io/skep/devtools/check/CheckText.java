@@ -18,7 +18,10 @@ public final class CheckText {
       text.append(place(finding.file(), finding.line()))
           .append(finding.severity())
           .append(": ")
-          .append(finding.elementId().isEmpty() ? "" : finding.elementId() + ": ")
+          .append(
+              finding.elementId().isEmpty() || finding.namesItsPlace()
+                  ? ""
+                  : finding.elementId() + ": ")
           .append(finding.message().strip().replace("\n", "\n    "))
           .append(" [%s]\n".formatted(finding.rule().id()));
       int number = 0;
@@ -43,6 +46,9 @@ public final class CheckText {
   }
 
   static String stoppedEarly(Exploration search) {
+    if (search.processId().isEmpty())
+      return "The search for overlaps and gaps stopped early, because %s."
+          .formatted(search.stoppedEarly());
     return "The search of process '%s' stopped early, because %s. It may have missed faults, and reports no unreachable elements."
         .formatted(search.processId(), search.stoppedEarly());
   }

@@ -172,6 +172,17 @@ class CheckTest {
   }
 
   @Test
+  void shouldFailForTheWarningsOfATableOnlyOnRequest() throws IOException {
+    var table = TableText.table("UNIQUE", "n => r", "1 => 1", "1 => 2");
+    Files.write(folder.resolve(table.name()), table.content());
+
+    assertStrict(0, List.of("warning table-overlap"));
+    assertTrue(check("--strict").err().contains("--fail-on-warning"));
+    assertEquals(1, check("--fail-on-warning").code());
+    assertEquals(0, check("--fail-on-warning", "--ignore", "table-overlap").code());
+  }
+
+  @Test
   void shouldPrintTheLineOfMalformedXmlOnce() throws IOException {
     Files.writeString(folder.resolve("a.bpmn"), "");
 

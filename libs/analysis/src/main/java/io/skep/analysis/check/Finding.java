@@ -1,5 +1,6 @@
 package io.skep.analysis.check;
 
+import io.skep.domain.expression.DecisionOutline;
 import java.util.List;
 
 /// An error, a warning or a note about a file.
@@ -35,6 +36,15 @@ public record Finding(
   /// `error`, `warning` or `note`.
   public String severity() {
     return isNote ? "note" : rule.severity();
+  }
+
+  /// Whether the message begins with a table, row or column, which users do not know by its ID.
+  public boolean namesItsPlace() {
+    return message.startsWith(DecisionOutline.PLACE_START);
+  }
+
+  Finding withMessage(String other) {
+    return new Finding(rule, file, line, processId, elementId, other, path, isNote);
   }
 
   Finding asNote() {

@@ -10,6 +10,7 @@ import io.skep.domain.engine.process.element.model.ProcessModel;
 import io.skep.domain.expression.ModelReference.Kind;
 import io.skep.domain.expression.ProcessReader;
 import io.skep.domain.expression.ProcessReader.Reading;
+import io.skep.domain.expression.SyntaxMessages;
 import io.skep.domain.limit.DeploymentLimits;
 import io.skep.domain.limit.LimitExceededException;
 import java.util.ArrayList;
@@ -104,9 +105,10 @@ public final class ModelCheck {
     Sandbox.Room room = setting.room();
     if (room != null) sandbox.limitMemory(room);
     if (sandbox.deploy(files) instanceof Rejection rejection)
-      findings.addAll(DeploymentErrors.of(rejection.message(), sources));
+      findings.addAll(DeploymentErrors.of(SyntaxMessages.explain(rejection.message()), sources));
 
     var catalog = new CheckedFiles(setting.deployed());
+    var data = new DataCheck(reader, setting.fileName());
     var deployable = new ArrayList<Resource>();
     var models = new ArrayList<ProcessModel>();
     var searches = new Searches(maxSteps, room == null ? _ -> {} : room::take);
@@ -114,6 +116,7 @@ public final class ModelCheck {
       Resource file = files.get(i);
       Reading reading = byFileName.read(file.name(), file.content());
       catalog.add(reading, file, reader);
+      data.add(file, reading, sources.get(i));
       if (setting.reports(file.name()))
         findings.addAll(RuleFindings.of(file, reading, reader, setting.compared()));
       if (!(reading instanceof ProcessReader.Readable readable) || !readable.objections().isEmpty())
@@ -123,15 +126,20 @@ public final class ModelCheck {
       for (ProcessModel model : readable.processes())
         searches.add(model, sources.get(i), setting.reports(file.name()));
     }
+    findings.replaceAll(data::withPlace);
     findings.addAll(searches.run());
     for (Finding warning :
         ModelLint.of(deployable, reader, () -> models, catalog, Integer.MAX_VALUE))
       if (!repeatsError(warning, findings)) findings.add(warning);
+    findings.addAll(data.run());
     findings.removeIf(each -> each.rule() != Rule.DEPLOYMENT && !setting.reports(each.file()));
     findings.sort(
         Comparator.<Finding>comparingInt(each -> names.indexOf(each.file()))
             .thenComparingInt(Finding::line));
-    return new CheckReport(names, List.copyOf(findings), searches.explorations());
+    var explorations = new ArrayList<>(searches.explorations());
+    for (CheckReport.Exploration table : data.incompleteSearches())
+      if (setting.reports(table.file())) explorations.add(table);
+    return new CheckReport(names, List.copyOf(findings), List.copyOf(explorations));
   }
 
   /// A missing resource is an error if the element has the binding type `deployment`.

@@ -24,7 +24,13 @@ public enum Rule {
   UNCONVERTED_DATE("An expression uses a variable as a date, but variables hold dates as strings."),
   OUTER_VALUE("A mapping reads the outer value of something that a mapping above it sets."),
   EARLIER_RULES("The file selects earlier model rules, which can give a wrong value."),
-  CHANGED_RESULT("A result can differ under the rules of --compare-rules.");
+  CHANGED_RESULT("A result can differ under the rules of --compare-rules."),
+  TABLE_OVERLAP("Rows of a decision table overlap against its hit policy, or one hides another."),
+  TABLE_GAP("No row of a decision table matches a plausible input."),
+  TABLE_VALUE("A value in a decision table does not fit its column."),
+  UNQUOTED_STRING("A word in a decision table lacks its quotes, and is read as a variable."),
+  MISSING_VARIABLE("A process reads something that its form or decision does not give it."),
+  EMPTY_RESULT("A process needs a value from a table that gives null if no row matches.");
 
   private final String description;
 
@@ -40,6 +46,12 @@ public enum Rule {
   /// One sentence.
   public String description() {
     return description;
+  }
+
+  /// Whether its warnings fail `skep check --strict`. Those of later rules do not, so that a
+  /// pipeline still passes after an upgrade.
+  public boolean failsStrict() {
+    return compareTo(CHANGED_RESULT) <= 0;
   }
 
   /// `error` or `warning`.
