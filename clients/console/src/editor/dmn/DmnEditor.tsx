@@ -6,6 +6,7 @@ import { useAddress } from '../../app/address';
 import { notify } from '../../app/notice';
 import { KeyText } from '../../ui/Copy';
 import type { EditorProps } from '../editing';
+import { useShowCell } from '../problems/showCell';
 import { useSheet } from '../useSheet';
 import { type Commands, type View, ViewBar } from '../ViewBar';
 import sheet from './dmn.css' with { type: 'css' };
@@ -24,6 +25,7 @@ export default function DmnEditor(props: EditorProps) {
   const [, redraw] = useState({});
 
   useSheet(sheet);
+  useShowCell(open?.modeler, container.current);
   useLayoutEffect(() => {
     let file: OpenFile | undefined;
     let isMounted = true;

@@ -12,6 +12,7 @@ import { encodeFile } from '../encodeFile';
 import { useDelayed } from '../useDelayed';
 import { entriesOf, type Entry } from './findings';
 import { markFindings, markPath } from './marks';
+import { showCell } from './showCell';
 
 const LEVELS = { error: 'Error', warning: 'Warning', unfinished: 'To do' };
 
@@ -30,9 +31,10 @@ function gapsOf({ searches }: DraftCheck, { kind, draft }: Editing) {
   if (kind === 'bpmn' && !own.length) return ['The search for deadlocks starts when the process can be deployed.'];
   return own
     .filter((one) => !one.complete)
-    .map(
-      (one) => `The search of “${one.processId}” is incomplete and may have missed problems, because ${one.reason}.`,
-    );
+    .map(({ processId, reason }) => {
+      const search = processId ? `The search of “${processId}”` : 'The search';
+      return `${search} is incomplete and may have missed problems, because ${reason}.`;
+    });
 }
 
 export default function ProblemsPanel({ editing, isShown, onBadge }: PanelProps) {
@@ -62,9 +64,10 @@ export default function ProblemsPanel({ editing, isShown, onBadge }: PanelProps)
     [chosen, isShown, draft.text],
   );
 
-  function select({ key, shapeId }: Entry) {
+  function select({ key, shapeId, cell }: Entry) {
     choose(key);
     if (modeler && shapeId) selectElement(modeler, shapeId);
+    if (cell) showCell(cell);
   }
 
   if (lack) return <p class="quiet">The draft is not checked. {lack}</p>;

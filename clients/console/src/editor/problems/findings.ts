@@ -5,6 +5,7 @@ import { parseModel, propertiesOf, titleOf } from '../../difference/xml';
 import type { TemplateCheck } from '../bpmn/template-check';
 import { shapeOf } from '../canvas';
 import type { Editing } from '../editing';
+import type { TablePlace } from './showCell';
 
 /** An `unfinished` element has not been connected or configured yet, which is normal while drawing. */
 export type Level = 'error' | 'warning' | 'unfinished';
@@ -18,6 +19,8 @@ export interface Entry {
   title: string;
   /** The shape that shows it. */
   shapeId: string | null;
+  /** Only for a finding in a decision table of the draft. */
+  cell?: TablePlace;
 }
 
 const TEMPLATE_RULE = 'element-template';
@@ -38,10 +41,17 @@ export function entriesOf(findings: DraftFinding[], { kind, draft, modeler }: Ed
         key,
         finding,
         level: severity,
-        title: [finding.file, elementId].filter(Boolean).join(': '),
+        title: [finding.file, !message.startsWith("Table '") && elementId].filter(Boolean).join(': '),
         shapeId: null,
       };
     const element = file?.getElementById(elementId ?? '') ?? null;
+    const owner = element?.closest('decisionTable')?.closest('decision, businessKnowledgeModel');
+    // The message names the table or the field, whose ID users do not see.
+    if (kind === 'form' || owner) {
+      const cell = owner ? { ownerId: owner.id, elementId: element!.id } : undefined;
+      const title = owner && !message.startsWith("Table '") ? titleOf(owner) : '';
+      return { key, finding, level: severity, title, shapeId: null, cell };
+    }
     const shown = (element && modeler && drawnFor(element, modeler)) ?? element;
     const level = kind === 'bpmn' && shown && isUnfinished(finding, shown) ? 'unfinished' : severity;
     return {
