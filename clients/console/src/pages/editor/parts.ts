@@ -1,13 +1,14 @@
 // The editors and the panels. Each is loaded when a file that needs it is opened.
 import type { ComponentType } from 'preact';
 import type { EditorProps, Kind, PanelProps } from '../../editor/editing';
+import type { Input } from '../../editor/links/links';
 
 export type Load<Props> = () => Promise<{ default: ComponentType<Props> }>;
 
 export interface EditorPart {
   load: Load<EditorProps>;
   /** Gives the text of a new file. */
-  empty: () => Promise<{ default: (id: string, name: string) => string }>;
+  empty: () => Promise<{ default: (id: string, name: string, input?: Input) => string }>;
 }
 
 export interface PanelPart {

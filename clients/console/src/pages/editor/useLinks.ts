@@ -11,7 +11,7 @@ import { idsOf, KINDS, linkOf, linkOfVersion, type ModelFile } from './file';
 import { listing } from './folder';
 import { createFile, ID_PATTERN, ID_RULE } from './NewFile';
 import { EDITORS } from './parts';
-import { readSet } from './set';
+import { localFilesOf, readSet } from './set';
 import { deployedTargets, targetsIn } from './targets';
 import { currentSetName } from './useFileSet';
 
@@ -44,7 +44,7 @@ function inputFrom(formIds: string[], files: ModelFile[]): Input | undefined {
 
 function linksOf(file: ModelFile, all: ModelFile[], settle: Settle): Links {
   const { tenantId } = file;
-  const files = [file, ...all.filter((one) => one.id !== file.id && one.tenantId === tenantId)];
+  const files = [file, ...localFilesOf(file, all).filter((one) => one.id !== file.id)];
   const local = (kind: Kind) => byId(files.filter((one) => one.kind === kind).flatMap(targetsIn));
   const directory = file.folder ? file.name.replace(/[^/]*$/, '') : '';
 
