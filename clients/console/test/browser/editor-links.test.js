@@ -225,6 +225,15 @@ test('should paste components within and between forms, with keys that are free'
   await page.keyboard.press('ControlOrMeta+v');
   assert.deepEqual(await keys(), ['amount', 'town2', 'town']);
 
+  // Moving a group keeps its keys.
+  await field('group')
+    .last()
+    .click({ position: { x: 200, y: 8 } });
+  await page.keyboard.press('ControlOrMeta+x');
+  assert.deepEqual(await keys(), ['amount', 'town2']);
+  await page.keyboard.press('ControlOrMeta+v');
+  assert.deepEqual(await keys(), ['amount', 'town2', 'town']);
+
   await field('number').click();
   await page.keyboard.press('ControlOrMeta+x');
   assert.deepEqual(await keys(), ['town2', 'town']);

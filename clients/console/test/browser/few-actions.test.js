@@ -6,7 +6,9 @@ import { test } from 'node:test';
 import { promisify } from 'node:util';
 import { HOME } from '../support/broker.js';
 import { screenshots, until } from '../support/console.js';
+import { draftWith, shape } from '../support/drawing.js';
 import { hasStatus, opened, useEditor } from '../support/editor.js';
+import { bpmn, part } from '../support/models.js';
 
 const MOST_ACTIONS = 35;
 
@@ -103,4 +105,18 @@ test(`should draw, run and test a process with a form, a decision and a job in $
   assert.match(stdout, /\b1 passed/);
   t.diagnostic(`${actions.length} actions`);
   assert.ok(actions.length <= MOST_ACTIONS, `${actions.length} actions:\n${actions.join('\n')}`);
+});
+
+test('should create a decision beside its process, and open it again', async () => {
+  const task = part('rate', 'Rate order', 'businessRuleTask', 100, 100, '', '<zeebe:calledDecision/>');
+  const page = await skep.edit('sales/offer.bpmn', bpmn('offer', 'Offer', [task], []));
+  await shape(page, 'rate').click();
+  await button(page, 'Create decision').click();
+  await opened(page, 'sales/rate-order.dmn');
+  assert.match(await skep.read('sales/rate-order.dmn'), /decision id="rate-order" name="Rate order"/);
+  await page.goBack();
+  await opened(page, 'sales/offer.bpmn');
+  await draftWith(page, 'decisionId="rate-order" resultVariable="rateOrder"');
+  await button(page, 'Open decision').click();
+  await opened(page, 'sales/rate-order.dmn');
 });
