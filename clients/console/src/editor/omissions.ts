@@ -77,7 +77,7 @@ export class Omissions {
       this.#add(written, (locate) => {
         const now = locate(written);
         // After a change of type, the attribute may no longer be allowed.
-        const isAllowed = namespaceURI || now?.localName === written.localName;
+        const isAllowed = namespaceURI || was !== null || now?.localName === written.localName;
         if (isAllowed && now?.getAttributeNS(namespaceURI, localName) === was)
           now.setAttributeNS(namespaceURI, name, value);
       });

@@ -43,7 +43,7 @@ test('should lose nothing that a template or a retry policy does not bind', asyn
     const found = await page
       .evaluate((text) => window.editWithTemplates(text), text)
       .catch((error) => ({ counts: {}, faults: [error.message] }));
-    faults.push(...found.faults.slice(0, 8).map((fault) => `${name}: ${fault}`));
+    faults.push(...found.faults.slice(0, 5).map((fault) => `${name}: ${fault}`));
     for (const [kind, count] of Object.entries({ files: 1, ...found.counts }))
       totals[kind] = (totals[kind] ?? 0) + count;
   }

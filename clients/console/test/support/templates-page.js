@@ -17,6 +17,9 @@ const BINDINGS = {
 const OF_A_TYPE =
   /EventDefinition|@(messageRef|implementation|operationRef|instantiate|scriptFormat|triggeredByEvent)=|\/(script|calledDecision|userTask|formDefinition|assignmentDefinition|taskSchedule|priorityDefinition|taskListeners|linkedResources|\w*[pP]erformer|potentialOwner|rendering)\b/;
 const OF_A_JOB = /\/(taskDefinition|taskHeaders|jobPriorityDefinition)\b/;
+/** A change of type omits attributes that only spell out their default. */
+const DEFAULTS =
+  /^ @((start|completion)Quantity=1|(isForCompensation|parallelMultiple)=false|(isInterrupting|cancelActivity)=true)$/;
 const LINK = /@modelerTemplate/;
 
 /** Attributes, texts, comments and empty elements, each with its path from the nearest element of the diagram. */
@@ -33,8 +36,8 @@ function factsOf(xml, shapeIds) {
       const [id, own] = isOwner ? [child.id, ''] : [owner, step];
       for (const { localName, value, prefix } of child.attributes)
         if (prefix !== 'xmlns') facts.push([id, `${own} @${localName}=${value}`]);
-      if (!child.hasAttributes() && !/^(extensionElements|ioMapping|taskHeaders|properties)$/.test(child.localName))
-        facts.push([id, own]);
+      const isContainer = /^(extensionElements|ioMapping|taskHeaders|properties)$/.test(child.localName);
+      if (child.localName.endsWith('EventDefinition') || !(child.hasAttributes() || isContainer)) facts.push([id, own]);
       visit(child, id, own);
     }
   })(new DOMParser().parseFromString(xml, 'text/xml'), '', '');
@@ -81,7 +84,7 @@ async function editAll(modeler, file, text, panel) {
   async function check(edit, before, mayLose) {
     const now = factsOf(await file.write(), shapeIds);
     const lost = missing(before, now).filter((one) => !mayLose(...one.split(/\t(.*)/s)));
-    faults.push(...lost.map((one) => `${edit} lost ${one.slice(0, 200)}`));
+    faults.push(...lost.map((one) => `${edit} lost ${one.slice(0, 200).replaceAll('\n', ' ')}`));
     const inputs = (facts, others) => facts.filter((one) => /\/input\[.* @target=/.test(one) && others.includes(one));
     const [was, is] = [inputs(before, now), inputs(now, before)].map((all) => [...new Set(all)].sort(byOwner).join());
     if (was !== is) faults.push(`${edit} reordered input mappings`);
@@ -148,9 +151,16 @@ async function editAll(modeler, file, text, panel) {
     /** The properties whose values may differ from the file's, by element. */
     const written = new Map();
     const retyped = new Map();
+    /** The messages that an earlier template has written. */
+    const messages = takers.flatMap(({ businessObject: one }) => (one.eventDefinitions?.[0] ?? one).messageRef ?? []);
+    const ownMessages = messages.filter((one) => one.modelerTemplate).map(({ id }) => id);
+    const hasUserTask = takers.some(({ type }) => type === 'bpmn:UserTask');
     const mayLose = (id, fact) =>
-      written.has(id) &&
-      (LINK.test(fact) || binds(written.get(id), fact) || !!retyped.get(id)?.some((one) => one.test(fact)));
+      ownMessages.includes(id) ||
+      // The process holds the embedded form of a task that is no longer a user task.
+      (hasUserTask && fact.includes('/userTaskForm')) ||
+      (written.has(id) &&
+        (LINK.test(fact) || binds(written.get(id), fact) || !!retyped.get(id)?.some((one) => one.test(fact))));
 
     function apply(id, next) {
       const old = templates.get(registry.get(id))?.properties ?? [];
@@ -160,7 +170,12 @@ async function editAll(modeler, file, text, panel) {
       );
       written.set(id, [...(written.get(id) ?? []), ...old, ...fixed]);
       if (typeOf(element) !== types.get(id))
-        retyped.set(id, [...(retyped.get(id) ?? []), OF_A_TYPE, ...(/Receive/.test(element.type) ? [OF_A_JOB] : [])]);
+        retyped.set(id, [
+          ...(retyped.get(id) ?? []),
+          OF_A_TYPE,
+          DEFAULTS,
+          ...(/Receive/.test(element.type) ? [OF_A_JOB] : []),
+        ]);
       return element;
     }
 

@@ -14,7 +14,7 @@ const model = (id, roots, own, elements) => `<?xml version="1.0" encoding="UTF-8
 </definitions>
 `;
 
-const settings = (more = '') => `<documentation>Ask Ada</documentation><extensionElements>${more}
+const settings = (more = '') => `<documentation textFormat="text/html">Ask Ada</documentation><extensionElements>${more}
       <zeebe:ioMapping>
         <zeebe:input source="=amount" target="net"/><zeebe:input source="=net * 2" target="gross"/>
         <zeebe:output source="=receipt" target="paid"/>
@@ -40,11 +40,16 @@ export const CONFIGURED = model(
   '<extensionElements><zeebe:properties><zeebe:property name="team" value="shop"/></zeebe:properties></extensionElements>',
   {
     start: '<startEvent id="start"/>',
-    charge: `<serviceTask id="charge" name="Charge" own:cost="7">${settings(JOB + LINKS)}</serviceTask>`,
+    charge: `<serviceTask id="charge" name="Charge" own:cost="7">${settings(JOB + LINKS)}
+      <ioSpecification id="data"><dataOutput id="receipt"/><inputSet/><outputSet><dataOutputRefs>receipt</dataOutputRefs></outputSet></ioSpecification>
+    </serviceTask>`,
     send: `<sendTask id="send" messageRef="paid">${settings(JOB)}</sendTask>`,
     receive: `<receiveTask id="receive" messageRef="paid">${settings()}</receiveTask>`,
     wait: `<intermediateCatchEvent id="wait">${settings()}<messageEventDefinition id="waits" messageRef="paid"/></intermediateCatchEvent>`,
-    pack: `<subProcess id="pack">${settings()}<startEvent id="inner"/></subProcess>`,
+    pack: `<subProcess id="pack">${settings()}<startEvent id="inner"/></subProcess>
+    <subProcess id="remind" triggeredByEvent="true">
+      <startEvent id="due"><timerEventDefinition><timeDuration>P1D</timeDuration></timerEventDefinition></startEvent>
+    </subProcess>`,
     end: '<endEvent id="end"/>',
   },
 );

@@ -27,16 +27,30 @@ import { JobTypesModule } from '../links/job-types';
 import { LinksModule } from '../links/provider';
 import { SharedClipboardModule } from './clipboard';
 import { ReadableIdsModule } from './readable-ids';
+import { KeepPartsModule } from './replacing';
 import { TemplateCheckModule } from './template-check';
 import { KeepUnboundModule } from './templates/keeping';
+import { FittingTemplatesModule } from './templates/offers';
 import { OWN_TEMPLATES } from './templates/own';
 import { ShowUnboundModule } from './templates/panel';
 import { RetryPolicyModule } from './templates/retry-policy';
 
-/** bpmn-js would replace the target of a data association with a placeholder whenever the association moves. */
+interface Command {
+  context: object;
+}
+
+/** bpmn-js would replace the target of a data association with a placeholder whenever it moves or its element changes its type. */
 function dataInputBehavior(eventBus: EventBus, factory: BpmnFactory) {
-  const on = (event: string, priority: number, listener: () => void, that: unknown) =>
-    event.includes('connection.move') || eventBus.on(event, priority, listener, that);
+  const skipped = new WeakSet<object>();
+  let replacements = 0;
+  eventBus.on('commandStack.shape.replace.preExecute', PRIORITY, () => void replacements++);
+  eventBus.on('commandStack.shape.replace.postExecuted', PRIORITY, () => void replacements--);
+  eventBus.on('commandStack.connection.reconnect.preExecute', ({ context }: Command) => {
+    if (replacements) skipped.add(context);
+  });
+  const on = (event: string, priority: number, listener: (command: Command) => void) =>
+    event.includes('connection.move') ||
+    eventBus.on(event, priority, (command: Command) => (skipped.has(command.context) ? undefined : listener(command)));
   return new DataInputBehavior({ on } as unknown as EventBus, factory);
 }
 
@@ -102,7 +116,9 @@ export function createModeler(container: HTMLElement, properties: HTMLElement) {
       CreateAppendElementTemplatesModule,
       RemoveTemplatesModule,
       ReadableIdsModule,
+      KeepPartsModule,
       KeepUnboundModule,
+      FittingTemplatesModule,
       ShowUnboundModule,
       RetryPolicyModule,
     ],

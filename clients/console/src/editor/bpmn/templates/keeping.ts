@@ -68,6 +68,7 @@ function keepUnbound(eventBus: EventBus, commands: Commands, templates: Template
       context.properties = {};
     const change = innermost<Change>(CHANGE);
     if (change) limit(context, change, commands);
+    keepUsedRoots(context);
     if (change || context.property) keepOrder(context, templates.get(context.element)?.properties ?? []);
   });
 
@@ -127,13 +128,19 @@ function limit(update: Update, { oldTemplate, newTemplate }: Change, commands: C
   for (const list of LISTS.filter(({ extension }) => extension === target.$type))
     keep(list.name, (item) => unbound(bound, list, target.get(list.name)).includes(item));
 
-  if (target.$type === 'bpmn:Definitions')
-    keep('rootElements', (root) => !bindsRoot(before, root.$type) || refersTo(target, root));
+  if (target.$type === 'bpmn:Definitions') keep('rootElements', (root) => !bindsRoot(before, root.$type));
   for (const [name, type] of Object.entries(REFERENCES)) {
     if (name in values && !values[name] && !bindsRoot(before, type)) delete values[name];
     // A message that is marked as a template's own would be deleted with the element.
     if (target.$type === type && !bindsRoot(after, type)) delete values['zeebe:modelerTemplate'];
   }
+}
+
+/** The library deletes the message or signal of a template together with its element, even if others share it. */
+function keepUsedRoots({ moddleElement: target, properties: values }: Update) {
+  const wanted = values.rootElements as Part[] | undefined;
+  const current = wanted && target.get<Part[]>('rootElements');
+  if (current?.some((root) => !wanted!.includes(root) && refersTo(target, root))) delete values.rootElements;
 }
 
 /** Whether anything in `part` refers to the message or signal. */

@@ -31,6 +31,7 @@ export interface Template {
 /** The library's service `elementTemplates`. */
 export interface Templates {
   get(element: Part): Template | null;
+  getLatest(of?: Part | string, options?: object): Template[];
   set(templates: Template[]): void;
   unlinkTemplate(element: Part): unknown;
   getPropertyValue(element: Part, property: Property): unknown;
