@@ -4600,7 +4600,7 @@ components:
       required: [file, processId, states, complete, reason]
       properties:
         file: {type: string}
-        processId: {type: string}
+        processId: {type: string, description: Empty for a decision table that is too large to be searched.}
         states: {type: integer}
         complete: {type: boolean, description: 'If false, faults may be missing.'}
         reason: {type: [string, 'null'], description: Why the search is not complete.}

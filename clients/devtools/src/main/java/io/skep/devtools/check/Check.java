@@ -50,7 +50,7 @@ public final class Check implements ModelCommand, Callable<Integer> {
   @Option(
       names = "--strict",
       description =
-          "Exit with 1 if there are warnings, except those of the rules from table-overlap on")
+          "Exit with 1 if there are warnings, except those about tables and forms (the last six rules)")
   private boolean strict;
 
   @Option(

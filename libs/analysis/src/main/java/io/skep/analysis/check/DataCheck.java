@@ -34,12 +34,17 @@ final class DataCheck {
   /// Of one process. Each of them is compared with all that the process reads.
   private static final int MAX_ELEMENTS = 200;
 
+  /// Of the fields of a process's forms with what it reads.
+  private static final long MAX_COMPARISONS = 2_000_000;
+
   private record InFile<T>(T part, SourceFile source) {}
 
   private record ProcessFile(Resource file, SourceFile source, List<ProcessModel> processes) {}
 
   private final ProcessReader reader;
   private final @Nullable String openFile;
+  private final ModelLint.@Nullable Catalog deployed;
+  private final Map<String, List<FormFields.Field>> formerFields = new HashMap<>();
   private final List<TableFindings> tables = new ArrayList<>();
   private final List<ProcessFile> processFiles = new ArrayList<>();
   private final Map<String, InFile<FormFields>> forms = new HashMap<>();
@@ -48,7 +53,9 @@ final class DataCheck {
   private final List<Finding> findings = new ArrayList<>();
 
   /// @param openFile gets the findings that concern it and a process; `null` for the process
-  DataCheck(ProcessReader reader, @Nullable String openFile) {
+  /// @param deployed `null` if there is nothing besides the files
+  DataCheck(ProcessReader reader, @Nullable String openFile, ModelLint.@Nullable Catalog deployed) {
+    this.deployed = deployed;
     this.reader = reader;
     this.openFile = openFile;
   }
@@ -117,10 +124,14 @@ final class DataCheck {
   private void checkForms(
       ProcessVariables process, List<ModelReference> references, ModelDescription description) {
     var byElement = new LinkedHashMap<String, InFile<FormFields>>();
+    var former = new HashMap<String, List<FormFields.Field>>();
     for (ModelReference reference : references)
       if (reference instanceof ToDeployed target && target.kind() == Kind.FORM) {
         InFile<FormFields> form = forms.get(target.id());
-        if (form != null) byElement.put(target.elementId(), form);
+        if (form == null) continue;
+        byElement.put(target.elementId(), form);
+        former.put(
+            target.elementId(), formerFields.computeIfAbsent(target.id(), this::deployedFields));
       }
     for (Element element : process.model().elements())
       description
@@ -129,10 +140,23 @@ final class DataCheck {
           .flatMap(key -> description.embeddedForm(key.substring(EMBEDDED_FORM.length())))
           .map(schema -> FormFields.of(schema.getBytes(UTF_8)))
           .ifPresent(form -> byElement.put(element.id(), new InFile<>(form, process.source())));
-    if (byElement.size() > MAX_ELEMENTS) return;
+    long fields = byElement.values().stream().mapToLong(form -> form.part.fields().size()).sum();
+    if (byElement.size() > MAX_ELEMENTS || fields * process.reads().size() > MAX_COMPARISONS)
+      return;
     List<FormFields> all = byElement.values().stream().map(InFile::part).distinct().toList();
     byElement.forEach(
-        (id, form) -> report(new FormUse(process, id, form.part, all).mismatches(), process, form));
+        (id, form) ->
+            report(
+                new FormUse(process, id, form.part, all)
+                    .mismatches(former.getOrDefault(id, List.of())),
+                process,
+                form));
+  }
+
+  private List<FormFields.Field> deployedFields(String formId) {
+    String schema = deployed == null ? null : deployed.defaultForm(formId);
+    FormFields form = schema == null ? null : FormFields.of(schema.getBytes(UTF_8));
+    return form == null ? List.of() : form.fields();
   }
 
   private void checkDecisions(ProcessVariables process, List<ModelReference> references) {

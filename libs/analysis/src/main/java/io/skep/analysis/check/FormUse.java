@@ -4,10 +4,10 @@ import io.skep.analysis.check.FormFields.Field;
 import io.skep.domain.engine.process.element.task.CallActivity;
 import io.skep.domain.engine.process.element.task.JobTask;
 import io.skep.domain.expression.VariableRead;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 /// Finds the variables that a process expects from the form of one element, but does not get.
 ///
 /// Clients and workers can set any variable, so an unknown name alone is no warning. It also takes
-/// a field that the process does not read, and that would fit in the variable's place.
+/// a field that the process does not read, and that would fit in the variable's place, or a field
+/// of the deployed version that is gone.
 final class FormUse {
   private final ProcessVariables process;
   private final String elementId;
@@ -24,6 +25,7 @@ final class FormUse {
   private final Set<String> before;
   private final Set<String> after;
   private final Set<String> routing;
+  private final boolean routesByForm;
 
   /// @param allForms those of all elements of the process
   FormUse(
@@ -38,48 +40,71 @@ final class FormUse {
     before = process.order().before(elementId);
     after = process.order().after(elementId);
     routing = process.order().routingAfter(elementId);
+    routesByForm = usesFormForRouting();
   }
 
-  List<Mismatch> mismatches() {
+  /// @param former the fields of the form's default version; empty if that is not known
+  List<Mismatch> mismatches(List<Field> former) {
     List<Field> unread =
         form.fields().stream()
             .filter(Field::isEditable)
             .filter(field -> process.reads().stream().noneMatch(read -> gives(field, read)))
             .toList();
-    boolean isMapped = process.hasOutputMappings(elementId);
-    var found = new ArrayList<Mismatch>();
-    var seen = new HashSet<List<String>>();
+    var found = new LinkedHashMap<List<String>, Mismatch>();
+    var withOtherSource = new HashSet<List<String>>();
     for (VariableRead read : process.reads()) {
       if (!isOwnOutput(read) && !after.contains(read.elementId())) continue;
       if (!process.settersOf(read.name()).isEmpty() && !isCopiedOut(read)) continue;
-      Field given = form.fields().stream().filter(each -> gives(each, read)).findAny().orElse(null);
-      Field other = given != null ? null : replacementOf(read, unread);
-      boolean isDropped =
-          given != null && given.isEditable() && isMapped && routing.contains(read.elementId());
-      if ((other == null && !isDropped) || hasOtherSource(read) || !seen.add(read.path())) continue;
-      String start =
-          "%s reads '%s', but ".formatted(process.readerOf(read), String.join(".", read.path()));
-      String element = process.source().label(elementId);
-      if (other != null)
-        found.add(
-            new Mismatch(
-                Rule.MISSING_VARIABLE,
-                read,
-                other.id(),
-                start
-                    + "the form of %s does not set it. The form sets '%s', which the process does not read. Use the same name in both."
-                        .formatted(element, other.key())));
-      else if (given != null)
-        found.add(
-            new Mismatch(
-                Rule.MISSING_VARIABLE,
-                read,
-                given.id(),
-                start
-                    + "the output mappings of %s do not pass it on from the form. Add an output mapping for it."
-                        .formatted(element)));
+      if (found.containsKey(read.path()) || withOtherSource.contains(read.path())) continue;
+      Mismatch mismatch = mismatchOf(read, unread, former);
+      if (mismatch == null) continue;
+      if (hasOtherSource(read)) withOtherSource.add(read.path());
+      else found.put(read.path(), mismatch);
     }
-    return found;
+    return List.copyOf(found.values());
+  }
+
+  private @Nullable Mismatch mismatchOf(VariableRead read, List<Field> unread, List<Field> former) {
+    for (Field field : form.fields()) {
+      if (!gives(field, read)) continue;
+      boolean isDropped =
+          field.isEditable()
+              && process.hasOutputMappings(elementId)
+              && routing.contains(read.elementId());
+      return isDropped
+          ? mismatch(
+              read,
+              field.id(),
+              "the output mappings of %s do not pass it on from the form. Add an output mapping for it.",
+              "")
+          : null;
+    }
+    Field other = replacementOf(read, unread);
+    if (other != null)
+      return mismatch(
+          read,
+          other.id(),
+          "the form of %s does not set it. The form sets '%s', which the process does not read. Use the same name in both.",
+          other.key());
+    for (Field field : former)
+      if (field.isEditable() && gives(field, read))
+        return mismatch(
+            read,
+            field.id(),
+            "the form of %s no longer sets it. Its deployed version has the field '%s'. Restore the field, or change the process.",
+            field.key());
+    return null;
+  }
+
+  /// @param format of the element's name and the key
+  private Mismatch mismatch(VariableRead read, String fieldId, String format, String key) {
+    String message =
+        "%s reads '%s', but %s"
+            .formatted(
+                process.readerOf(read),
+                String.join(".", read.path()),
+                format.formatted(process.source().label(elementId), key));
+    return new Mismatch(Rule.MISSING_VARIABLE, read, fieldId, message);
   }
 
   private boolean isOwnOutput(VariableRead read) {
@@ -114,7 +139,7 @@ final class FormUse {
     for (Field field : unread) if (VariableTypos.isTypo(name, field.key())) return field;
     // With output mappings, a field that they do not read is lost.
     if (isOwnOutput(read)) return unread.size() == 1 && isBare(read) ? unread.getFirst() : null;
-    if (!routing.contains(read.elementId()) || usesFormForRouting()) return null;
+    if (!routing.contains(read.elementId()) || routesByForm) return null;
     return unread.stream().filter(field -> fits(field, read)).findFirst().orElse(null);
   }
 

@@ -108,7 +108,7 @@ public final class ModelCheck {
       findings.addAll(DeploymentErrors.of(SyntaxMessages.explain(rejection.message()), sources));
 
     var catalog = new CheckedFiles(setting.deployed());
-    var data = new DataCheck(reader, setting.fileName());
+    var data = new DataCheck(reader, setting.fileName(), setting.deployed());
     var deployable = new ArrayList<Resource>();
     var models = new ArrayList<ProcessModel>();
     var searches = new Searches(maxSteps, room == null ? _ -> {} : room::take);

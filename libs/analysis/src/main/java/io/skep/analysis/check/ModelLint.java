@@ -37,6 +37,11 @@ public final class ModelLint {
 
     /// Completes the sentence "The form 'x' ...".
     String absence();
+
+    /// The schema of a form's default version; `null` if it is not known.
+    default @Nullable String defaultForm(String id) {
+      return null;
+    }
   }
 
   private ModelLint() {}

@@ -13,10 +13,14 @@ import io.skep.analysis.replay.Drafts;
 import io.skep.domain.engine.ModelRules;
 import io.skep.domain.engine.process.deployment.Resource;
 import io.skep.domain.expression.ModelReference.Kind;
+import io.skep.domain.search.Page;
+import io.skep.domain.search.Search;
 import io.skep.domain.search.Tally;
 import io.skep.domain.view.Entity;
+import io.skep.domain.view.FormFields;
 import io.skep.domain.view.ProcessDefinitionFields;
 import io.skep.domain.view.field.Condition;
+import io.skep.domain.view.field.Hit;
 import io.skep.domain.view.value.ProcessDefinitionState;
 import io.skep.port.in.TenantScope;
 import io.skep.port.in.draft.DraftChecks;
@@ -141,6 +145,24 @@ final class DraftChecksUseCase implements DraftChecks {
       return history.scope().grants().isAll()
           ? "is not deployed"
           : "is not deployed, or you may not read it";
+    }
+
+    @Override
+    public @Nullable String defaultForm(String id) {
+      Condition isDefault =
+          Condition.all(
+              FormFields.FORM_ID.equalTo(id),
+              FormFields.TENANT_ID.equalTo(tenantId),
+              FormFields.IS_LATEST_VERSION.equalTo(true));
+      try {
+        List<Hit> found =
+            history
+                .search(new Search(Entity.FORM, isDefault, List.of(), Page.first(1), true))
+                .hits();
+        return found.isEmpty() ? null : FormFields.SCHEMA.of(found.getFirst());
+      } catch (ReadingException _) {
+        return null;
+      }
     }
 
     private Set<String> read(Tally tally) {

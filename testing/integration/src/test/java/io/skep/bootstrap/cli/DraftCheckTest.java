@@ -119,6 +119,36 @@ class DraftCheckTest {
   }
 
   @Test
+  void shouldWarnIfAFormLosesAFieldOfItsDeployedVersion() throws IOException {
+    String withField = FORM.replace("[]", "[{\"type\":\"textfield\",\"key\":\"reason\"}]");
+    skep.ok("deploy '%s'".formatted(Files.writeString(folder.resolve("review.form"), withField)));
+    String reader =
+        process(
+            "reader",
+            element("userTask", "ask", "<zeebe:userTask/><zeebe:formDefinition formId='review'/>"),
+            element(
+                "scriptTask", "note", "<zeebe:script expression='=reason' resultVariable='r'/>"));
+    String options = ",'fileName':'review.form'";
+
+    JsonNode report = check(options, "review.form", FORM, "reader.bpmn", reader);
+
+    assertEquals(List.of("missing-variable"), rules(report));
+    assertTrue(report.toString().contains("no longer sets it"), report::toString);
+    assertEquals(List.of(), rules(check(options, "review.form", withField, "reader.bpmn", reader)));
+  }
+
+  @Test
+  void shouldExplainASyntaxErrorInARejectedDeployment() throws IOException {
+    String script = "<zeebe:script expression='=amount &gt;' resultVariable='r'/>";
+    Path file =
+        Files.writeString(
+            folder.resolve("a.bpmn"), process("a", element("scriptTask", "s", script)));
+    String reason = "failed to parse expression 'amount >': a value is missing after '>'";
+
+    CliFixture.assertContains(reason, skep.fails("deploy '%s'".formatted(file)));
+  }
+
+  @Test
   void shouldFindOnlyDeployedDefinitionsThatTheCallerMayRead() throws IOException {
     assertEquals(ALL_MISSING, rules(check("", "caller.bpmn", CALLER)));
     skep.ok("member tenant:<default> user:bob");
