@@ -23,7 +23,7 @@ export function KeptEditor({ owner, editing }: { owner: Owner; editing: Editing 
     }),
     [key, file.text, editing],
   );
-  const draw = useRef<(isShown: boolean) => void>();
+  const draw = useRef<(isShown: boolean) => void>(null);
 
   useLayoutEffect(() => {
     place.current!.append(owner.element);
