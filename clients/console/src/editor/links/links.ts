@@ -1,4 +1,4 @@
-// What the editor page tells a BPMN editor about the files that its elements can call.
+// What the editor page gives a BPMN editor to list, create and open the files that its elements call.
 import type { Kind } from '../editing';
 
 /** A form, a decision or a process. */
