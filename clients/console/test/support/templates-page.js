@@ -58,6 +58,8 @@ const tick = () => new Promise((resolve) => setTimeout(resolve));
 
 /** Gives the number of edits of each kind, and the faults. */
 window.editWithTemplates = async (text) => {
+  if (new DOMParser().parseFromString(text, 'text/xml').querySelector('parsererror'))
+    return { counts: { notXml: 1 }, faults: [] };
   const [canvas, panel] = [0, 1].map(() => document.body.appendChild(document.createElement('div')));
   canvas.style.height = '600px';
   const modeler = createModeler(canvas, panel);

@@ -18,6 +18,9 @@ interface Context {
 const PARTS = ['documentation', 'loopCharacteristics', 'ioSpecification', 'properties', 'resources'];
 const EVENT_PARTS = ['dataInputs', 'dataOutputs', 'inputSet', 'outputSet'];
 
+/** bpmn-js resets these attributes to their default. */
+const QUANTITIES = ['startQuantity', 'completionQuantity'];
+
 /** bpmn-js moves the items of these lists to the new element only if it has drawn them. */
 const DRAWN = ['flowElements', 'artifacts', 'dataInputAssociations', 'dataOutputAssociations'];
 
@@ -47,6 +50,7 @@ function keepParts(eventBus: EventBus, registry: ElementRegistry, modeling: Mode
       after[name] = items.filter((one) => !withDrawn.includes(one));
       context.moved.push(...after[name]);
     }
+    for (const name of QUANTITIES) if (before[name] && after?.[name]) after[name] = before[name];
     context.lanes = (before.lanes ?? []).map((lane: { flowNodeRef: object[] }) => [lane, [...lane.flowNodeRef]]);
   });
   on('executed', FIRST, ({ moved, newData }) => moved.forEach((part) => (part.$parent = newData.businessObject)));
