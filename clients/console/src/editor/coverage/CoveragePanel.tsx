@@ -55,7 +55,7 @@ export default function CoveragePanel({ editing, isShown, onBadge }: PanelProps)
   );
   useMarks(editing.modeler, marks);
   const failedCount = tests?.scenarios.filter(({ details }) => details).length ?? 0;
-  useEffect(() => onBadge(failedCount ? { text: String(failedCount), isBad: true } : null), [failedCount]);
+  useEffect(() => onBadge(failedCount ? { text: `${failedCount} failed`, isBad: true } : null), [failedCount]);
 
   if (!editing.folder)
     return (

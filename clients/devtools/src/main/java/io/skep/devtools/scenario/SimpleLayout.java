@@ -1,5 +1,7 @@
 package io.skep.devtools.scenario;
 
+import static java.util.Objects.requireNonNull;
+
 import io.skep.domain.engine.process.element.model.Flow;
 import io.skep.domain.engine.process.element.model.ProcessModel;
 import io.skep.domain.expression.ModelDescription;
@@ -65,9 +67,8 @@ final class SimpleLayout {
       String source = process.element(flow.source()).id();
       String from = outgoing.containsKey(source) ? source : hosts.getOrDefault(source, "");
       var edge = new Edge(flow.id(), source, from, process.element(flow.target()).id());
-      List<Edge> ofSource = outgoing.get(from);
-      if (ofSource == null || !outgoing.containsKey(edge.to)) continue;
-      ofSource.add(edge);
+      if (!outgoing.containsKey(from) || !outgoing.containsKey(edge.to)) continue;
+      edgesFrom(from).add(edge);
       edges.add(edge);
     }
     arrange(edges);
@@ -75,8 +76,9 @@ final class SimpleLayout {
     var attached = new HashMap<String, Integer>();
     for (String id : ids) {
       if (outgoing.containsKey(id)) continue;
-      Box host = boxes.get(hosts.get(id));
-      int before = attached.merge(hosts.get(id), 1, Integer::sum) - 1;
+      String hostId = requireNonNull(hosts.get(id));
+ Box host = requireNonNull(boxes.get(hostId));
+      int before = attached.merge(hostId, 1, Integer::sum) - 1;
       boxes.put(id, new Box(host.x() + 72 - 38 * before, host.y() + host.height() - 18, 36, 36));
     }
     var figures = new ArrayList<Figure>();
@@ -96,13 +98,13 @@ final class SimpleLayout {
         if (entered.contains(id) == isEntered && !rows.containsKey(id)) search(id, finished, loops);
     for (String id : finished.reversed()) {
       int next = columns.computeIfAbsent(id, _ -> 0) + 1;
-      for (Edge edge : outgoing.get(id))
+      for (Edge edge : edgesFrom(id))
         if (!loops.contains(edge)) columns.merge(edge.to, next, Math::max);
     }
   }
 
   private void search(String root, List<String> finished, Set<Edge> loops) {
-    var path = new ArrayDeque<>(List.of(new Visit(root, outgoing.get(root).iterator())));
+    var path = new ArrayDeque<>(List.of(new Visit(root, edgesFrom(root).iterator())));
     var open = new HashSet<>(Set.of(root));
     var continued = new HashSet<String>();
     rows.put(root, rowCount++);
@@ -117,9 +119,9 @@ final class SimpleLayout {
       if (open.contains(edge.to)) loops.add(edge);
       if (rows.containsKey(edge.to)) continue;
       boolean staysInRow = edge.source.equals(at.id) && continued.add(at.id);
-      rows.put(edge.to, staysInRow ? rows.get(at.id) : Integer.valueOf(rowCount++));
+      rows.put(edge.to, staysInRow ? row(at.id) : rowCount++);
       open.add(edge.to);
-      path.add(new Visit(edge.to, outgoing.get(edge.to).iterator()));
+      path.add(new Visit(edge.to, edgesFrom(edge.to).iterator()));
     }
   }
 
@@ -131,8 +133,8 @@ final class SimpleLayout {
   }
 
   private List<Box> route(Edge edge) {
-    Box source = boxes.get(edge.source);
-    Box target = boxes.get(edge.to);
+    Box source = requireNonNull(boxes.get(edge.source));
+    Box target = requireNonNull(boxes.get(edge.to));
     double y = y(edge.from);
     double after = x(edge.from) + CELL_WIDTH / 2;
     double before = x(edge.to) - CELL_WIDTH / 2;
@@ -145,27 +147,39 @@ final class SimpleLayout {
           point(x, source.y() + source.height()), point(x, gap), point(before, gap), entry, end);
     }
     Box start = point(source.x() + source.width(), y);
-    if (before < after || !isRowFree(edge.from, columns.get(edge.to)))
+    if (before < after || !isRowFree(edge.from, column(edge.to)))
       return List.of(start, point(after, y), point(after, gap), point(before, gap), entry, end);
-    return rows.get(edge.from).equals(rows.get(edge.to))
+    return row(edge.from) == row(edge.to)
         ? List.of(start, end)
         : List.of(start, point(before, y), entry, end);
   }
 
   /// Whether no element follows one in its row before a column. A row is a chain of flows.
-  private boolean isRowFree(String id, int column) {
-    return outgoing.get(id).stream()
+  private boolean isRowFree(String id, int limit) {
+    return edgesFrom(id).stream()
         .map(Edge::to)
-        .filter(next -> rows.get(next).equals(rows.get(id)))
-        .noneMatch(next -> columns.get(next) > columns.get(id) && columns.get(next) < column);
+        .filter(next -> row(next) == row(id))
+        .noneMatch(next -> column(next) > column(id) && column(next) < limit);
+  }
+
+  private List<Edge> edgesFrom(String id) {
+    return requireNonNull(outgoing.get(id));
+  }
+
+  private int row(String id) {
+    return requireNonNull(rows.get(id));
+  }
+
+  private int column(String id) {
+    return requireNonNull(columns.get(id));
   }
 
   private double x(String id) {
-    return columns.get(id) * CELL_WIDTH;
+    return column(id) * CELL_WIDTH;
   }
 
   private double y(String id) {
-    return rows.get(id) * CELL_HEIGHT;
+    return row(id) * CELL_HEIGHT;
   }
 
   private static Box point(double x, double y) {

@@ -7,7 +7,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.skep.domain.engine.Tenants;
 import io.skep.devtools.scenario.TestRunner;
 import io.skep.devtools.scenario.TextReport;
 import io.skep.domain.engine.Answer;
@@ -17,6 +16,7 @@ import io.skep.domain.engine.ModelGenerator;
 import io.skep.domain.engine.ModelGenerator.Surroundings;
 import io.skep.domain.engine.OpenProfile;
 import io.skep.domain.engine.PortableProfile;
+import io.skep.domain.engine.Tenants;
 import io.skep.domain.engine.admin.clustervariable.ClusterVariableCommand.CreateClusterVariable;
 import io.skep.domain.engine.process.deployment.Resource;
 import io.skep.domain.engine.process.element.ElementEvent.ElementActivating;
