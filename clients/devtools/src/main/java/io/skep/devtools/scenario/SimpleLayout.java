@@ -77,7 +77,7 @@ final class SimpleLayout {
     for (String id : ids) {
       if (outgoing.containsKey(id)) continue;
       String hostId = requireNonNull(hosts.get(id));
- Box host = requireNonNull(boxes.get(hostId));
+      Box host = requireNonNull(boxes.get(hostId));
       int before = attached.merge(hostId, 1, Integer::sum) - 1;
       boxes.put(id, new Box(host.x() + 72 - 38 * before, host.y() + host.height() - 18, 36, 36));
     }

@@ -43,7 +43,7 @@ final class PastScope implements EvaluationContext {
   private static final int MAX_SUSPECTS = 5;
 
   /// The warnings that only repeat that a variable is missing.
-  static final String ABOUT_MISSING =
+  private static final String ABOUT_MISSING =
       "(?s)\\[(NO_(VARIABLE|CONTEXT_ENTRY|PROPERTY)_FOUND|(NOT_COMPARABLE|INVALID_TYPE).*'null').*";
 
   /// A value of one type.
@@ -284,13 +284,26 @@ final class PastScope implements EvaluationContext {
     return Reads.of(path, index >= 0 ? assigned.value(index) : valueOf(name), names);
   }
 
+  /// The warnings of an evaluation, without those about operations on an earlier null.
+  static List<String> wordsOf(List<String> warnings) {
+    var kept = new ArrayList<String>();
+    for (String warning : warnings)
+      if (kept.isEmpty() || !warning.contains("'null'") || !warning.matches(ABOUT_MISSING))
+        kept.add(withoutCode(warning));
+    return kept;
+  }
+
+  private static String withoutCode(String warning) {
+    return Reads.abbreviated(warning.replaceFirst("^\\[[A-Z_]+] ", ""));
+  }
+
   private List<String> notes(Evaluation evaluation, List<List<String>> used, List<Read> reads) {
     var notes = new ArrayList<String>();
     boolean namesMissing = reads.stream().anyMatch(read -> read.state() == ReadState.MISSING);
     evaluation.warnings().stream()
         .filter(warning -> !earlierWarnings.contains(warning))
         .filter(warning -> !namesMissing || !warning.matches(ABOUT_MISSING))
-        .map(warning -> Reads.abbreviated(warning.replaceFirst("^\\[[A-Z_]+] ", "")))
+        .map(PastScope::withoutCode)
         .distinct()
         .limit(MAX_WARNINGS)
         .forEach(notes::add);

@@ -129,13 +129,13 @@ public final class RunExplainer implements ExpressionObserver {
     Node node = scope.element().node();
     boolean isMapping = expression.equals(node.inputs()) || expression.equals(node.outputs());
     String subject = names.label(scope.definition().bpmnProcessId(), node.id());
-    for (String warning : withoutConsequences(result.warnings()))
+    for (String warning : PastScope.wordsOf(result.warnings()))
       add(subject, isMapping ? "" : expression.text(), warning, "", scopeKey);
   }
 
   @Override
   public void onWarnings(String expression, List<String> all) {
-    for (String warning : withoutConsequences(all)) {
+    for (String warning : PastScope.wordsOf(all)) {
       var one = new OfCell(expression.strip(), warning);
       if (ofDecision.size() < MAX_WARNINGS && !ofDecision.contains(one)) ofDecision.add(one);
     }
@@ -165,19 +165,9 @@ public final class RunExplainer implements ExpressionObserver {
     return decision.name() == null || decision.name().isBlank() ? decision.id() : decision.name();
   }
 
-  /// A missing variable also makes the operations on it fail.
-  private static List<String> withoutConsequences(List<String> all) {
-    var kept = new ArrayList<String>();
-    for (String warning : all)
-      if (kept.isEmpty()
-          || !warning.contains("'null'")
-          || !warning.matches(PastScope.ABOUT_MISSING)) kept.add(warning);
-    return kept;
-  }
-
   private void add(String subject, String expression, String warning, String advice, long key) {
     if (warnings.size() >= MAX_WARNINGS) return;
-    String message = Reads.abbreviated(warning.replaceFirst("^\\[[A-Z_]+] ", "")) + advice;
+    String message = warning + advice;
     warnings.putIfAbsent(
         new EvaluationWarning(subject, Reads.abbreviated(expression.strip()), message), key);
   }
