@@ -227,10 +227,7 @@ describe('on a cluster', () => {
     const [download] = await Promise.all([page.waitForEvent('download'), click(dialog, 'Download')]);
 
     assert.equal(download.suggestedFilename(), 'gro-er-600.test.yaml');
-    assert.match(
-      await readFile(await download.path(), 'utf8'),
-      /\nname: "Größer: 600"\n/,
-    );
+    assert.match(await readFile(await download.path(), 'utf8'), /\nname: "Größer: 600"\n/);
     await (await showPanel(page, 'Tests')).getByText('run skep dev in the folder of your models').waitFor();
     await expectMarked(page, 'active', []);
   });
