@@ -38,7 +38,7 @@ export const ownLibraries = {
       onResolve({ filter }, ({ path, importer, kind }) =>
         importer.startsWith(from) ? resolve(path, { resolveDir, kind }) : undefined,
       );
-    redirect(/^(@bpmn-io\/|bpmn-js|camunda-|dmn-js)/, join(absWorkingDir, 'src/editor/'), dirname(link));
+    redirect(/^(@bpmn-io\/|bpmn-js|camunda-|diagram-js|dmn-js)/, join(absWorkingDir, 'src/editor/'), dirname(link));
     // Inferno listens on the document, so two copies would each handle every click.
     redirect(/^inferno$/, link, absWorkingDir);
   },

@@ -3,7 +3,7 @@ import { useMemo } from 'preact/hooks';
 import { about } from '../../api/changes';
 import type { DeployedFile } from '../../api/types';
 import { useLive } from '../../app/live';
-import { defaultOf, openVersion, versionsOf } from '../../pages/editor/deployed';
+import { defaultOf, openVersion, versionsOf } from '../../rollout/deployed';
 import { idsOf } from '../../pages/editor/file';
 import { readMarks, withMark } from '../../rollout/marks';
 import type { Editing } from '../editing';

@@ -17,7 +17,7 @@ import { DeploymentWarnings } from '../processes/DeploymentWarnings';
 import { deploymentEffects, Effects } from '../processes/effects';
 import { heldBack, openRelease, ReleaseOutcome, sendFiles, StageChoice } from '../processes/staging';
 import { rollOutRelease } from '../rollout/calls';
-import { bytesOfVersion, mayRead } from './deployed';
+import { bytesOfVersion, mayRead } from '../../rollout/deployed';
 import { discardDraft, drafts, findDraft } from './drafts';
 import { factsOf, withheldOriginOf } from './facts';
 import { bytesOf, idsOf, linkOfVersion, type ModelFile } from './file';

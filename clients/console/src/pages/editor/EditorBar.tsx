@@ -14,7 +14,7 @@ import { Icon } from '../../ui/Icon';
 import { PageHead } from '../../ui/Page';
 import { startInstance } from '../processes/FileActions';
 import { DeployDialog } from './DeployDialog';
-import { latestOf } from './deployed';
+import { latestOf } from '../../rollout/deployed';
 import { Discard } from './Discard';
 import { findDraft, unstored } from './drafts';
 import { type Badges, chosenPanel } from './Drawer';

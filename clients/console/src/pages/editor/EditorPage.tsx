@@ -10,7 +10,7 @@ import type { Kind } from '../../editor/editing';
 import { useDelayed } from '../../editor/useDelayed';
 import { Empty, Loading } from '../../ui/Empty';
 import { PageHead } from '../../ui/Page';
-import { readVersion } from './deployed';
+import { readVersion } from '../../rollout/deployed';
 import { drafts, loadDrafts } from './drafts';
 import { ALL_KINDS, KINDS, type ModelFile } from './file';
 import { listing, readFolder, renamed } from './folder';

@@ -13,7 +13,7 @@ import {
   readVersion,
   releasedFor,
   usedAmong,
-} from './deployed';
+} from '../../rollout/deployed';
 import { ALL_KINDS, isChanged, type ModelFile } from './file';
 import { boundVersionsOf, differs, type Succession, successionsOf } from './successions';
 

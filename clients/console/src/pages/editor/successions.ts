@@ -12,7 +12,7 @@ import {
   openVersion,
   usedAmong,
   withheldOf,
-} from './deployed';
+} from '../../rollout/deployed';
 import { decisionIdsOf, idsOf, isChanged, type ModelFile } from './file';
 
 const MOST_WITHHELD = 5;

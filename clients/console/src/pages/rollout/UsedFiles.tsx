@@ -8,7 +8,7 @@ import { LazyDifference } from '../../difference/LazyDifference';
 import { readMarks, withMark } from '../../rollout/marks';
 import { Loading } from '../../ui/Empty';
 import { Section } from '../../ui/Page';
-import { deployedWith, describe, openVersion, releasedFor, usedAmong } from '../editor/deployed';
+import { deployedWith, describe, openVersion, releasedFor, usedAmong } from '../../rollout/deployed';
 import type { ModelFile } from '../editor/file';
 
 /**

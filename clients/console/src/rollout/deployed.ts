@@ -1,14 +1,14 @@
 // The versions on the cluster that files are opened from and compared with.
-import { get, Problem, request, search, unlessForbidden } from '../../api/client';
-import { decode } from '../../api/encoding';
-import type { DecisionDefinition, DeployedFile, ProcessDefinition } from '../../api/types';
-import { READ_DECISION, READ_PROCESS, READ_RESOURCE } from '../../app/needs';
-import { may, user } from '../../app/user';
-import { canMean, outlineOf, type Use } from '../../diagram/outline';
-import type { Kind } from '../../editor/editing';
-import { isStaged, readMarks } from '../../rollout/marks';
-import { fileOf } from '../processes/files';
-import { ALL_KINDS, type ModelFile } from './file';
+import { get, Problem, request, search, unlessForbidden } from '../api/client';
+import { decode } from '../api/encoding';
+import type { DecisionDefinition, DeployedFile, ProcessDefinition } from '../api/types';
+import { READ_DECISION, READ_PROCESS, READ_RESOURCE } from '../app/needs';
+import { may, user } from '../app/user';
+import { canMean, outlineOf, type Use } from '../diagram/outline';
+import type { Kind } from '../editor/editing';
+import { isStaged, readMarks } from './marks';
+import { fileOf } from '../pages/processes/files';
+import type { ModelFile } from '../pages/editor/file';
 
 const KINDS: Record<Kind, DeployedFile['kind']> = { bpmn: 'PROCESS', dmn: 'DECISIONS', form: 'FORM' };
 const MOST_KEPT = 200;
@@ -19,7 +19,8 @@ const MOST_CALLERS = 100;
 
 type Place = { kind: Kind; tenantId: string };
 
-export const kindOfVersion = (version: DeployedFile) => ALL_KINDS.find((kind) => KINDS[kind] === version.kind);
+export const kindOfVersion = (version: DeployedFile) =>
+  (Object.keys(KINDS) as Kind[]).find((kind) => KINDS[kind] === version.kind);
 
 export async function bytesOfVersion({ resourceKey, resourceId }: DeployedFile) {
   const response = may(READ_RESOURCE, resourceId)
