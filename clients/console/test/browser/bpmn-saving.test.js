@@ -23,6 +23,13 @@ const refusalOf = (bytes) =>
     ({ message }) => (assert.match(message, /: 400 /), message),
   );
 
+/** A page without drafts. Each check would include all earlier ones. */
+async function withoutChecks() {
+  const page = await skep.open(null);
+  await page.route('**/v2/drafts/**', (route) => route.abort());
+  return page;
+}
+
 /** Runs in a page. Selects the first activity that is drawn, or else the first event, and returns its ID. */
 function selectFirst(xml) {
   const elements = [...new DOMParser().parseFromString(xml, 'text/xml').querySelectorAll('[id]')];
@@ -34,8 +41,7 @@ function selectFirst(xml) {
 }
 
 test('should change only the lines of a changed value, and restore the bytes on undo', async (context) => {
-  const page = await skep.open(null);
-  await page.route('**/v2/drafts/**', (route) => route.abort());
+  let page = await withoutChecks();
   const faults = [];
   const sizes = new Map();
 
@@ -48,7 +54,10 @@ test('should change only the lines of a changed value, and restore the bytes on 
     if (await page.locator('.bpmn-editor').isHidden()) {
       context.diagnostic(`${name} cannot be opened: ${await page.getByRole('alert').allTextContents()}`);
       if (!(await refusalOf(bytes))) faults.push(`${name} deploys, but cannot be opened`);
+      // Chromium's description of invalid XML violates the security policy whenever the draft is read.
+      await page.close();
       page.problems.length = 0;
+      page = await withoutChecks();
       continue;
     }
     const id = await page.evaluate(selectFirst, text);
@@ -74,9 +83,7 @@ test('should change only the lines of a changed value, and restore the bytes on 
 });
 
 test('should lose nothing of a model that deploys', async (context) => {
-  const page = await skep.open(null);
-  // Each check would include all earlier drafts.
-  await page.route('**/v2/drafts/**', (route) => route.abort());
+  const page = await withoutChecks();
   const faults = [];
   let count = 0;
 

@@ -142,6 +142,8 @@ test('should save every form without loss', () =>
     (page) => page.locator('.fjs-palette-field[data-field-type=checkbox]').press('Enter'),
     (_, text, saved) => [
       ...lostInJson(text, saved),
-      ...(JSON.parse(saved).components.length > JSON.parse(text).components.length ? [] : ['The change is missing']),
+      ...(JSON.parse(saved.trim()).components.length > JSON.parse(text.trim()).components.length
+        ? []
+        : ['The change is missing']),
     ],
   ));

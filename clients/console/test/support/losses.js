@@ -33,7 +33,9 @@ export function lostInXml(texts) {
 /** Numbers are compared by their digits. */
 export function lostInJson(before, after) {
   const read = (text) =>
-    JSON.parse(text.replace(/"(?:[^"\\]|\\.)*"|(-?\d[\d.e+-]{9,})/g, (all, long) => (long ? `"#${long}"` : all)));
+    JSON.parse(
+      text.trim().replace(/"(?:[^"\\]|\\.)*"|(-?\d[\d.e+-]{9,})/g, (all, long) => (long ? `"#${long}"` : all)),
+    );
   const compare = (original, saved, path) =>
     original && saved && typeof original === 'object'
       ? Object.keys(original).flatMap((name) => compare(original[name], saved[name], `${path}/${name}`))
