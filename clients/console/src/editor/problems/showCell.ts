@@ -28,7 +28,7 @@ export function useShowCell(modeler: Modeler | undefined, container: HTMLElement
       if (view.element !== modeler.getActiveView()?.element) await modeler.open(view);
       const id = CSS.escape(elementId);
       const cell = container.querySelector(
-        `td[data-element-id="${id}"], td[data-row-id="${id}"]:is(.input-cell, .output-cell), th[data-col-id="${id}"]`,
+        `td:is(.input-cell, .output-cell):is([data-element-id="${id}"], [data-row-id="${id}"]), th[data-col-id="${id}"]`,
       );
       cell?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
       cell?.querySelector<HTMLElement>('[contenteditable], [tabindex]')?.focus();

@@ -5,7 +5,7 @@ import static io.skep.adapter.bpmn.decision.WrittenTable.shown;
 
 import io.skep.adapter.bpmn.decision.WrittenCell.Literal;
 import io.skep.adapter.bpmn.decision.WrittenCell.Span;
-import io.skep.adapter.bpmn.decision.WrittenCell.Type;
+import io.skep.adapter.bpmn.decision.WrittenCell.LiteralType;
 import io.skep.adapter.bpmn.decision.WrittenTable.Column;
 import io.skep.domain.expression.DecisionOutline.Fault;
 import io.skep.domain.expression.DecisionOutline.Kind;
@@ -29,10 +29,10 @@ final class CellFaults {
   private final Column column;
   private final Set<String> declared;
   private final Set<String> variables;
-  private final Map<Type, Integer> counts = new EnumMap<>(Type.class);
+  private final Map<LiteralType, Integer> counts = new EnumMap<>(LiteralType.class);
   private final Set<Literal> allowed;
   private final long words;
-  private final @Nullable Type type;
+  private final @Nullable LiteralType type;
 
   /// @param declared the names whose values come from the file instead of from the caller
   /// @param variables all names that the file shows to have a value
@@ -52,19 +52,19 @@ final class CellFaults {
 
   /// The engine ignores declared types, and editors give every new column the type `string`. So in
   /// such a column, most of the cells decide.
-  private @Nullable Type expectedType() {
-    if (isSummed()) return Type.NUMBER;
+  private @Nullable LiteralType expectedType() {
+    if (isSummed()) return LiteralType.NUMBER;
     return switch (column.typeRef()) {
-      case "number", "integer", "long", "double" -> Type.NUMBER;
-      case "boolean" -> Type.BOOLEAN;
+      case "number", "integer", "long", "double" -> LiteralType.NUMBER;
+      case "boolean" -> LiteralType.BOOLEAN;
       case "string" -> {
         // No type fits a column that also has lists or contexts, so it is mixed on purpose.
         if (column.cells().stream()
             .map(WrittenCell::syntax)
             .anyMatch(syntax -> syntax instanceof ConstContext || syntax instanceof ConstList))
           yield null;
-        Type most = Type.STRING;
-        for (Map.Entry<Type, Integer> count : counts.entrySet())
+        LiteralType most = LiteralType.STRING;
+        for (Map.Entry<LiteralType, Integer> count : counts.entrySet())
           if (count.getValue() > counts.getOrDefault(most, 0)) most = count.getKey();
         yield most;
       }
@@ -117,7 +117,7 @@ final class CellFaults {
 
   private boolean comparesVariableWithDates(WrittenCell input) {
     List<String> path = input.syntax() == null ? List.of() : Syntax.pathOf(input.syntax());
-    return counts.keySet().equals(Set.of(Type.DATE))
+    return counts.keySet().equals(Set.of(LiteralType.DATE))
         && !path.isEmpty()
         && !declared.contains(path.getFirst());
   }
@@ -149,21 +149,21 @@ final class CellFaults {
   private @Nullable String meantBy(String word) {
     if (variables.contains(word)) return null;
     String lower = word.toLowerCase(Locale.ROOT);
-    boolean hasBooleans = type == Type.BOOLEAN || counts.containsKey(Type.BOOLEAN);
-    if (lower.matches("true|false") && !counts.containsKey(Type.STRING)) return lower;
+    boolean hasBooleans = type == LiteralType.BOOLEAN || counts.containsKey(LiteralType.BOOLEAN);
+    if (lower.matches("true|false") && !counts.containsKey(LiteralType.STRING)) return lower;
     if (hasBooleans && lower.matches("yes|no")) return String.valueOf(lower.equals("yes"));
     boolean looksLikeVariable = word.matches("[\\p{Ll}_].*[\\p{Lu}_].*");
-    boolean hasStrings = counts.keySet().equals(Set.of(Type.STRING)) || type == Type.STRING;
+    boolean hasStrings = counts.keySet().equals(Set.of(LiteralType.STRING)) || type == LiteralType.STRING;
     if (looksLikeVariable || !hasStrings) return null;
     // An output column that has only names may pass variables on.
     boolean isSuspect =
-        counts.containsKey(Type.STRING)
+        counts.containsKey(LiteralType.STRING)
             || Character.isUpperCase(word.charAt(0))
             || (column.expression() != null && words > 1);
     return isSuspect ? "\"" + shown(word) + "\"" : null;
   }
 
-  private static String nameOf(Type type) {
+  private static String nameOf(LiteralType type) {
     return type.name().toLowerCase(Locale.ROOT);
   }
 }

@@ -2,7 +2,7 @@ package io.skep.adapter.bpmn.decision;
 
 import io.skep.adapter.bpmn.decision.WrittenCell.Literal;
 import io.skep.adapter.bpmn.decision.WrittenCell.Span;
-import io.skep.adapter.bpmn.decision.WrittenCell.Type;
+import io.skep.adapter.bpmn.decision.WrittenCell.LiteralType;
 import io.skep.adapter.bpmn.decision.WrittenTable.Column;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -25,7 +25,7 @@ final class InputAxis {
   record Accepted(BitSet must, BitSet may) {}
 
   private final List<Column> columns;
-  private final @Nullable Type type;
+  private final @Nullable LiteralType type;
   private final List<Literal> samples = new ArrayList<>();
   private final List<Accepted> rows = new ArrayList<>();
   private final IdentityHashMap<WrittenCell, Accepted> byCell = new IdentityHashMap<>();
@@ -58,8 +58,8 @@ final class InputAxis {
     for (int row = 0; row < columns.getFirst().cells().size(); row++) rows.add(acceptedBy(row));
     boolean hasRanges =
         cells.stream().flatMap(cell -> cell.spans().stream()).anyMatch(span -> !span.isPoint());
-    isOpenList = allowed == null && type != Type.BOOLEAN && !hasRanges;
-    if (allowed == null && type != Type.BOOLEAN) findIntended(cells, hasRanges);
+    isOpenList = allowed == null && type != LiteralType.BOOLEAN && !hasRanges;
+    if (allowed == null && type != LiteralType.BOOLEAN) findIntended(cells, hasRanges);
     else intended.or(likely);
     if (intended.isEmpty()) intended.or(likely);
   }
@@ -67,7 +67,7 @@ final class InputAxis {
   private void addSamples(List<Literal> literals) {
     if (type == null) {
       // One sample stands for all values.
-      samples.add(Literal.of(Type.NUMBER, BigDecimal.ZERO));
+      samples.add(Literal.of(LiteralType.NUMBER, BigDecimal.ZERO));
       likely.set(0);
       return;
     }
@@ -86,7 +86,7 @@ final class InputAxis {
         all.add(Literal.of(type, all.first().number().subtract(step)));
         for (Literal literal : literals) {
           // Literals that are one step apart still have numbers between them.
-          if (!all.add(Literal.of(type, literal.number().add(step))) && type == Type.NUMBER)
+          if (!all.add(Literal.of(type, literal.number().add(step))) && type == LiteralType.NUMBER)
             all.add(Literal.of(type, literal.number().add(step.movePointLeft(1))));
         }
       }

@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -147,7 +148,7 @@ final class RowSearch {
       List<InputAxis> open,
       List<Integer> candidates,
       boolean isIntended,
-      LinkedHashMap<InputAxis, Integer> chosen) {
+      Map<InputAxis, Integer> chosen) {
     if (candidates.isEmpty()) return true;
     if (open.isEmpty()) return false;
     InputAxis axis = open.getFirst();

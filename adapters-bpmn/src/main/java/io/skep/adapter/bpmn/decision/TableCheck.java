@@ -3,7 +3,7 @@ package io.skep.adapter.bpmn.decision;
 import static io.skep.adapter.bpmn.decision.WrittenTable.idOf;
 import static java.util.Objects.requireNonNullElse;
 
-import io.skep.adapter.bpmn.decision.WrittenCell.Type;
+import io.skep.adapter.bpmn.decision.WrittenCell.LiteralType;
 import io.skep.adapter.bpmn.decision.WrittenTable.Column;
 import io.skep.adapter.bpmn.model.xml.UnreadableModelException;
 import io.skep.domain.expression.DecisionOutline;
@@ -187,7 +187,7 @@ public final class TableCheck {
                 .allMatch(
                     cell ->
                         cell.isLiteral()
-                            && cell.literals().noneMatch(one -> one.type() == Type.DATE));
+                            && cell.literals().noneMatch(one -> one.type() == LiteralType.DATE));
     return isPlain ? List.of() : null;
   }
 }

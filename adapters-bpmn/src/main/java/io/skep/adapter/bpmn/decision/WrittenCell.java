@@ -45,7 +45,7 @@ record WrittenCell(
     boolean isLiteral) {
 
   /// The types whose literals are analyzed.
-  enum Type {
+  enum LiteralType {
     STRING,
     NUMBER,
     BOOLEAN,
@@ -56,14 +56,14 @@ record WrittenCell(
   ///
   /// @param number of a date its epoch day, of a boolean 0 or 1, and of a string 0
   /// @param string empty unless it is a string
-  record Literal(Type type, BigDecimal number, String string) implements Comparable<Literal> {
-    static Literal of(Type type, BigDecimal number) {
+  record Literal(LiteralType type, BigDecimal number, String string) implements Comparable<Literal> {
+    static Literal of(LiteralType type, BigDecimal number) {
       return new Literal(type, number.stripTrailingZeros(), "");
     }
 
     @Override
     public int compareTo(Literal other) {
-      return type == Type.STRING ? string.compareTo(other.string) : number.compareTo(other.number);
+      return type == LiteralType.STRING ? string.compareTo(other.string) : number.compareTo(other.number);
     }
 
     /// As FEEL.
@@ -138,7 +138,7 @@ record WrittenCell(
   }
 
   private static boolean hasRanges(Literal literal) {
-    return literal.type == Type.NUMBER || literal.type == Type.DATE;
+    return literal.type == LiteralType.NUMBER || literal.type == LiteralType.DATE;
   }
 
   private static @Nullable Exp valueOf(Exp test) {
@@ -175,11 +175,11 @@ record WrittenCell(
     return switch (value) {
       // The library resolves escapes only when it evaluates a string.
       case ConstString string when !string.value().contains("\\") ->
-          new Literal(Type.STRING, BigDecimal.ZERO, string.value());
+          new Literal(LiteralType.STRING, BigDecimal.ZERO, string.value());
       case ConstNumber number -> numberOf(number.value().bigDecimal());
       case ArithmeticNegation minus when minus.x() instanceof ConstNumber number ->
           numberOf(number.value().bigDecimal().negate());
-      case ConstBool bool -> Literal.of(Type.BOOLEAN, BigDecimal.valueOf(bool.value() ? 1 : 0));
+      case ConstBool bool -> Literal.of(LiteralType.BOOLEAN, BigDecimal.valueOf(bool.value() ? 1 : 0));
       case ConstDate date -> dateOf(date.value().toString());
       case FunctionInvocation call
           when call.function().equals("date")
@@ -193,13 +193,13 @@ record WrittenCell(
 
   private static @Nullable Literal numberOf(BigDecimal number) {
     boolean isExact = number.precision() <= MAX_DIGITS && Math.abs(number.scale()) <= MAX_DIGITS;
-    return isExact ? Literal.of(Type.NUMBER, number) : null;
+    return isExact ? Literal.of(LiteralType.NUMBER, number) : null;
   }
 
   private static @Nullable Literal dateOf(String text) {
     if (text.length() != "2000-01-01".length()) return null;
     try {
-      return Literal.of(Type.DATE, BigDecimal.valueOf(LocalDate.parse(text).toEpochDay()));
+      return Literal.of(LiteralType.DATE, BigDecimal.valueOf(LocalDate.parse(text).toEpochDay()));
     } catch (DateTimeParseException _) {
       return null;
     }

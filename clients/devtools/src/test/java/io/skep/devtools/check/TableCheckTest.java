@@ -113,7 +113,7 @@ class TableCheckTest {
   }
 
   @Test
-  void shouldTellBareWordsFromVariables() {
+  void shouldDistinguishBareWordsFromVariables() {
     String header = "n => role:string";
     Resource bare = table("FIRST", header, "1 => \"clerk\"", "2 => director");
 
