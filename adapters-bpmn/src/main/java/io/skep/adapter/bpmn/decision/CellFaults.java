@@ -4,8 +4,8 @@ import static io.skep.adapter.bpmn.decision.WrittenTable.idOf;
 import static io.skep.adapter.bpmn.decision.WrittenTable.shown;
 
 import io.skep.adapter.bpmn.decision.WrittenCell.Literal;
-import io.skep.adapter.bpmn.decision.WrittenCell.Span;
 import io.skep.adapter.bpmn.decision.WrittenCell.LiteralType;
+import io.skep.adapter.bpmn.decision.WrittenCell.Span;
 import io.skep.adapter.bpmn.decision.WrittenTable.Column;
 import io.skep.domain.expression.DecisionOutline.Fault;
 import io.skep.domain.expression.DecisionOutline.Kind;
@@ -153,7 +153,8 @@ final class CellFaults {
     if (lower.matches("true|false") && !counts.containsKey(LiteralType.STRING)) return lower;
     if (hasBooleans && lower.matches("yes|no")) return String.valueOf(lower.equals("yes"));
     boolean looksLikeVariable = word.matches("[\\p{Ll}_].*[\\p{Lu}_].*");
-    boolean hasStrings = counts.keySet().equals(Set.of(LiteralType.STRING)) || type == LiteralType.STRING;
+    boolean hasStrings =
+        counts.keySet().equals(Set.of(LiteralType.STRING)) || type == LiteralType.STRING;
     if (looksLikeVariable || !hasStrings) return null;
     // An output column that has only names may pass variables on.
     boolean isSuspect =

@@ -1,8 +1,8 @@
 package io.skep.adapter.bpmn.decision;
 
 import io.skep.adapter.bpmn.decision.WrittenCell.Literal;
-import io.skep.adapter.bpmn.decision.WrittenCell.Span;
 import io.skep.adapter.bpmn.decision.WrittenCell.LiteralType;
+import io.skep.adapter.bpmn.decision.WrittenCell.Span;
 import io.skep.adapter.bpmn.decision.WrittenTable.Column;
 import java.math.BigDecimal;
 import java.util.ArrayList;

@@ -56,14 +56,17 @@ record WrittenCell(
   ///
   /// @param number of a date its epoch day, of a boolean 0 or 1, and of a string 0
   /// @param string empty unless it is a string
-  record Literal(LiteralType type, BigDecimal number, String string) implements Comparable<Literal> {
+  record Literal(LiteralType type, BigDecimal number, String string)
+      implements Comparable<Literal> {
     static Literal of(LiteralType type, BigDecimal number) {
       return new Literal(type, number.stripTrailingZeros(), "");
     }
 
     @Override
     public int compareTo(Literal other) {
-      return type == LiteralType.STRING ? string.compareTo(other.string) : number.compareTo(other.number);
+      return type == LiteralType.STRING
+          ? string.compareTo(other.string)
+          : number.compareTo(other.number);
     }
 
     /// As FEEL.
@@ -179,7 +182,8 @@ record WrittenCell(
       case ConstNumber number -> numberOf(number.value().bigDecimal());
       case ArithmeticNegation minus when minus.x() instanceof ConstNumber number ->
           numberOf(number.value().bigDecimal().negate());
-      case ConstBool bool -> Literal.of(LiteralType.BOOLEAN, BigDecimal.valueOf(bool.value() ? 1 : 0));
+      case ConstBool bool ->
+          Literal.of(LiteralType.BOOLEAN, BigDecimal.valueOf(bool.value() ? 1 : 0));
       case ConstDate date -> dateOf(date.value().toString());
       case FunctionInvocation call
           when call.function().equals("date")
