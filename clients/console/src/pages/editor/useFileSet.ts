@@ -16,7 +16,7 @@ const MOST_CHARACTERS = 2_000_000;
 export interface OpenSet {
   /** The files of `Editing.others`. */
   others: ModelFile[];
-  /** What the editors and the panels are told about the set. Spread it into `Editing`. */
+  /** What the editors and the panels get of the set. Spread it into `Editing`. */
   forEditing: Pick<Editing, 'others' | 'set' | 'setError' | 'linkTo'>;
 }
 
