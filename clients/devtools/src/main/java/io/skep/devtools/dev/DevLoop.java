@@ -148,7 +148,7 @@ final class DevLoop {
 
   private String describe(Finding error) {
     return (error.file().isEmpty() ? "" : nameOf(error.file()) + ": ")
-        + (error.elementId().isEmpty() ? "" : error.elementId() + ": ")
+        + (error.elementId().isEmpty() || error.namesItsPlace() ? "" : error.elementId() + ": ")
         + error.message().strip();
   }
 
