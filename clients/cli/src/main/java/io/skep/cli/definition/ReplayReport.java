@@ -7,6 +7,7 @@ import io.skep.api.Json;
 import io.skep.api.model.ReplayChange;
 import io.skep.api.model.ReplayExample;
 import io.skep.api.model.ReplayGroup;
+import io.skep.api.model.ReplayInput;
 import io.skep.api.model.ReplayResult;
 import io.skep.api.model.ReplayUnusedModel;
 import java.util.ArrayList;
@@ -61,10 +62,13 @@ final class ReplayReport {
   /// A change with the instances that have reached it on all pages.
   record Reached(ReplayChange change, long count) {}
 
+  /// An input that the history lacks, with the instances that have needed it on all pages.
+  record Needed(ReplayInput input, long count) {}
+
   private final Map<String, Sum> byDescription = new LinkedHashMap<>();
   private final Map<String, Sum> byId = new LinkedHashMap<>();
   private final Map<List<String>, Reached> changes = new LinkedHashMap<>();
-  private final Map<JsonNode, ObjectNode> unrecordedInputs = new LinkedHashMap<>();
+  private final Map<List<String>, Needed> unrecordedInputs = new LinkedHashMap<>();
   private final List<ReplayUnusedModel> unusedModels = new ArrayList<>();
   private final List<String> unusedAcceptances = new ArrayList<>();
   private final long namedCount;
@@ -89,11 +93,11 @@ final class ReplayReport {
           List.of(change.kind(), change.type(), change.modelId(), change.id()),
           new Reached(change, change.count()),
           (known, more) -> new Reached(known.change, known.count + more.count));
-    for (JsonNode input : page.json().path("unrecordedInputs")) {
-      ObjectNode identity = input.<ObjectNode>deepCopy().without("count");
-      ObjectNode sum = unrecordedInputs.computeIfAbsent(identity, _ -> identity.deepCopy());
-      sum.put("count", sum.path("count").asLong() + input.path("count").asLong());
-    }
+    for (ReplayInput input : page.unrecordedInputs())
+      unrecordedInputs.merge(
+          List.of(input.processDefinitionId(), input.elementId(), input.kind(), input.source()),
+          new Needed(input, input.count()),
+          (known, more) -> new Needed(known.input, known.count + more.count));
     // A server of release 0.5 has the unused models only in its groups.
     List<ReplayUnusedModel> unused =
         page.hasUnusedModels()
@@ -161,9 +165,8 @@ final class ReplayReport {
     return changes.values();
   }
 
-  /// The inputs that the history lacks, as the REST API has them. Empty for a server of release
-  /// 0.5.
-  Collection<ObjectNode> unrecordedInputs() {
+  /// Empty for a server of release 0.5.
+  Collection<Needed> unrecordedInputs() {
     return unrecordedInputs.values();
   }
 
@@ -187,7 +190,11 @@ final class ReplayReport {
       ObjectNode change = each.change.json().deepCopy();
       changed.add(change.put("count", each.count));
     }
-    unrecordedInputs().forEach(result.putArray("unrecordedInputs")::add);
+    ArrayNode inputs = result.putArray("unrecordedInputs");
+    for (Needed each : unrecordedInputs()) {
+      ObjectNode input = each.input.json().deepCopy();
+      inputs.add(input.put("count", each.count));
+    }
     ArrayNode models = result.putArray("unusedModels");
     unusedModels.forEach(model -> models.add(model.json()));
     unusedAcceptances.forEach(result.putArray("unusedAcceptances")::add);

@@ -2,9 +2,9 @@ package io.skep.cli.definition;
 
 import static io.skep.cli.definition.ReplayReport.instances;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.api.model.ReplayChange;
 import io.skep.api.model.ReplayExample;
+import io.skep.api.model.ReplayInput;
 import io.skep.api.model.ReplayUnusedModel;
 import io.skep.cli.definition.ReplayReport.Outcome;
 import io.skep.cli.definition.ReplayReport.Reached;
@@ -80,15 +80,16 @@ final class ReplayText {
     if (report.unrecordedInputs().isEmpty()) return;
     var table = new Table("UNRECORDED INPUT", "ID", "NAME", "INSTANCES", "ANSWER");
     boolean needsWorker = false;
-    for (JsonNode input : report.unrecordedInputs()) {
-      String kind = input.path("kind").asText();
-      String source = input.path("source").asText();
+    for (ReplayReport.Needed each : report.unrecordedInputs()) {
+      ReplayInput input = each.input();
+      String kind = input.kind();
+      String source = input.source();
       needsWorker |= source.equals("NONE") && !Set.of("MESSAGE", "SIGNAL").contains(kind);
       table.wholeRow(
           kind.toLowerCase(Locale.ROOT).replace('_', ' '),
-          input.path("processDefinitionId").asText() + "/" + input.path("elementId").asText(),
-          Table.printable(input.path("name").asText()),
-          input.path("count").asLong(),
+          input.processDefinitionId() + "/" + input.elementId(),
+          Table.printable(input.name()),
+          each.count(),
           switch (source) {
             case "NONE" -> "none";
             case "ASSUMED" -> "assumed, without variables";
