@@ -44,6 +44,7 @@ class ErrorTextsTest {
           "model/DesignChecks.java",
           "model/SchemaFaults.java",
           "explain/PastScope.java",
+          "expression/SyntaxMessages.java",
           // Jackson, SnakeYAML and the JDK's HTTP client use one exception type for many cases.
           "argument/JsonText.java",
           "file/Entries.java",
@@ -71,6 +72,8 @@ class ErrorTextsTest {
           // It compares with its own constant, which never leaves the process before that.
           "access/ConfiguredAccess.java",
           // They only avoid saying the same thing twice in one message.
+          "check/Finding.java",
+          "problems/findings.ts",
           "job/CallProgress.java",
           "postgres/PostgresConnections.java");
 
