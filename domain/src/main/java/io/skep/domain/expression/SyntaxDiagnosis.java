@@ -68,6 +68,9 @@ final class SyntaxDiagnosis {
   private boolean needsValue = true;
   private int at;
 
+  /// Unary tests can list numbers, so this is reported only if nothing else is wrong.
+  private @Nullable String commaInNumber;
+
   private SyntaxDiagnosis(String text) {
     for (Matcher token = TOKEN.matcher(text); token.find(); )
       if (token.group(1) == null) tokens.add(token.group());
@@ -89,7 +92,7 @@ final class SyntaxDiagnosis {
       if (mistake != null) return mistake;
     }
     if (needsValue) return missingValue();
-    return open.isEmpty() ? null : missingPartner();
+    return open.isEmpty() ? commaInNumber : missingPartner();
   }
 
   private @Nullable String readValue(String token) {
@@ -138,7 +141,12 @@ final class SyntaxDiagnosis {
       return skipType();
     } else if (token.equals("(") || token.equals("[") || token.equals("between")) {
       open.push(token);
-    } else if (!OPERATORS.contains(token) && !token.equals(",")) {
+    } else if (token.equals(",")) {
+      String number = token(at - 1) + token + token(at + 1);
+      if (open.isEmpty() && commaInNumber == null && number.matches("[\\d.]+,[\\d.]+"))
+        commaInNumber =
+            "the number '%s' has a comma: write numbers like 1000 or 0.5".formatted(number);
+    } else if (!OPERATORS.contains(token)) {
       return isValue(token) ? missingOperator(token) : unexpected(token);
     }
     return null;

@@ -65,6 +65,8 @@ class SyntaxMessagesTest {
           a ? 1 : 2 ; FEEL has no '? :': write 'if a then b else c'
           a == 1 && b ; FEEL has '=' for '==', 'and' for '&&': write 'a = 1 and b'
           a = 'x' ; FEEL has texts in double quotes: write 'a = "x"'
+          amount > 1,000 ; the number '1,000' has a comma: write numbers like 1000 or 0.5
+          a * 0,5 ; the number '0,5' has a comma: write numbers like 1000 or 0.5
           {a} ; it is not valid FEEL from character 1 on
           """)
   void shouldSayWhatIsMissing(String text, String expected) {
