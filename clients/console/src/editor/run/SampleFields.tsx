@@ -104,7 +104,7 @@ export function RealChoice({ source, isShown, onRead }: RealChoiceProps) {
     <div class="run-real">
       <Field label="Copy from an instance" error={problem || (recent.error ? explain(recent.error) : null)}>
         <select value="" disabled={!recent.data?.length} onChange={(event) => read(event.currentTarget.value)}>
-          <option value="">{recent.data?.length === 0 ? 'None that you may read' : 'Choose a recent one'}</option>
+          <option value="">{recent.data?.length === 0 ? 'None found' : 'Choose a recent one'}</option>
           {recent.data?.map(({ key, label }) => (
             <option key={key} value={key}>
               {label}
