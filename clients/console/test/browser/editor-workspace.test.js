@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { describe, test } from 'node:test';
 import { HOME } from '../support/broker.js';
 import { expectAccessible, screenshots, until } from '../support/console.js';
-import { draftWith, property, shape, tool } from '../support/drawing.js';
+import { draftWith, openGroup, property, shape, tool } from '../support/drawing.js';
 import { barButton, draftText, hasStatus, opened, showPanel, useEditor } from '../support/editor.js';
 
 const example = (name) => readFile(join(HOME, 'examples/expense', name), 'utf8');
@@ -95,6 +95,80 @@ describe('in skep dev', () => {
       await hasStatus(page, 'Saved and deployed');
       assert.equal(await draftText(page), original);
     }
+  });
+
+  test('should take keys in a diagram right after switching to it', async () => {
+    await skep.write('target.bpmn', copy('target'));
+    const page = await skep.edit('expense.bpmn');
+    const focused = page.locator('.djs-container > svg:focus');
+    await setLabel(page, 'Transfer');
+    await page.locator('.djs-container > svg').focus();
+    await page.keyboard.press('Control+c');
+
+    await switchTo(page, 'target.bpmn');
+    await focused.waitFor();
+    const { x, y, height } = await page.locator('.bpmn-canvas').boundingBox();
+    await page.mouse.move(x + 300, y + height - 90);
+    await page.keyboard.press('Control+v');
+    await page.mouse.move(x + 310, y + height - 80);
+    await page.mouse.click(x + 310, y + height - 80);
+    await draftWith(page, 'Transfer');
+
+    await switchTo(page, 'expense.bpmn');
+    await focused.waitFor();
+    await page.keyboard.press('Control+z');
+    await until(async () => (await draftText(page)) === PROCESS);
+  });
+
+  test('should show the buttons of the selected element beside it after switching back', async () => {
+    const page = await skep.edit('expense.bpmn');
+    await shape(page, 'pay-out').click();
+    const pad = await page.locator('.djs-context-pad.open').elementHandle();
+
+    await switchTo(page, 'approval.form');
+    // The diagram reports scrolling with a delay, so that can be after it has left the page.
+    await pad.evaluate((one) =>
+      one.closest('.djs-container').dispatchEvent(new WheelEvent('wheel', { deltaY: 5, bubbles: true })),
+    );
+    await until(() => pad.evaluate((one) => parseFloat(one.style.left) < 20));
+    await switchTo(page, 'expense.bpmn');
+
+    await until(async () => {
+      const [task, buttons] = await Promise.all(
+        [shape(page, 'pay-out'), page.locator('.djs-context-pad')].map((one) => one.boundingBox()),
+      );
+      return Math.abs(buttons.x - task.x - task.width) < 20;
+    });
+  });
+
+  test('should show the whole list of templates above a panel, and a long label beside its checkbox', async () => {
+    const page = await skep.edit('expense.bpmn', undefined, { width: 1366, height: 650 });
+    await showPanel(page, 'Problems');
+    await shape(page, 'pay-out').click();
+    await page.locator('.bio-properties-panel-select-template-button').click();
+
+    await until(() =>
+      page.locator('.djs-popup').evaluate((popup) => {
+        const { left, bottom } = popup.getBoundingClientRect();
+        const isOverPanel = bottom - 4 > document.querySelector('.editor-drawer').getBoundingClientRect().top;
+        return isOverPanel && popup.contains(document.elementFromPoint(left + 20, bottom - 4));
+      }),
+    );
+
+    await page.locator('.djs-popup .entry', { hasText: 'Skep: REST' }).click();
+    await openGroup(page, 'Request');
+    const name = 'Store the response as a document';
+    const [box, label] = await Promise.all([page.getByLabel(name).boundingBox(), page.getByText(name).boundingBox()]);
+    assert.ok(label.x > box.x + box.width && label.y < box.y + box.height);
+  });
+
+  test('should show the source from its first line', async () => {
+    const page = await skep.edit('expense.bpmn');
+
+    await chooseMore(page, 'Edit as XML');
+
+    const source = page.locator('.editor-source:focus');
+    assert.deepEqual(await source.evaluate((one) => [one.selectionStart, one.scrollTop]), [0, 0]);
   });
 
   test('should close the editor that was unused for longest, and keep its draft', async () => {

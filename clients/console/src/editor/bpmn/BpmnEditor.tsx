@@ -3,6 +3,8 @@ import '../../diagram/diagram.css';
 import type Modeler from 'bpmn-js/lib/Modeler';
 import type CommandStack from 'diagram-js/lib/command/CommandStack';
 import type Canvas from 'diagram-js/lib/core/Canvas';
+import type ContextPad from 'diagram-js/lib/features/context-pad/ContextPad';
+import type Selection from 'diagram-js/lib/features/selection/Selection';
 import { useContext, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { explain } from '../../api/client';
 import { theme } from '../../app/preferences';
@@ -18,6 +20,15 @@ import { Tools } from './Tools';
 const MOST_NAMED = 3;
 const FAILED =
   'The editor could not complete the last change, and has taken it back. Earlier changes are kept, but cannot be undone.';
+
+/** Lets a diagram that enters the page take keys, unless something else has the focus. */
+function resume(modeler: Modeler) {
+  modeler.get<Canvas>('canvas').restoreFocus();
+  // Outside the page, the buttons of the selection are placed in the corner.
+  const selection = modeler.get<Selection>('selection').get();
+  const contextPad = modeler.get<ContextPad>('contextPad');
+  if (contextPad.isOpen()) contextPad.open(selection.length === 1 ? selection[0] : selection, true);
+}
 
 export default function BpmnEditor(props: EditorProps) {
   const container = useRef<HTMLDivElement>(null);
@@ -83,6 +94,10 @@ export default function BpmnEditor(props: EditorProps) {
   useLayoutEffect(() => {
     if (!isShown) open?.modeler.get<{ complete(): void }>('directEditing').complete();
   }, [isShown]);
+
+  useLayoutEffect(() => {
+    if (isShown && open) resume(open.modeler);
+  }, [isShown, open]);
 
   const hidden = open?.file.hidden ?? [];
   return (

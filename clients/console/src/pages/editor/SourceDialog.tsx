@@ -29,6 +29,9 @@ function checkSource(kind: Kind, text: string) {
     throw new Error(`The root element must be <definitions> in the ${standard} namespace.`);
 }
 
+/** Setting the text puts the cursor at its end, and the dialog's focus would scroll there. */
+const startAtTop = (field: HTMLTextAreaElement | null) => field?.setSelectionRange(0, 0);
+
 export function SourceDialog({ owner }: { owner: Owner }) {
   const fresh = () => ({ from: owner.file, text: owner.file.text });
   const [source, setSource] = useState(() => owner.source ?? fresh());
@@ -77,6 +80,7 @@ export function SourceDialog({ owner }: { owner: Owner }) {
       >
         <textarea
           class="mono editor-source"
+          ref={startAtTop}
           wrap="off"
           spellcheck={false}
           autocapitalize="off"
