@@ -122,6 +122,14 @@ test('should show the change behind a task that is already live', async () => {
   await screenshots(page, 'replay-assumed');
 });
 
+test('should say where a named flow starts', async () => {
+  const named = order({ limit: 900 }).replace('id="large-review" name=""', 'id="large-review" name="Yes"');
+
+  const page = await replayFile('order.bpmn', named, 'order');
+
+  await row(page, /Flow changed Yes \(from Large\?\)/).waitFor();
+});
+
 test('should find no difference in a new label after a rollback', async () => {
   const { broker } = skep;
   await deploy(broker, { 'undone.bpmn': order({ id: 'undone', limit: 900 }) });

@@ -18,7 +18,7 @@ const KINDS: Record<ReplayChange['kind'], string> = {
 
 const MOST_LISTED = 8;
 
-/** Gives the name of a change. A flow without one is named after its ends, and anything else by its ID. */
+/** Gives the name of a change, or else its ID. A flow is named with its source, because many are called “Yes”. */
 function useNames(files: ChangedFile[]) {
   return useMemo(() => {
     const models = new Map<string, Document>();
@@ -27,7 +27,9 @@ function useNames(files: ChangedFile[]) {
       for (const id of processIds) models.set(id, model);
     }
     return ({ kind, modelId, id, name }: ReplayChange) => {
-      const flow = kind === 'FLOW' && !name && models.get(modelId)?.getElementById(id);
+      const flow = kind === 'FLOW' && models.get(modelId)?.getElementById(id);
+      const source = flow && flow.ownerDocument.getElementById(flow.getAttribute('sourceRef') ?? '');
+      if (name && source) return `${name} (from ${titleOf(source)})`;
       return flow ? titleOf(flow) : kind === 'RULE' ? `${name ?? id} of ${modelId}` : (name ?? id);
     };
   }, [files]);
