@@ -5,8 +5,11 @@ import type ElementRegistry from 'diagram-js/lib/core/ElementRegistry';
 import type Selection from 'diagram-js/lib/features/selection/Selection';
 import type { Element } from 'diagram-js/lib/model/Types';
 
+/** A panel's effect can still get a modeler that was just destroyed. That has no container, and cannot draw its elements. */
 export const shapeOf = (modeler: Modeler, id: string) =>
-  modeler.get<ElementRegistry>('elementRegistry').get(id) as Element | undefined;
+  modeler.get<Canvas>('canvas').getContainer()
+    ? (modeler.get<ElementRegistry>('elementRegistry').get(id) as Element | undefined)
+    : undefined;
 
 /** Selects an element, if the diagram has it, and scrolls to it. */
 export function selectElement(modeler: Modeler, id: string) {

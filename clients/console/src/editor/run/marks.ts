@@ -1,10 +1,10 @@
 // Paths, tokens and coverage on the editor's diagram.
 import type Modeler from 'bpmn-js/lib/Modeler';
 import type Canvas from 'diagram-js/lib/core/Canvas';
-import type ElementRegistry from 'diagram-js/lib/core/ElementRegistry';
 import type Overlays from 'diagram-js/lib/features/overlays/Overlays';
 import type { Connection, Shape } from 'diagram-js/lib/model/Types';
 import { useEffect } from 'preact/hooks';
+import { shapeOf } from '../canvas';
 
 export interface Mark {
   /** Of an element or a sequence flow. One that is not drawn is left out. */
@@ -22,9 +22,8 @@ export function useMarks(modeler: Modeler | null, marks: Mark[]) {
     if (!modeler || !marks.length) return;
     const canvas = modeler.get<Canvas>('canvas');
     const overlays = modeler.get<Overlays>('overlays');
-    const elements = modeler.get<ElementRegistry>('elementRegistry');
     const removals = marks.map(({ id, look, count }) => {
-      const element = elements.get(id) as Shape | Connection | undefined;
+      const element = shapeOf(modeler, id) as Shape | Connection | undefined;
       if (!element?.parent) return () => {};
       canvas.addMarker(element, `run-${look}`);
       const html = Object.assign(document.createElement('span'), {
