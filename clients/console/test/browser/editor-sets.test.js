@@ -433,3 +433,108 @@ test('should open files that have the same name, and stage the other resources o
 
   assert.equal((await shownRelease(page, 'Staged')).texts['prompt.txt'], 'Be brief.');
 });
+
+/** Its gateway reads the remark of its form. */
+const reading = (id) => ({
+  [`${id}.bpmn`]: bpmn(
+    id,
+    id,
+    [
+      part('start', '', 'startEvent', 200, 100),
+      part(
+        'rate',
+        'Review',
+        'userTask',
+        330,
+        100,
+        '',
+        `<zeebe:userTask/><zeebe:formDefinition formId="${id}-review"/>`,
+      ),
+      { ...part('fine', 'Fine?', 'exclusiveGateway', 460, 100), attributes: 'default="fine-no"' },
+      part('yes', '', 'endEvent', 590, 100),
+      part('no', '', 'endEvent', 590, 200),
+    ],
+    [
+      { from: 'start', to: 'rate' },
+      { from: 'rate', to: 'fine' },
+      { from: 'fine', to: 'yes', condition: '=remark = "ok"' },
+      { from: 'fine', to: 'no' },
+    ],
+  ),
+  [`${id}.form`]: form(`${id}-review`, [{ type: 'textfield', id: 'field', key: 'remark', label: 'Remark' }]),
+});
+
+test('should warn of a renamed form field before it is released', async () => {
+  const page = await edit('form', (await send(reading('renamed'))).form);
+  await page.locator('.fjs-element[data-field-type=textfield]').click();
+  await page.locator('[data-entry-id=key] input').fill('comment');
+  await hasStatus(page, 'Draft based on version 1');
+
+  const dialog = await deployDialog(page);
+
+  await region(dialog, 'New problems')
+    .getByText(/renamed.bpmn: .*reads 'remark'/)
+    .waitFor();
+  await button(dialog, 'Deploy anyway').waitFor();
+  assert.equal(await button(dialog, 'Stage and roll out to 5 %').count(), 0);
+  await expectAccessible(page);
+  await screenshots(page, 'editor-set-problems');
+});
+
+test('should not count a problem of the default version as new, and still show it after a discard', async () => {
+  const page = await edit('process', (await send({ 'known.bpmn': order('known') })).process);
+  await rename(page, 'Look');
+  const dialog = await deployDialog(page);
+  await button(dialog, 'Stage and roll out to 5 %').click({ trial: true });
+  assert.equal(await region(dialog, 'New problems').count(), 0);
+  await button(dialog, 'Cancel').click();
+  const panel = await showPanel(page, 'Problems');
+  await panel.getByRole('button', { name: /Look The decision .* is not deployed/ }).waitFor();
+
+  await barButton(page, 'Discard').click();
+  await button(dialog, 'Discard').click();
+
+  await panel.getByRole('button', { name: /Find discount The decision .* is not deployed/ }).waitFor();
+});
+
+test('should show the errors and changes of the other files while an unchanged one is open', async () => {
+  const page = await edit('process', (await send(filesOf('other'))).process);
+  await switchTo(page, 'other.dmn');
+  await setShare(page, '1 +');
+  await switchTo(page, 'other.bpmn');
+
+  await (await showPanel(page, 'Problems')).getByRole('button', { name: /Error other.dmn/ }).waitFor();
+  const panel = await showPanel(page, 'Changes');
+  await panel.getByText('other.bpmn is unchanged.').waitFor();
+  assert.equal(await panel.getByText('identical').count(), 0);
+});
+
+test('should stay in the set when the draft of one of its files is discarded', async () => {
+  const page = await edit('process', (await send(filesOf('stay'))).process);
+  await switchTo(page, 'stay.dmn');
+  await setShare(page, '0.9');
+  await switchTo(page, 'stay.bpmn');
+  await hasTabs(page, 'stay.bpmn', 'stay.dmn Draft', 'stay.form');
+  await switchTo(page, 'stay.dmn');
+
+  await barButton(page, 'Discard').click();
+  await button(page.getByRole('dialog'), 'Discard').click();
+
+  await hasStatus(page, 'Version 1');
+  await hasTabs(page, 'stay.bpmn', 'stay.dmn', 'stay.form');
+});
+
+test('should release a decision without the first file, which someone else has replaced', async () => {
+  const page = await edit('process', (await send(filesOf('late'))).process);
+  await switchTo(page, 'late.dmn');
+  await setShare(page, '0.9');
+  await send({ 'late.bpmn': order('late', { limit: 700 }) });
+  const dialog = await deployDialog(page);
+  await dialog.getByText('This is version 1, and may undo its changes.').waitFor();
+
+  await dialog.getByRole('checkbox', { name: 'late.bpmn' }).uncheck();
+
+  await dialog.getByText('Unchanged, and not deployed again: late.bpmn, late.form').waitFor();
+  await button(dialog, 'Stage and roll out to 5 %').click();
+  assert.deepEqual(Object.keys((await shownRelease(page, 'Rolling out')).texts), ['late.dmn']);
+});

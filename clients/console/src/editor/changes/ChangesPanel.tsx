@@ -91,7 +91,7 @@ function Changes({
 }
 
 function Difference({
-  editing: { kind, draft, modeler },
+  editing: { kind, draft, modeler, set },
   title,
   before,
 }: {
@@ -113,7 +113,15 @@ function Difference({
   return (
     <>
       <p class="user-text" role="status">
-        <span class="quiet">{title} and the draft.</span> {summary}
+        {before === draft.text && (set?.members.length ?? 0) > 1 ? (
+          <span class="quiet">
+            {title}: {draft.name} is unchanged.
+          </span>
+        ) : (
+          <>
+            <span class="quiet">{title} and the draft.</span> {summary}
+          </>
+        )}
       </p>
       <ChangeList changes={changes} onSelect={modeler ? (id) => selectElement(modeler, id) : undefined} />
     </>

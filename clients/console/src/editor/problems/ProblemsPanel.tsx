@@ -5,6 +5,7 @@ import { explain, post } from '../../api/client';
 import type { DraftCheck, DraftCheckRequest } from '../../api/types';
 import { REPLAY } from '../../app/needs';
 import { lacks } from '../../app/user';
+import { releaseOf } from '../../pages/editor/set';
 import { Button } from '../../ui/Button';
 import { selectElement } from '../canvas';
 import type { Editing, PanelProps } from '../editing';
@@ -16,13 +17,17 @@ import { showCell } from './showCell';
 
 const LEVELS = { error: 'Error', warning: 'Warning', unfinished: 'To do' };
 
-async function check({ draft, others, tenantId, folder }: Editing, signal: AbortSignal) {
+const releaseNames = (set: Editing['set']) => releaseOf(set?.members ?? []).map((one) => one.file.name);
+
+async function check({ draft, others, tenantId, folder, set }: Editing, signal: AbortSignal) {
   const files = [draft, ...others].map(encodeFile);
   // The broker of `skep dev` also has definitions that were deleted from the folder.
   const request: DraftCheckRequest = { files, fileName: draft.name, tenantId, includeDeployed: !folder };
   const report = await post<DraftCheck>('drafts/check', request, signal);
-  // A folder is deployed as a whole, but a draft on a cluster does not depend on the errors of others.
-  return folder ? report : { ...report, findings: report.findings.filter(({ file }) => !file || file === draft.name) };
+  if (folder) return report;
+  // A folder is deployed as a whole, but a draft on a cluster does not depend on the errors of drafts outside its set.
+  const names = [draft.name, ...releaseNames(set)];
+  return { ...report, findings: report.findings.filter(({ file }) => !file || names.includes(file)) };
 }
 
 /** Why the list may lack findings. */
@@ -44,7 +49,7 @@ export default function ProblemsPanel({ editing, isShown, onBadge }: PanelProps)
   const { data, error, isStale, retry } = useDelayed(
     async (signal) => (lack ? undefined : check(editing, signal)),
     // On a cluster, a missing definition may have been deployed since the panel was last shown.
-    [draft.name, draft.text, othersText, tenantId, !folder && isShown],
+    [draft.name, draft.text, othersText, String(releaseNames(editing.set)), tenantId, !folder && isShown],
   );
   const entries = useMemo(() => entriesOf(data?.findings ?? [], editing), [data, modeler]);
   const gaps = data ? gapsOf(data, editing) : [];

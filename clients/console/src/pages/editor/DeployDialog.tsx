@@ -1,13 +1,14 @@
 // Deploys or stages the files of a set, after it has shown how they differ from what new instances get now.
 import { useState } from 'preact/hooks';
 import { explain } from '../../api/client';
-import type { Deployment } from '../../api/types';
+import type { Deployment, DraftFinding } from '../../api/types';
 import { go, to } from '../../app/address';
 import { useCommand } from '../../app/command';
 import { useLive } from '../../app/live';
+import { REPLAY } from '../../app/needs';
 import { notify } from '../../app/notice';
 import { useStore } from '../../app/store';
-import { user } from '../../app/user';
+import { lacks, user } from '../../app/user';
 import { useDelayed } from '../../editor/useDelayed';
 import { Button } from '../../ui/Button';
 import { close, Dialog, show } from '../../ui/Dialog';
@@ -21,6 +22,7 @@ import { bytesOfVersion, mayRead } from '../../rollout/deployed';
 import { discardDraft, drafts, findDraft } from './drafts';
 import { factsOf, withheldOriginOf } from './facts';
 import { bytesOf, idsOf, linkOfVersion, type ModelFile } from './file';
+import { newFindingsOf } from './newFindings';
 import { choices, type FileSet, isDifferent, readSet, releaseOf, withUniqueNames } from './set';
 import { MemberDifference, SetChoices, SetSummary } from './SetDifference';
 import { currentSetName } from './useFileSet';
@@ -100,6 +102,19 @@ async function deploy(set: FileSet, open: ModelFile, way: Way) {
   );
 }
 
+const NewFindings = ({ findings }: { findings: DraftFinding[] }) => (
+  <section class="problem set-findings" aria-label="New problems">
+    <strong>New problems</strong>
+    <ul>
+      {findings.map(({ file, message }, at) => (
+        <li key={at} class="user-text">
+          {[file, message].filter(Boolean).join(': ')}
+        </li>
+      ))}
+    </ul>
+  </section>
+);
+
 /** The dialog reads the set of the open file again, so that it never acts on an old one. */
 export function DeployDialog({ open }: { open: ModelFile }) {
   const [name] = useState(currentSetName(open));
@@ -112,6 +127,8 @@ export function DeployDialog({ open }: { open: ModelFile }) {
     poll: true,
     quiet: true,
   });
+  const check = useDelayed(async (signal) => (set && !lacks(REPLAY) ? newFindingsOf(set, signal) : []), [set], 0);
+  const findings = check.data ?? [];
 
   async function send(way: Way) {
     if (fingerprintOf(await read()) !== fingerprintOf(set!)) {
@@ -128,10 +145,12 @@ export function DeployDialog({ open }: { open: ModelFile }) {
   const isStaged = wantsStaging ?? isWithheld;
   const ending = isStaged ? [] : (effects.data ?? []);
   const hasWarnings =
-    Boolean(set?.unread.length) || release.some((one) => factsOf(one, set!.marks).some((fact) => fact.isWarning));
+    findings.length > 0 ||
+    Boolean(set?.unread.length) ||
+    release.some((one) => factsOf(one, set!.marks).some((fact) => fact.isWarning));
   const isRisky = hasWarnings || ending.length > 0 || (isWithheld && !isStaged);
   const verb = isStaged ? 'Stage' : 'Deploy';
-  const isReady = set && !isStale && Boolean(effects.data ?? effects.error);
+  const isReady = set && !isStale && !check.isStale && Boolean(effects.data ?? effects.error);
   const mayRollOut = release.some((one) => isDifferent(one) && one.successions.some(({ replaced }) => replaced));
   const what = release.length > 1 ? `${release.length} files` : (release[0]?.file ?? open).name;
   return (
@@ -147,6 +166,8 @@ export function DeployDialog({ open }: { open: ModelFile }) {
       {set && (
         <>
           <SetSummary set={set} />
+          {findings.length > 0 && <NewFindings findings={findings} />}
+          {Boolean(check.error) && <p class="quiet user-text">The files are not checked. {explain(check.error)}</p>}
           {release.map((one) => (
             <MemberDifference key={one.file.id} set={set} member={one} />
           ))}

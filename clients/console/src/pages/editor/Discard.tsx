@@ -6,8 +6,9 @@ import { linkOfVersion, type ModelFile } from './file';
 /** Asks before it drops a draft. */
 export function Discard({ file }: { file: ModelFile }) {
   function discard() {
-    if (address().query.get('draft') === file.id)
-      go(file.version ? linkOfVersion(file.kind, file.version.key) : to('editor'), true);
+    const { query } = address();
+    if (query.get('draft') === file.id)
+      go(file.version ? linkOfVersion(file.kind, file.version.key, query.get('set') ?? undefined) : to('editor'), true);
     discardDraft(file.id);
   }
   return (

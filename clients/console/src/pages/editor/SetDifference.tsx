@@ -82,10 +82,9 @@ const REASONS: Record<Outsider['reason'], string> = {
 
 /** The choice applies to all panels and to the deployment. */
 export function SetChoices({ set, open }: { set: FileSet; open: ModelFile }) {
-  const [first] = set.members;
   const rows = [
     ...releaseOf(set.members)
-      .filter((one) => one !== first && one.file.id !== open.id && (isDifferent(one) || one.isChosen))
+      .filter((one) => one.file.id !== open.id && (isDifferent(one) || one.isChosen))
       .map(({ file }) => ({ file, hint: titleOf(file, set), isIncluded: true })),
     ...set.outsiders.map(({ file, reason }) => ({ file, hint: REASONS[reason], isIncluded: false })),
   ].sort((a, b) => a.file.name.localeCompare(b.file.name));

@@ -185,12 +185,15 @@ class Search {
 export async function readSet(name: string, open: ModelFile, files: ModelFile[]): Promise<FileSet> {
   const local = [open, ...localFilesOf(open, files).filter((one) => one.id !== open.id)];
   const [root, marks] = await Promise.all([rootOf(name, open, local), readMarks()]);
-  const chosen = { ...choices.get()[setNameOf(root)], [open.id]: true, [root.id]: true };
+  // If the first file is left out, the set keeps its name and its choices, but starts from the open file.
+  const first = choices.get()[setNameOf(root)]?.[root.id] === false ? open : root;
+  const chosen = { ...choices.get()[setNameOf(root)], [open.id]: true, [first.id]: true };
   // An unchanged open file only takes the place that the set has for it.
   const search = new Search(local.slice(isChanged(open) || open.folder ? 0 : 1), chosen, marks);
-  search.add(root);
+  search.add(first);
+  if (first.id !== root.id) search.offer(root, 'left out');
   for (const one of local.slice(1)) if (chosen[one.id] && !collide(one, open)) search.add(one);
-  await search.run(root);
+  await search.run(first);
   const isMember = (file: ModelFile) => search.files.some((one) => one.id === file.id);
   // The first file no longer uses the open one, or uses another version of it.
   if (!isMember(open)) return readSet(setNameOf(open), open, files);
