@@ -23,7 +23,7 @@ async function label(page, name) {
 
 async function withNew(type) {
   const page = await skep.edit('order.bpmn', FILE);
-  await shape(page, OLD).click();
+  // The only element of a file is selected when it opens.
   await choose(page, 'append', type);
   return page;
 }

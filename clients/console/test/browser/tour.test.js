@@ -39,6 +39,8 @@ test('should edit, run and save the model as the tour says', async () => {
   await run.getByRole('button', { name: 'Start', exact: true }).click();
   const complete = run.getByRole('group', { name: 'Pay out' }).getByRole('button', { name: 'Complete', exact: true });
   await complete.waitFor();
+  // The field checks its expression with a delay.
+  await page.getByText('Unparsable FEEL expression.').waitFor({ state: 'hidden' });
   await page.mouse.move(0, 0);
   if (process.env.PICTURES) await page.screenshot({ path: `${HOME}docs/images/editor.png` });
   await complete.click();
