@@ -91,6 +91,13 @@ describe('in skep dev', () => {
       await switchTo(page, name);
       await draftWith(page, changed);
       if (name === 'expense.bpmn') await shape(page, 'pay-out').and(page.locator('.selected')).waitFor();
+      if (name !== 'expense.bpmn') {
+        await page.evaluate(() => document.activeElement.blur());
+        await page.keyboard.press('Control+z');
+        await hasStatus(page, 'Saved and deployed');
+        await page.keyboard.press('Control+y');
+        await draftWith(page, changed);
+      }
       await button(page, 'Undo').click();
       await hasStatus(page, 'Saved and deployed');
       assert.equal(await draftText(page), original);
