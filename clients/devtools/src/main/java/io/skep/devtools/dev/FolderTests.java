@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.function.BooleanSupplier;
@@ -70,7 +71,10 @@ final class FolderTests {
       for (Timed scenario : file.scenarios())
         outcomes.add(outcomeOf(name, scenario.result(), isShown));
     }
-    return new TestReport(TextReport.summary(results), outcomes, coverage, results.warnings());
+    String prefix = folder + folder.getFileSystem().getSeparator();
+    List<String> warnings =
+        results.warnings().stream().map(warning -> warning.replace(prefix, "")).toList();
+    return new TestReport(TextReport.summary(results), outcomes, coverage, warnings);
   }
 
   private static Outcome outcomeOf(

@@ -115,6 +115,16 @@ class FolderTestsTest {
   }
 
   @Test
+  void shouldNameAnInvalidModelRelativeToTheFolder() throws IOException {
+    Files.writeString(folder.resolve("models/broken.dmn"), "<definitions");
+
+    TestReport report = test("models/order.bpmn", model("order", 100));
+
+    String warning = report.warnings().getFirst();
+    assertTrue(warning.startsWith("models/broken.dmn is left out"), warning);
+  }
+
+  @Test
   void shouldRefuseADraftThatIsNoModelOfTheFolder() {
     for (String name : List.of("../order.bpmn", "order.test.yaml"))
       assertEquals(
