@@ -12,6 +12,7 @@ import io.skep.domain.search.Hits;
 import io.skep.domain.view.Entity;
 import io.skep.port.out.history.Cancellation;
 import io.skep.port.out.history.HistoryException;
+import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -126,15 +127,28 @@ class PostgresOperationTest {
       try (var pool =
           new ConnectionPool(new PostgresSettings(url + "&sslmode=disable", "skep", "", null))) {
         await(() -> connects(pool));
-        frozen.accept().close();
+        // The driver remembers the hosts' states in the whole JVM. If an earlier test has left the
+        // server as a standby there, the first connection has tried the frozen host twice.
+        assertTrue(drain(frozen) > 0);
 
         // when
         Thread.sleep(2_500);
 
         // then
         assertTrue(connects(pool));
-        frozen.setSoTimeout(1);
-        assertThrows(SocketTimeoutException.class, frozen::accept);
+        assertEquals(0, drain(frozen));
+      }
+    }
+  }
+
+  /// Closes the connections that wait to be accepted, and returns their number.
+  private static int drain(ServerSocket socket) throws IOException {
+    socket.setSoTimeout(1);
+    for (int count = 0; ; count++) {
+      try {
+        socket.accept().close();
+      } catch (SocketTimeoutException _) {
+        return count;
       }
     }
   }
