@@ -3,9 +3,6 @@ package io.skep.partition.replica;
 import io.skep.domain.engine.State;
 import io.skep.domain.engine.admin.document.Document;
 import io.skep.domain.engine.process.deployment.UpgradeOrigin;
-import io.skep.domain.engine.process.deployment.rollout.DeploymentStatus;
-import io.skep.domain.engine.process.deployment.rollout.ReleaseStatus;
-import io.skep.domain.engine.process.deployment.rollout.Rollouts;
 import io.skep.domain.engine.process.queue.PendingWork;
 import io.skep.domain.protocol.ManageBackups;
 import io.skep.domain.protocol.PartitionQuery.AwaitChanges;
@@ -33,8 +30,6 @@ import io.skep.domain.protocol.PartitionQuery.ReportPollers;
 import io.skep.domain.protocol.PeerCall.CopyHistory;
 import io.skep.domain.protocol.PeerCall.ReadRecords;
 import io.skep.domain.protocol.QueryResult.PendingStepsFound;
-import io.skep.domain.protocol.QueryResult.ReleasesRead;
-import io.skep.domain.protocol.QueryResult.RolloutsRead;
 import io.skep.domain.protocol.QueryResult.SavedViewsListed;
 import io.skep.domain.protocol.QueryResult.UpgradeOriginRead;
 import io.skep.domain.protocol.RecordErasure;
@@ -45,7 +40,6 @@ import io.skep.partition.state.EngineTurns;
 import io.skep.partition.state.PartitionOrigin;
 import io.skep.partition.usage.UsageQueries;
 import io.skep.port.out.Reply;
-import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -126,8 +120,9 @@ final class ReplicaAssembly {
   private RequestHandlers handlers(int id, PartitionEnvironment env) {
     var backups = new BackupRequests(env.backupCalls());
     var searches = new StateSearches(env.feed());
-    return new RequestHandlers(id, log.sequencer, new StateReads(id, turns, env.scheduler()))
-        .on(ManageBackups.class, backups::answer)
+    var all = new RequestHandlers(id, log.sequencer, new StateReads(id, turns, env.scheduler()));
+    var rollouts = new RolloutReads(all, log.clock, env.scheduler());
+    return all.on(ManageBackups.class, backups::answer)
         .on(RecordErasure.class, backups::recordErasure)
         .fromConfirmedState(FindResponses.class, searches::findResponses)
         .fromConfirmedState(FindValues.class, searches::findValues)
@@ -136,8 +131,8 @@ final class ReplicaAssembly {
             ListSavedViews.class,
             (query, state) ->
                 new SavedViewsListed(state.savedViews().page(query.selection(), query.afterKey())))
-        .fromConfirmedState(ReadRollouts.class, ReplicaAssembly::readRollouts)
-        .fromConfirmedState(ReadReleases.class, ReplicaAssembly::readReleases)
+        .on(ReadRollouts.class, rollouts::readRollouts)
+        .on(ReadReleases.class, rollouts::readReleases)
         .fromConfirmedState(FindPendingSteps.class, ReplicaAssembly::findPendingSteps)
         .fromState(ReadUpgradeOrigin.class, (_, state) -> upgradeOrigin(state))
         .onLeader(ReadProcessUsage.class, (query, to) -> to.onReply(usage(query)))
@@ -176,23 +171,5 @@ final class ReplicaAssembly {
         PendingWork.delivers(Set.copyOf(query.eventKeys()), state)
             || query.processInstanceKeys().stream()
                 .anyMatch(key -> PendingWork.hasSteps(key, query.tenantIds(), state)));
-  }
-
-  private static ReleasesRead readReleases(ReadReleases query, State state) {
-    return query.deploymentKey() < 0
-        ? new ReleasesRead(
-            DeploymentStatus.all(query.tenantIds(), state), Rollouts.of(state).policies())
-        : new ReleasesRead(DeploymentStatus.of(query.deploymentKey(), state), List.of());
-  }
-
-  private static RolloutsRead readRollouts(ReadRollouts query, State state) {
-    List<ReleaseStatus> found =
-        query.bpmnProcessId().isEmpty()
-            ? ReleaseStatus.all(query.tenantIds(), state)
-            : ReleaseStatus.of(query.bpmnProcessId(), query.tenantIds().getFirst(), state);
-    return new RolloutsRead(
-        query.knowsReleases()
-            ? found
-            : found.stream().map(ReleaseStatus::withoutReleases).toList());
   }
 }

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 
 /// The handlers of a replica's requests other than commands, by request type.
 final class RequestHandlers {
@@ -51,23 +52,24 @@ final class RequestHandlers {
     return onLeader(type, (request, to) -> reads.answer(state -> read.apply(request, state), to));
   }
 
-  /// Registers an answer that the leader reads from its state after a quorum has confirmed its
-  /// leadership, so that it has everything that was acknowledged before the request.
+  /// Registers an answer that is read with [#readConfirmed].
   <R extends PartitionRequest> RequestHandlers fromConfirmedState(
       Class<R> type, BiFunction<R, State, PartitionResponse> read) {
-    return onLeader(
-        type,
-        (request, to) -> {
-          var _ =
-              sequencer
-                  .confirmLead()
-                  .whenComplete(
-                      (isLeading, failure) -> {
-                        if (failure != null) to.onReply(StateReads.failed(failure));
-                        else if (isLeading) reads.answer(state -> read.apply(request, state), to);
-                        else to.onReply(sequencer.notLeader());
-                      });
-        });
+    return on(type, (request, to) -> readConfirmed(state -> read.apply(request, state), to));
+  }
+
+  /// Answers from the leader's state after a quorum has confirmed its leadership, so that it has
+  /// everything that was acknowledged before the request. A follower refuses.
+  void readConfirmed(Function<State, PartitionResponse> read, Reply.Listener to) {
+    var _ =
+        sequencer
+            .confirmLead()
+            .whenComplete(
+                (isLeading, failure) -> {
+                  if (failure != null) to.onReply(StateReads.failed(failure));
+                  else if (isLeading) reads.answer(read, to);
+                  else to.onReply(sequencer.notLeader());
+                });
   }
 
   Set<Class<?>> types() {

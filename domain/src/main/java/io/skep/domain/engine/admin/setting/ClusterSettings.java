@@ -5,6 +5,7 @@ import io.skep.domain.encoding.StateWriter;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.State;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.admin.backup.ClusterIdentity;
 import io.skep.domain.engine.admin.clock.Clocks;
@@ -69,6 +70,15 @@ public final class ClusterSettings {
   public static <T> void publish(ClusterSetting<T> setting, T value, Turn turn) {
     store(-1, setting, value, turn);
     Mail.broadcast(messages(setting, value, turn), turn);
+  }
+
+  /// Whether a partition has yet to acknowledge a [DistributeSetting] of this setting. Ask
+  /// partition 1.
+  public static boolean isUnderWay(ClusterSetting<?> setting, State state) {
+    return state
+        .mailboxes()
+        .hasUnacknowledged(
+            message -> message instanceof DistributeSetting sent && sent.id().equals(setting.id()));
   }
 
   /// Sends all settings to a partition that was added.

@@ -18,7 +18,7 @@ import java.util.stream.LongStream;
 public final class Distributions {
   /// How long the answer waits for partitions that cannot be reached. Well below the gateway's time
   /// for a request.
-  static final long MAX_WAIT_MS = 5_000;
+  public static final long MAX_WAIT_MS = 5_000;
 
   /// How much of files goes into one message to another partition, unless a single one is larger.
   static final int MESSAGE_BYTES = 512 << 10;

@@ -55,6 +55,14 @@ public record DeploymentStatus(
     return all;
   }
 
+  /// A copy with one more warning.
+  public DeploymentStatus withWarning(String sentence) {
+    var all = new ArrayList<>(warnings);
+    all.add(sentence);
+    return new DeploymentStatus(
+        deploymentKey, tenantId, state, isProtected, members, rollout, figures, all);
+  }
+
   /// The answer for a key that is not that of a deployment with versions.
   public static Rejection notFound(long deploymentKey) {
     return new Rejection(

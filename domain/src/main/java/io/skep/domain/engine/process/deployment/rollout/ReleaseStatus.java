@@ -78,6 +78,14 @@ public record ReleaseStatus(
             warnings));
   }
 
+  /// A copy with one more warning.
+  public ReleaseStatus withWarning(String sentence) {
+    var all = new ArrayList<>(warnings);
+    all.add(sentence);
+    return new ReleaseStatus(
+        tenantId, bpmnProcessId, defaultVersion, withheld, rollout, figures, all);
+  }
+
   /// A copy that a gateway of release 0.5 can read.
   public ReleaseStatus withoutReleases() {
     if (rollout == null) return this;
