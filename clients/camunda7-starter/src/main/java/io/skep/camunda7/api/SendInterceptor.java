@@ -15,6 +15,8 @@ public interface SendInterceptor {
   /// Precedes each read, and may refuse it with an exception.
   ///
   /// @param call such as `TaskQuery.list`; empty for a command that selects its receivers
+  /// @param ignoresFailures whether it is needed to repair a failed step, or for other work
   /// @param named returns the instances that the read names; null if it names none
-  default void beforeRead(String call, @Nullable Supplier<List<ProcessInstance>> named) {}
+  default void beforeRead(
+      String call, boolean ignoresFailures, @Nullable Supplier<List<ProcessInstance>> named) {}
 }

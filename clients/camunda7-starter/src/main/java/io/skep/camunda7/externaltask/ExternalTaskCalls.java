@@ -165,7 +165,7 @@ public final class ExternalTaskCalls {
   }
 
   public @Nullable String getExternalTaskErrorDetails(String id) {
-    cluster.beforeRead("ExternalTaskService.getExternalTaskErrorDetails", null, null);
+    cluster.beforeRead("ExternalTaskService.getExternalTaskErrorDetails", false, null, null);
     return task(id).getErrorDetails();
   }
 }

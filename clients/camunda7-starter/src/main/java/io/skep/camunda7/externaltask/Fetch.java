@@ -88,7 +88,7 @@ final class Fetch {
   }
 
   public List<Object> execute() {
-    cluster.beforeRead("ExternalTaskService.fetchAndLock", null, null);
+    cluster.beforeRead("ExternalTaskService.fetchAndLock", true, null, null);
     var tasks = new ArrayList<Object>();
     var shuffled = new ArrayList<>(topics);
     // A backlog in one topic must not starve the others.

@@ -17,6 +17,7 @@ final class PastIncidentSearch extends PastSearch<PastIncident> {
 
   PastIncidentSearch(Definitions definitions) {
     super(definitions, "HistoricIncident", "incidents");
+    ignoresFailures = true;
   }
 
   @Override

@@ -27,6 +27,7 @@ final class JobSearch extends InstanceQuery<PendingJob> {
 
   JobSearch(PendingJobs jobs) {
     super(jobs.definitions.cluster, "engine.runtime.Job", "jobs");
+    ignoresFailures = true;
     this.jobs = jobs;
   }
 

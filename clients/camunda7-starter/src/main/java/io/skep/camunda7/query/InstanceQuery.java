@@ -84,7 +84,7 @@ public abstract class InstanceQuery<T> extends ClusterQuery<T> implements Criter
       filter.put(relative.getKey(), key);
     }
     if (instanceIds.isEmpty()) {
-      cluster.beforeRead(name(), null, businessKey);
+      cluster.beforeRead(name(), ignoresFailures, null, businessKey);
       return true;
     }
     var ids = new LinkedHashSet<>(instanceIds.values().iterator().next());
@@ -100,7 +100,7 @@ public abstract class InstanceQuery<T> extends ClusterQuery<T> implements Criter
 
   /// Returns the key of an instance once the caller's commands for it have had their effect.
   protected final @Nullable String keyOf(String instanceId) {
-    cluster.beforeRead(name(), instanceId, null);
+    cluster.beforeRead(name(), ignoresFailures, instanceId, null);
     if (cluster.outbox.pendingStart(instanceId) == null) return cluster.keyOf(instanceId);
     throw cluster.failure(
         "Expected the instance '%s' to have started, but its start is still in the outbox. Run the query after the commit",

@@ -37,6 +37,9 @@ public abstract class Query<T> {
   final Map<String, Predicate<T>> conditions = new LinkedHashMap<>();
   final List<Order<T>> orders = new ArrayList<>();
 
+  /// Whether the query is needed to find and repair a failed step.
+  protected boolean ignoresFailures;
+
   private @Nullable Comparator<T> tieBreaker;
   private int tiedOrder;
 

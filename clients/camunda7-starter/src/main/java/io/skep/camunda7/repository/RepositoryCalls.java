@@ -108,7 +108,7 @@ public final class RepositoryCalls {
       throw new UnsupportedCallException(
           "RepositoryService.deleteDeployment inside a transaction",
           "A rollback could not restore the deployment. Call it outside the transaction.");
-    cluster.beforeRead("RepositoryService.deleteDeployment", null, null);
+    cluster.beforeRead("RepositoryService.deleteDeployment", true, null, null);
     Originals.Recorded entry = definitions.deployment(cluster.required("a deployment ID", id));
     if (entry != null) new Removal(definitions, entry).run(cascades);
   }

@@ -120,7 +120,7 @@ final class Change {
 
   /// Returns the running instances with the command's business key.
   List<ProcessInstance> withBusinessId() {
-    return new CallTrees(cluster, Read.of("", null, businessId, any -> true)).named();
+    return new CallTrees(cluster, Read.of("", true, null, businessId, any -> true)).named();
   }
 
   /// Returns whether the command's process is known and has this property.
@@ -144,6 +144,11 @@ final class Change {
 
   boolean movesInstances() {
     return direct == Effect.START || effect() == Effect.PROGRESS;
+  }
+
+  /// Returns whether it moves no instance, other than by starting a process with this trait.
+  boolean movesNoneBut(Predicate<ProcessTraits> trait) {
+    return effect() == Effect.START ? processIs(trait) : !movesInstances();
   }
 
   /// Returns whether the command names a task or an element, and not its instance.

@@ -126,13 +126,14 @@ public final class Cluster {
   /// that are committed, and throws the engine's `ProcessEngineException` if that takes too long.
   ///
   /// @param call such as `TaskQuery`
-  /// @param instanceId the only instance that the read concerns, or an execution or task of it, or
-  ///   null
+  /// @param ignoresFailures whether it is needed to repair a failed step, or for other work
+  /// @param id the only instance, execution or task that the read concerns, or null
   /// @param businessId the only business key that the read concerns, or null
   /// @throws io.skep.camunda7.api.UnsupportedCallException if the answer could depend on a command
   ///   of the current transaction
-  public void beforeRead(String call, @Nullable String instanceId, @Nullable String businessId) {
-    beforeQuery(Read.of(call, instanceId, businessId, change -> false));
+  public void beforeRead(
+      String call, boolean ignoresFailures, @Nullable String id, @Nullable String businessId) {
+    beforeQuery(Read.of(call, ignoresFailures, id, businessId, change -> false));
   }
 
   void beforeRead(Read read) {
@@ -294,7 +295,8 @@ public final class Cluster {
   /// instance, whichever thread or replica has changed it. It throws if one of them has failed.
   void announce(Read read) {
     var trees = new CallTrees(this, read);
-    interceptor.beforeRead(read.call(), read.namesInstances() ? trees::named : null);
+    interceptor.beforeRead(
+        read.call(), read.ignoresFailures(), read.namesInstances() ? trees::named : null);
     if (waitTimeout == null || !read.namesOne() || read.ignoresFailures() || isWorker()) return;
     List<ProcessInstance> named = trees.named();
     long deadlineNanos = System.nanoTime() + client.requestTimeout().toNanos();

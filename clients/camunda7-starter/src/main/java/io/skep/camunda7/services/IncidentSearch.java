@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class IncidentSearch extends ItemQuery<IncidentSearch.Found> {
   IncidentSearch(Cluster cluster) {
     super(cluster, "Incident");
+    ignoresFailures = true;
   }
 
   @Override

@@ -104,12 +104,10 @@ public final class Instance {
     cluster.beforeRead(
         Read.of(
             "ProcessInstance.isEnded",
+            true,
             getId(),
             null,
-            change ->
-                change.effect() == Change.Effect.START
-                    ? change.processIs(ProcessTraits::startKeepsRunning)
-                    : !change.movesInstances()));
+            change -> change.movesNoneBut(ProcessTraits::startKeepsRunning)));
     return Scope.find(cluster, getId()) == null;
   }
 

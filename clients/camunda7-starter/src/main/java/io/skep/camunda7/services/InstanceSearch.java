@@ -17,6 +17,7 @@ public final class InstanceSearch extends Search<Instance> implements CriteriaTa
 
   InstanceSearch(Cluster cluster) {
     super(cluster, "engine.runtime.ProcessInstance", "process-instances");
+    ignoresFailures = true;
   }
 
   @Override

@@ -132,7 +132,8 @@ public abstract class ItemQuery<T extends ItemQuery.Item> extends Query<T> {
     List<String> businessIds =
         instanceFilter.get("businessId") instanceof String key ? List.of(key) : List.of();
     cluster.beforeQuery(
-        new Read(type + "Query", ids(), businessIds, List.of(), this::isRightDespite));
+        new Read(
+            type + "Query", ignoresFailures, ids(), businessIds, List.of(), this::isRightDespite));
     return items();
   }
 

@@ -127,7 +127,7 @@ final class LastWrite {
   /// Waits before a command that selects its receivers, but at most for five seconds after the
   /// changes. Unlike a read, it does not throw.
   static void settle(Cluster cluster, @Nullable String instanceId, @Nullable String businessId) {
-    cluster.lastWrite.await(Read.of("", instanceId, businessId, change -> true), false);
+    cluster.lastWrite.await(Read.of("", true, instanceId, businessId, change -> true), false);
   }
 
   /// Waits until the read shows this thread's committed changes.
@@ -282,7 +282,7 @@ final class LastWrite {
       var reached = new ArrayList<ProcessInstance>();
       for (String key :
           jobs.ofAllInstances().stream().map(Job::processInstanceKey).distinct().toList()) {
-        var busy = new CallTrees(cluster, Read.of("", key, null, any -> true));
+        var busy = new CallTrees(cluster, Read.of("", true, key, null, any -> true));
         if (changes.stream().anyMatch(busy::areAffectedBy)) reached.addAll(busy.named());
       }
       return reached;

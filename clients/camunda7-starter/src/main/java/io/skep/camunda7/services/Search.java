@@ -69,11 +69,12 @@ public abstract class Search<T> extends ClusterQuery<T> {
   @Override
   protected boolean complete(Map<String, Object> filter) {
     if (instanceIds != null && instanceIds.isEmpty()) return false;
-    // A failed step changes the result of these criteria, so their read has another name.
+    // A failed step changes the result of these criteria, so they cannot ignore it.
     boolean seesSteps = compares("elementId") || comparesVariables();
     cluster.beforeQuery(
         new Read(
-            seesSteps ? "this " + name() : name(),
+            name(),
+            ignoresFailures && !seesSteps,
             instanceIds != null ? instanceIds : relatedIds,
             valuesOf("businessId", filter),
             valuesOf("processDefinitionId", filter),

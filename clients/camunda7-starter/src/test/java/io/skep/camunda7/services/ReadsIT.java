@@ -178,7 +178,8 @@ class ReadsIT {
               () -> tasks.createTaskQuery().processInstanceBusinessKey(businessKey).count());
           assertAdvice(() -> tasks.createTaskQuery().taskCandidateGroup("pricing").list());
           assertAdvice(() -> runtime.createVariableInstanceQuery().count());
-          assertAdvice(() -> cluster.beforeRead("HistoricTaskInstanceQuery.list", null, null));
+          assertAdvice(
+              () -> cluster.beforeRead("HistoricTaskInstanceQuery.list", false, null, null));
           assertFalse(started.isEnded());
           assertEquals(1, tasksOf(other).count());
           assertEquals(

@@ -72,8 +72,9 @@ public class Camunda7TestAutoConfiguration {
     }
 
     @Override
-    public void beforeRead(String call, @Nullable Supplier<List<ProcessInstance>> named) {
-      beans.getBean(WaitingCalls.class).beforeRead(call, named);
+    public void beforeRead(
+        String call, boolean ignoresFailures, @Nullable Supplier<List<ProcessInstance>> named) {
+      beans.getBean(WaitingCalls.class).beforeRead(call, ignoresFailures, named);
     }
   }
 

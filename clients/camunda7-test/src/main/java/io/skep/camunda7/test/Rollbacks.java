@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// Refuses reads after `executeJob` has failed at a later element than the job's own. Camunda 7
 /// rolled the steps in between back, and Skep keeps them. Thread-safe.
 final class Rollbacks {
-  /// The reads that are right nevertheless.
+  /// The reads that are right nevertheless, unless their criteria depend on the failed steps.
   private static final Pattern RIGHT_AFTER_JOB =
       Pattern.compile("(Job|Incident|ProcessInstance)Query.*");
 
@@ -37,8 +37,9 @@ final class Rollbacks {
   /// Throws [UnsupportedCallException] if a call could see what Camunda 7 rolled back.
   ///
   /// @param named returns the instances that the call names; null if it names none
-  void check(String call, @Nullable Supplier<List<ProcessInstance>> named) {
-    if (RIGHT_AFTER_JOB.matcher(call).matches()) return;
+  void check(
+      String call, boolean ignoresFailures, @Nullable Supplier<List<ProcessInstance>> named) {
+    if (ignoresFailures && RIGHT_AFTER_JOB.matcher(call).matches()) return;
     failed.removeIf(this::hasEnded);
     for (ElementInstance each : failed) {
       String root = Values.rootOf(each.json());

@@ -91,8 +91,9 @@ final class WaitingCalls implements SendInterceptor {
   }
 
   @Override
-  public void beforeRead(String call, @Nullable Supplier<List<ProcessInstance>> named) {
-    if (!Cluster.isWorker()) rollbacks.check(call, named);
+  public void beforeRead(
+      String call, boolean ignoresFailures, @Nullable Supplier<List<ProcessInstance>> named) {
+    if (!Cluster.isWorker()) rollbacks.check(call, ignoresFailures, named);
   }
 
   /// Runs a call that sends no command of its own, and waits for the work that it has caused.

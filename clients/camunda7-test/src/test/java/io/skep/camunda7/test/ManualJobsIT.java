@@ -214,6 +214,18 @@ class ManualJobsIT {
   }
 
   @Test
+  void shouldFindTheInstanceOfAFailedJobButNotByItsActivity() {
+    ProcessInstance instance = start("lateFailure", Map.of("broken", true));
+    assertFails(() -> execute(job(instance)));
+    var query = processInstanceQuery().processInstanceId(instance.getId());
+
+    assertEquals(1, query.count());
+    var refusal =
+        assertThrows(UnsupportedCallException.class, query.activityIdIn("prepare")::count);
+    assertTrue(refusal.getMessage().contains(". ProcessInstanceQuery would"), refusal::getMessage);
+  }
+
+  @Test
   void shouldLeaveNoInstanceAfterAFailedStart() {
     long before = processInstanceQuery().count();
 
@@ -231,6 +243,24 @@ class ManualJobsIT {
     var refusal = assertThrows(ProcessEngineException.class, () -> task(instance));
     assertTrue(refusal.getMessage().contains("'onComplete'"), refusal::getMessage);
     assertThat(start("manual", Map.of())).isWaitingAt("check");
+  }
+
+  @Test
+  void shouldFindWhatRepairsAFailedCallButNotTheInstanceByItsVariables() {
+    ProcessInstance instance = start("failingCall", Map.of("broken", false));
+    String id = instance.getId();
+    assertFails(() -> complete(task(instance)));
+    var query = processInstanceQuery().processInstanceId(id);
+
+    assertEquals(1, query.count());
+    assertEquals(1, runtimeService().createIncidentQuery().processInstanceId(id).count());
+    assertEquals(1, historyService().createHistoricIncidentQuery().processInstanceId(id).count());
+    assertEquals(1, jobQuery().processInstanceId(id).count());
+    var refusal =
+        assertThrows(
+            ProcessEngineException.class, query.variableValueEquals("broken", false)::count);
+    assertTrue(
+        refusal.getMessage().startsWith("Expected ProcessInstanceQuery to"), refusal::getMessage);
   }
 
   @Test
