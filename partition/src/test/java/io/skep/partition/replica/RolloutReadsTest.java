@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /// Partition 2 gets the messages of partition 1 only when a test delivers them.
 class RolloutReadsTest {
-  private enum Kind {
+  enum Kind {
     PROCESS,
     ALL_PROCESSES,
     RELEASE,
