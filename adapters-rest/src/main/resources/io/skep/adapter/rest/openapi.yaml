@@ -5044,7 +5044,7 @@ components:
       required: [groupId, errorCause, errorType, tenantId, processDefinitionId, processDefinitionName, elementId, elementName, incidentCount, firstOccurrence, lastOccurrence, trend]
       properties:
         groupId: {type: string, description: 'A short hash of the cause, error type, tenant, process and element.'}
-        errorCause: {type: string, description: 'The first line of the error message and the warnings of its expression, with `#` in place of numbers and IDs, and `…` in place of quoted values. If the first line ends with a colon, the last line follows.'}
+        errorCause: {type: string, description: 'The innermost cause in the error message, or else its first line, and the warnings of its expression. `#` replaces numbers and IDs, and `…` other values. If the line ends with a colon, the last line follows. The text can change with an upgrade.'}
         errorType: {type: string}
         tenantId: {type: string}
         processDefinitionId: {type: string}

@@ -13,9 +13,13 @@ public final class ErrorPatterns {
   /// Of a message's first line only so many characters count.
   private static final int MOST_CHARS = 500;
 
+  /// More is read for a cause, so that the lengths of its values do not move the end of its
+  /// pattern.
+  private static final int MOST_CHARS_READ = 2_000;
+
   /// A number from 100 to 599 is an HTTP status after a word that introduces one, or before its
   /// reason phrase.
-  private static final String STATUS =
+  static final String STATUS =
       "(?i:\\b(?:http(?:/\\d(?:\\.\\d)?)?(?: error| code)?|status(?:[ _-]?code)?|(?:response|error)[ _-]?code|with code)"
           + "\\W{0,3}[1-5]\\d\\d\\b(?![.,]\\d)"
           + "|\\b[45]\\d\\d[ :(-]{1,3}(?:bad (?:request|gateway)|unauthorized|forbidden|method not allowed"
@@ -36,7 +40,7 @@ public final class ErrorPatterns {
   private static final int MOST_WARNINGS_READ = 50;
 
   /// These come from the model, so their numbers distinguish causes.
-  private static final Pattern OF_MODEL =
+  static final Pattern OF_MODEL =
       Pattern.compile("(?:expression|with name|entry found with key|function) '[^']*+'");
 
   /// A value that a warning quotes, which may be cut, and the members that it lists. Numbers,
@@ -51,18 +55,17 @@ public final class ErrorPatterns {
 
   private ErrorPatterns() {}
 
-  /// The pattern by which incidents are grouped. It extends [#of] by the lines that hold the cause:
-  /// the warnings of an evaluation without the values that they quote, or the last line if the
-  /// first ends with a colon.
+  /// The pattern by which incidents are grouped: the innermost cause of a chain of errors, or the
+  /// problem of an evaluation with its warnings on further lines. Numbers and IDs become `#`, and
+  /// other values `…`. It is computed when incidents are read, and never stored.
   public static String causeOf(String message) {
     int at = message.indexOf(Incidents.WARNINGS);
     if (at < 0) {
-      String text = message.strip();
-      String first = patternOf(text.lines().findFirst().orElse(""));
-      int lastLine = text.lastIndexOf('\n');
-      return lastLine < 0 || !first.endsWith(":")
-          ? first
-          : first + "\n" + patternOf(text.substring(lastLine + 1));
+      // The engine's own messages quote types and the IDs of processes, decisions and forms.
+      boolean keepsQuotes = message.startsWith("Expected ");
+      return InnermostCause.linesOf(message).stream()
+          .map(line -> cut(VaryingParts.replace(cut(line, MOST_CHARS_READ), keepsQuotes)))
+          .collect(Collectors.joining("\n"));
     }
     Stream<String> warnings =
         message
@@ -112,9 +115,13 @@ public final class ErrorPatterns {
   }
 
   private static String cut(String line) {
-    if (line.length() <= MOST_CHARS) return line;
-    boolean isWithinPair = Character.isLowSurrogate(line.charAt(MOST_CHARS));
-    return line.substring(0, isWithinPair ? MOST_CHARS - 1 : MOST_CHARS);
+    return cut(line, MOST_CHARS);
+  }
+
+  private static String cut(String line, int chars) {
+    if (line.length() <= chars) return line;
+    boolean isWithinPair = Character.isLowSurrogate(line.charAt(chars));
+    return line.substring(0, isWithinPair ? chars - 1 : chars);
   }
 
   private static String withoutNumbers(String text) {

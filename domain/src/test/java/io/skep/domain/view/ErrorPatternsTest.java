@@ -91,9 +91,8 @@ class ErrorPatternsTest {
     assertEquals(
         "Refused order #", ErrorPatterns.causeOf("Refused order 17\n\tat Payment.java:12"));
     assertEquals(
-        "Traceback (most recent call last):\nKeyError: 'iban'",
-        ErrorPatterns.causeOf(
-            "Traceback (most recent call last):\n  File \"a.py\", line 3\nKeyError: 'iban'\n"));
+        "Validation failed:\niban is missing",
+        ErrorPatterns.causeOf("Validation failed:\n  iban is missing\n\tat Payment.java:12\n"));
     assertEquals("", ErrorPatterns.causeOf(" "));
   }
 
