@@ -35,7 +35,25 @@ const PAYOUT = bpmn(
   [{ from: 'start', to: 'transfer' }],
 );
 
-const skep = useConsole({ prepare: (broker) => deploy(broker, { 'expense.bpmn': EXPENSE, 'payout.bpmn': PAYOUT }) });
+const SHOP = bpmn(
+  'shop',
+  'Shop',
+  [
+    part('start', 'Start', 'startEvent', 60, 100),
+    part('fork', '', 'parallelGateway', 160, 100),
+    service('mail', 'Send mail', 280, 100),
+    service('charge', 'Charge card', 280, 220),
+  ],
+  [
+    { from: 'start', to: 'fork' },
+    { from: 'fork', to: 'mail' },
+    { from: 'fork', to: 'charge' },
+  ],
+);
+
+const skep = useConsole({
+  prepare: (broker) => deploy(broker, { 'expense.bpmn': EXPENSE, 'payout.bpmn': PAYOUT, 'shop.bpmn': SHOP }),
+});
 const api = (...call) => skep.broker.api(...call);
 const button = (scope, name) => scope.getByRole('button', { name, exact: true });
 const groups = (page) => page.getByRole('group', { name: 'Incident groups' }).locator('tbody tr');
@@ -175,4 +193,48 @@ test('should filter and save the incidents, list those of a group, and retry the
     sent.map((job) => job.variables.to),
     ['other', 'other'],
   );
+});
+
+test('should retry only the incidents that a list is filtered by, and show the notes on them', async () => {
+  await start('shop', 3, () => ({}));
+  for (const [type, errorMessage] of [
+    ['mail', 'SMTP 451 temporary failure'],
+    ['charge', 'Payment outcome unknown'],
+  ])
+    for (let failed = 0; failed < 3; )
+      for (const { jobKey } of await work(skep.broker, type, 3 - failed, () => {})) {
+        await api('POST', `jobs/${jobKey}/failure`, { retries: 0, errorMessage });
+        failed++;
+      }
+  const [charge] = (await api('POST', 'incidents/search', { filter: { elementId: 'charge' } })).items;
+  await api('POST', `incidents/${charge.incidentKey}/notes`, { text: 'Do not retry' });
+  const page = await skep.open('#/instances?error=smtp+451');
+  const dialog = page.getByRole('dialog');
+  const elements = dialog.getByRole('list', { name: 'Incidents by element' }).getByRole('listitem');
+  const open = (elementId) => total('incidents', { state: 'ACTIVE', elementId });
+
+  await page.getByLabel('Select this page').check();
+  await button(page, 'Retry incidents').click();
+  await button(dialog, 'Retry 3 incidents').waitFor();
+  assert.deepEqual(await elements.allInnerTexts(), ['3 at Send mail in shop']);
+  assert.equal(await dialog.getByText('Do not retry').count(), 0);
+  await screenshots(page, 'instances-retry');
+  await button(dialog, 'Retry 3 incidents').click();
+
+  await page.getByText('3 of 3 done').waitFor();
+  assert.deepEqual([await open('mail'), await open('charge')], [0, 3]);
+
+  await page.goto(`${skep.broker.url}#/incidents?process=shop`);
+  await page.getByRole('heading', { level: 1, name: /^Incidents\s*3$/ }).waitFor();
+  await button(page, 'Set variable for all').click();
+  await dialog.getByText('Do not retry').waitFor();
+  await button(dialog, 'Cancel').click();
+  await button(page, 'Retry all').click();
+  await dialog.getByText('Do not retry').waitFor();
+  assert.deepEqual(await elements.allInnerTexts(), ['3 at Charge card in shop']);
+  await expectAccessible(page);
+  await screenshots(page, 'incidents-retry-all');
+  await button(dialog, 'Retry 3 incidents').click();
+
+  await until(async () => (await open('charge')) === 0);
 });

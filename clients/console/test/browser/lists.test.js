@@ -76,8 +76,8 @@ async function forAll(page, query, command) {
   await button(page.getByRole('region', { name: 'Selection' }), command).click();
 }
 
-async function confirm(page, verb, count) {
-  await button(page, `${verb} ${count} instances`).click();
+async function confirm(page, verb, count, items = 'instances') {
+  await button(page, `${verb} ${count} ${items}`).click();
   await page.getByText(`${count} of ${count} done`).waitFor();
   await button(page.locator('.batch'), 'Dismiss').click();
 }
@@ -114,7 +114,7 @@ test('should list the instances with an error pattern, and retry them', async ()
 
   await page.getByLabel('Select this page').check();
   await button(page, 'Retry incidents').click();
-  await confirm(page, 'Retry', 30);
+  await confirm(page, 'Retry', 30, 'incidents');
 
   assert.equal(await total({ processDefinitionId: 'pay', hasIncident: true }), 2);
 });
@@ -151,7 +151,7 @@ test('should warn of typos in a deployed model, and count the incidents that a r
   await rows(page, 2);
   await page.getByLabel('Select this page').check();
   await button(page, 'Retry incidents').click();
-  await button(page, 'Retry 2 instances').click();
+  await button(page, 'Retry 2 incidents').click();
   await page.getByText('incidents came back in 2 instances').waitFor();
   await screenshots(page, 'retry-result');
   await page.getByRole('status').getByRole('link', { name: '2 instances' }).click();
@@ -529,8 +529,7 @@ test('should say that an incident is in a called instance that the user may not 
   await page.goto(`${skep.broker.url}#/instances?process=visible`);
   await page.getByLabel('Select this page').check();
   await button(page, 'Retry incidents').click();
-  await button(page, 'Retry 1 instance').click();
-  await page.getByText('No incident was retried.').waitFor();
+  await page.getByText('No incident can be retried.').waitFor();
 
   await add('visible');
   await start('visible', 1);
@@ -539,7 +538,7 @@ test('should say that an incident is in a called instance that the user may not 
   await page.getByRole('heading', { name: /^Instances ?2$/ }).waitFor();
   await page.getByLabel('Select this page').check();
   await button(page, 'Retry incidents').click();
-  await button(page, 'Retry 2 instances').click();
+  await button(page, 'Retry 1 incident').click();
   await page.getByText('Incidents remain in 1 instance.').waitFor();
 });
 

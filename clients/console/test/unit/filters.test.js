@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { instanceFilter, within } from '../../src/pages/instances/filters.ts';
+import { incidentFilters, instanceFilter, within } from '../../src/pages/instances/filters.ts';
 
 const filterOf = (text) => instanceFilter(new URLSearchParams(text));
 
@@ -69,4 +69,16 @@ test('should never widen a selection by what a command adds', () => {
       { state: 'SUSPENDED', businessId: '4711000123' },
     ],
   });
+});
+
+test('should find the incidents that a list of instances is about', () => {
+  const errorMessage = { $containsIgnoreCase: 'smtp' };
+  assert.deepEqual(incidentFilters(filterOf('process=shop&incident=yes')), [null]);
+  assert.deepEqual(incidentFilters(filterOf('error=smtp&at=mail')), [{ errorMessage, elementId: 'mail' }]);
+  assert.deepEqual(incidentFilters(filterOf('cause=+&root=5')), [{ errorPattern: '', errorHashCode: 5 }]);
+  assert.deepEqual(incidentFilters(filterOf('element=sub')), [{ elementId: 'sub' }, null]);
+  assert.deepEqual(incidentFilters(filterOf('error=smtp&element=sub')), [
+    { errorMessage, elementId: 'sub' },
+    { errorMessage },
+  ]);
 });

@@ -62,12 +62,15 @@ function Groups() {
         title="Incidents"
         total={isWhole ? count(data.items.reduce((sum, one) => sum + one.incidentCount, 0)) : undefined}
         actions={
-          <SaveButton
-            entity="incidents"
-            source={() => ({ filter: data?.filter })}
-            columns={COLUMNS}
-            disabled={!data?.items.length}
-          />
+          <>
+            <GroupActions filter={data?.items.length && !isStale ? data.filter : null} />
+            <SaveButton
+              entity="incidents"
+              source={() => ({ filter: data?.filter })}
+              columns={COLUMNS}
+              disabled={!data?.items.length}
+            />
+          </>
         }
       />
       <FilterBar

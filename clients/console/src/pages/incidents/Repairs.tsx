@@ -1,4 +1,5 @@
-// The batch operations that this tab has started for groups, with their progress and outcome.
+// The batch operations that this tab has started for incidents, with their progress and outcome.
+import './incidents.css';
 import { about } from '../../api/changes';
 import { get, post, search, unlessForbidden } from '../../api/client';
 import type {
@@ -7,6 +8,7 @@ import type {
   CreatedBatchOperation,
   Incident,
   IncidentGroup,
+  IncidentSummary,
 } from '../../api/types';
 import { to } from '../../app/address';
 import { useLive } from '../../app/live';
@@ -17,32 +19,47 @@ import { may } from '../../app/user';
 import { BatchLine } from '../../ui/BatchLine';
 import { Button } from '../../ui/Button';
 import { counted } from '../../ui/format';
-import { elementOf, linesOf, processOf } from './groups';
+import { elementOf, type Filter, linesOf, processOf } from './groups';
 
 const MOST_SHOWN = 3;
 const MOST_CHECKED = 1000;
 
+/** Names the incidents that a repair is for. */
+export interface Topic {
+  title: string;
+  place?: string;
+}
+
+/** The incidents that a dialog is about. */
+export interface Target {
+  topic: Topic;
+  /** Matches no incident that is raised later. */
+  filter: Filter;
+  incidents: IncidentSummary;
+}
+
 interface Repair {
   key: string;
-  group: IncidentGroup;
+  topic: Topic;
   retries: boolean;
 }
 
 const repairs = store<Repair[]>([]);
 
-export async function startRepair(path: string, body: object, group: IncidentGroup, retries: boolean) {
+export async function startRepair(path: string, body: object, topic: Topic, retries: boolean) {
   const { batchOperationKey: key } = await post<CreatedBatchOperation>(`incidents/${path}`, body);
-  if (may(READ_BATCH)) repairs.set([...repairs.get(), { key, group, retries }].slice(-MOST_SHOWN));
+  if (may(READ_BATCH)) repairs.set([...repairs.get(), { key, topic, retries }].slice(-MOST_SHOWN));
   else notify('Batch operation started');
 }
 
-/** Names the group that a repair is for. */
-export const Subject = ({ group }: { group: IncidentGroup }) => (
+export const topicOf = (group: IncidentGroup): Topic => ({
+  title: linesOf(group).title,
+  place: `at ${elementOf(group)} in ${processOf(group)}`,
+});
+
+export const Subject = ({ topic }: { topic: Topic }) => (
   <p class="user-text incident-subject">
-    {linesOf(group).title}{' '}
-    <span class="quiet">
-      at {elementOf(group)} in {processOf(group)}
-    </span>
+    {topic.title} <span class="quiet">{topic.place}</span>
   </p>
 );
 
@@ -93,7 +110,7 @@ function Progress({ repair }: { repair: Repair }) {
   return (
     <div class="batch card incident-repair" role="status">
       <BatchLine batch={batch} />
-      <Subject group={repair.group} />
+      <Subject topic={repair.topic} />
       <a class="button plain" href={to('operations')}>
         Operations
       </a>

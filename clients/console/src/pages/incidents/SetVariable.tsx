@@ -1,15 +1,15 @@
-// Sets a variable for all incidents of a group. Only what has been previewed can be confirmed.
+// Sets a variable for selected incidents. Only what has been previewed can be confirmed.
 import { useEffect, useState } from 'preact/hooks';
 import { explain, post } from '../../api/client';
-import type { IncidentGroup, IncidentVariablePreview } from '../../api/types';
+import type { IncidentVariablePreview } from '../../api/types';
 import { to } from '../../app/address';
 import { Dialog } from '../../ui/Dialog';
 import { Field } from '../../ui/Field';
 import { count, counted } from '../../ui/format';
 import { Table } from '../../ui/Table';
 import { judge } from '../../variables/values';
-import type { Filter } from './groups';
-import { startRepair, Subject } from './Repairs';
+import { startRepair, Subject, type Target } from './Repairs';
+import { SelectedIncidents } from './Selected';
 
 const TYPING_PAUSE_MS = 500;
 const SAMPLE = 5;
@@ -40,7 +40,7 @@ function usePreview(body: object | null, inputs: string) {
   return got?.inputs === inputs ? got : undefined;
 }
 
-export function SetVariable({ group, filter }: { group: IncidentGroup; filter: Filter }) {
+export function SetVariable({ topic, filter, incidents: first }: Target) {
   const [name, setName] = useState('');
   const [text, setText] = useState('');
   const [retry, setRetry] = useState(true);
@@ -48,13 +48,14 @@ export function SetVariable({ group, filter }: { group: IncidentGroup; filter: F
   const { part, fault } = valueOf(text);
   const body = name.trim() && text.trim() && part ? { filter, name: name.trim(), retry, ...part } : null;
   const { preview, problem } = usePreview(body, JSON.stringify([name, text, retry, failedStarts])) ?? {};
-  const incidents = counted(preview?.selectedCount ?? group.incidentCount, 'incident');
+  const selected = preview?.incidents ?? first;
+  const incidents = counted(selected.count, 'incident');
 
   async function start() {
     try {
-      await startRepair('variable-update', { ...body, expectedCount: preview?.selectedCount }, group, retry);
+      await startRepair('variable-update', { ...body, expectedFingerprint: selected.fingerprint }, topic, retry);
     } catch (error) {
-      // The count may have changed.
+      // The selection may have changed.
       setFailedStarts(failedStarts + 1);
       throw error;
     }
@@ -68,7 +69,8 @@ export function SetVariable({ group, filter }: { group: IncidentGroup; filter: F
       disabled={!preview || preview.failedCount === preview.selectedCount}
       onConfirm={start}
     >
-      <Subject group={group} />
+      <Subject topic={topic} />
+      <SelectedIncidents incidents={selected} />
       <div class="incident-variable">
         <Field label="Name">
           <input

@@ -27,9 +27,13 @@ export const readGroups = (body: object, signal: AbortSignal) =>
 /** Exactly the incidents that a group has counted within a filter, and none that are raised later. */
 export function selectionOf(group: IncidentGroup, filter: Filter): Filter {
   const { errorCause, errorType, tenantId, processDefinitionId, elementId, lastOccurrence } = group;
+  return raisedUntil(lastOccurrence, { ...filter, errorCause, errorType, tenantId, processDefinitionId, elementId });
+}
+
+/** Excludes the incidents that are raised after a time. */
+export function raisedUntil(time: string | null, filter: Filter): Filter {
   const undated = { creationTime: { $exists: false } };
-  const $or = lastOccurrence ? [{ creationTime: { $lte: lastOccurrence } }, undated] : [undated];
-  return { ...filter, errorCause, errorType, tenantId, processDefinitionId, elementId, $or };
+  return { ...filter, $or: time ? [{ creationTime: { $lte: time } }, undated] : [undated] };
 }
 
 const TYPES: Record<string, string> = { '#': 'a number', '"…"': 'a string', '[…]': 'a list', '{…}': 'an object' };

@@ -19,6 +19,7 @@ import { Empty, Loading } from '../../ui/Empty';
 import { PageHead } from '../../ui/Page';
 import { MOST_ROWS, SaveButton, type Source } from '../../ui/SaveButton';
 import { offset, PAGE, Pager, sortOf } from '../../ui/Table';
+import { Repairs } from '../incidents/Repairs';
 import { Progress } from './batch';
 import { ColumnChoice } from './ColumnChoice';
 import { columnsOf, readValues, type Saved, savedColumns } from './columns';
@@ -122,6 +123,7 @@ export default function InstancesPage() {
         <ListDiagram versions={versions} filter={filter} isAfterRows={Boolean(found)} />
       )}
       <Progress />
+      <Repairs />
       {filter && found && (selection.isAll ? found.page.totalItems : selection.keys.size) > 0 && (
         <SelectionBar
           list={found.used}

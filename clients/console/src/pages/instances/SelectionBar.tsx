@@ -20,28 +20,19 @@ import { lacks } from '../../app/user';
 import { Button } from '../../ui/Button';
 import { count, counted } from '../../ui/format';
 import { askForMany, type BatchCommand, type Selected } from './batch';
+import type { Filter } from './filters';
 import { ALL, filterOf, NONE, type Selection } from './selection';
 
 const plain = (command: BatchCommand) => (selected: Selected) => askForMany(selected, command);
 
-const COMMANDS: [label: string, ask: (selected: Selected) => Promise<void>, kind?: 'danger' | 'plain'][] = [
-  [
-    'Retry incidents',
-    plain({
-      path: 'incident-resolution',
-      title: 'Retry incidents',
-      text: 'with an incident will be retried, including called instances. Jobs keep the results of their input mappings.',
-    }),
-  ],
-  [
-    'Retry with current inputs',
-    plain({
-      path: 'incident-resolution',
-      title: 'Retry with current inputs',
-      text: 'with an incident will be retried, including called instances. The input mappings of each element are evaluated again first.',
-      more: { withCurrentInputs: true },
-    }),
-  ],
+const retry = (withCurrentInputs: boolean) => async (selected: Selected, list: Filter) =>
+  (await import('./retry')).askToRetry(selected, list, withCurrentInputs);
+
+type Ask = (selected: Selected, list: Filter) => Promise<void>;
+
+const COMMANDS: [label: string, ask: Ask, kind?: 'danger' | 'plain'][] = [
+  ['Retry incidents', retry(false)],
+  ['Retry with current inputs', retry(true)],
   ['Suspend', plain({ path: 'suspension', title: 'Suspend instances', text: 'will be suspended until resumed.' })],
   ['Resume', plain({ path: 'resumption', title: 'Resume instances', text: 'will be resumed.' })],
   ['Modify', async (selected) => (await import('./modify-many')).askToModify(selected)],
@@ -119,10 +110,10 @@ export function SelectionBar({ list, processId, selection, page, onChange }: Sel
     const [whole, each] = NEEDS[label]!;
     return lacks(whole) ?? lacks(each, processId);
   }
-  async function run(ask: (selected: Selected) => Promise<void>) {
+  async function run(ask: Ask) {
     dismissFailure();
     setBusy(true);
-    await ask({ filter, onBegun: onClear }).catch((error) => notify(explain(error), true));
+    await ask({ filter, onBegun: onClear }, list).catch((error) => notify(explain(error), true));
     setBusy(false);
   }
   return (

@@ -24,7 +24,6 @@ export const NOTHING_TO_DO = 'No instance in this selection is eligible for this
 const TAKEN = {
   cancellation: { state: RUNNING, parentProcessInstanceKey: { $exists: false } },
   deletion: { state: { $in: ['COMPLETED', 'TERMINATED'] } },
-  'incident-resolution': { state: RUNNING, hasIncident: true },
   migration: { state: RUNNING },
   modification: { state: RUNNING },
   suspension: { state: 'ACTIVE' },
@@ -35,7 +34,6 @@ const TAKEN = {
 const ONLY_FOR: Record<keyof typeof TAKEN, string> = {
   cancellation: 'Only running root instances can be canceled.',
   deletion: 'Only finished instances can be deleted.',
-  'incident-resolution': 'None of them has an incident.',
   migration: 'Only running instances of the source version can be migrated.',
   modification: 'Only running instances at the source element can be modified.',
   suspension: 'Only active instances can be suspended.',
@@ -118,7 +116,7 @@ const useFound = (batchKey: string, filter: Filter | undefined) =>
     { concerns: about('incidents') },
   ).data?.page;
 
-const SKIPPED = 'they are in instances that you may not read and update, such as called instances.';
+export const SKIPPED = 'they are in instances that you may not read and update, such as called instances.';
 
 /** What a finished retry has not achieved. */
 function RetryOutcome({ batch, selected }: { batch: BatchOperation; selected: Filter | undefined }) {

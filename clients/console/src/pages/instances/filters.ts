@@ -104,6 +104,21 @@ export function within({ $or = [{}], ...selection }: Filter, more: Filter = {}):
   return alternatives.every((one) => Object.keys(one).length) ? { ...more, $or: alternatives } : more;
 }
 
+/**
+ * The filters of the incidents that a list is about; the first that matches any counts. Null stands for all incidents
+ * of its instances. An element that has none of its own, such as a subprocess, stands for those inside it.
+ */
+export function incidentFilters(list: Filter): (Filter | null)[] {
+  const conditions = Object.entries({
+    errorMessage: list.errorMessage,
+    errorPattern: list.incidentErrorPattern,
+    errorHashCode: list.incidentErrorHashCode,
+    elementId: list.incidentElementId,
+  }).filter(([, value]) => value !== undefined);
+  const named = conditions.length ? Object.fromEntries(conditions) : null;
+  return list.elementId && !list.incidentElementId ? [{ ...named, elementId: list.elementId }, named] : [named];
+}
+
 const containing = (text: string) => ({ $containsIgnoreCase: text });
 const oneOf = (values: string[]) => (values.length > 1 ? { $in: values } : values[0]);
 

@@ -4081,6 +4081,7 @@ components:
         withCurrentInputs: {type: boolean, description: 'If true, the input mappings of the element are evaluated again before the retry, and a job without retries gets one. If they fail or cannot take effect, nothing changes'}
         all: {type: boolean, description: 'Skep extension. True selects everything, in place of a filter.'}
         expectedCount: {type: integer, format: int64, description: 'Skep extension. The request changes nothing, and gets 409, unless this is the `selectedCount` of its dry run.'}
+        expectedFingerprint: {type: string, description: 'Skep extension. The request changes nothing, and gets 409, unless it selects exactly the incidents whose `incidents.fingerprint` a dry run has returned.'}
     BatchSelectionRequest:
       type: object
       description: The server rejects a request without a filter or `all`.
@@ -4103,8 +4104,10 @@ components:
       description: The server rejects a request without a filter or `all`.
       properties:
         filter: {$ref: '#/components/schemas/IncidentFilter', description: 'The same filter as in the incident search. A property without a value, such as an empty $in, is rejected'}
+        instanceFilter: {$ref: '#/components/schemas/ProcessInstanceFilter', description: 'Restricts the selection to the own incidents of the process instances that match this filter.'}
         all: {type: boolean, description: 'True selects everything, in place of a filter.'}
         expectedCount: {type: integer, format: int64, description: 'The request changes nothing, and gets 409, unless this is the `selectedCount` of its dry run.'}
+        expectedFingerprint: {type: string, description: 'The request changes nothing, and gets 409, unless it selects exactly the incidents whose `incidents.fingerprint` a dry run has returned.'}
         operationReference: {type: integer, format: int64}
         withCurrentInputs: {type: boolean, description: 'If true, the input mappings of the element are evaluated again before the retry. If they fail or cannot take effect, the item fails'}
     IncidentVariableRequest:
@@ -4113,8 +4116,10 @@ components:
       required: [name]
       properties:
         filter: {$ref: '#/components/schemas/IncidentFilter', description: 'The same filter as in the incident search. A property without a value, such as an empty $in, is rejected'}
+        instanceFilter: {$ref: '#/components/schemas/ProcessInstanceFilter', description: 'Restricts the selection to the own incidents of the process instances that match this filter.'}
         all: {type: boolean, description: 'True selects everything, in place of a filter.'}
         expectedCount: {type: integer, format: int64, description: 'The request changes nothing, and gets 409, unless this is the `selectedCount` of its dry run.'}
+        expectedFingerprint: {type: string, description: 'The request changes nothing, and gets 409, unless it selects exactly the incidents whose `incidents.fingerprint` a dry run has returned.'}
         operationReference: {type: integer, format: int64}
         name: {type: string}
         value: {description: 'Any JSON value, including null.'}
@@ -4122,7 +4127,7 @@ components:
         retry: {type: boolean, description: 'If true, each incident is resolved after its variable is set. Input mappings are evaluated again, unless that is impossible or would overwrite the variable. The items of suspended instances fail without a change.'}
     IncidentVariablePreview:
       type: object
-      required: [selectedCount, triedCount, failedCount, sharedCount, changes, failures]
+      required: [selectedCount, triedCount, failedCount, sharedCount, changes, failures, incidents]
       properties:
         selectedCount: {type: integer, description: The number to send as expectedCount.}
         triedCount: {type: integer, description: The other counts are about this many incidents.}
@@ -4130,6 +4135,7 @@ components:
         sharedCount: {type: integer, description: The incidents whose variable would already be set for another one.}
         changes: {type: array, description: The first 10 changes., items: {$ref: '#/components/schemas/IncidentVariableChange'}}
         failures: {type: array, description: The 10 most frequent reasons., items: {$ref: '#/components/schemas/IncidentVariableFailure'}}
+        incidents: {$ref: '#/components/schemas/IncidentSummary'}
     IncidentVariableChange:
       type: object
       required: [incidentKey, processInstanceKey, scopeKey, scopeElementId, oldValue, newValue, warnings]
@@ -4155,6 +4161,35 @@ components:
       properties:
         selectedCount: {type: integer, description: The number to send as expectedCount.}
         matches: {type: array, description: 'The first 1,000 selected items.', items: {$ref: '#/components/schemas/ChangeMatch'}}
+        incidents: {$ref: '#/components/schemas/IncidentSummary', description: 'Only for a change to incidents.'}
+    IncidentSummary:
+      type: object
+      description: The incidents that a request would change.
+      required: [count, fingerprint, lastCreationTime, elements, noteCount, notes]
+      properties:
+        count: {type: integer}
+        fingerprint: {type: string, description: Identifies exactly these incidents. Send it as expectedFingerprint.}
+        lastCreationTime: {type: [string, 'null'], format: date-time, description: When the newest of them was raised.}
+        elements: {type: array, description: The 50 elements with the most incidents., items: {$ref: '#/components/schemas/SelectedElement'}}
+        noteCount: {type: integer, description: 'The notes on these incidents, on earlier incidents of their element instances, and on their process instances.'}
+        notes: {type: array, description: 'Up to 50 of these notes, those on incidents first.', items: {$ref: '#/components/schemas/SelectedNote'}}
+    SelectedElement:
+      type: object
+      required: [tenantId, processDefinitionId, elementId, elementName, count]
+      properties:
+        tenantId: {type: string}
+        processDefinitionId: {type: string}
+        elementId: {type: string}
+        elementName: {type: string, description: Empty if the element has no name.}
+        count: {type: integer, description: The selected incidents at this element.}
+    SelectedNote:
+      type: object
+      required: [processInstanceKey, elementId, author, text]
+      properties:
+        processInstanceKey: {$ref: '#/components/schemas/Key'}
+        elementId: {type: [string, 'null'], description: Null for a note on the process instance.}
+        author: {type: [string, 'null']}
+        text: {type: string}
     BroadcastSignal:
       type: object
       required: [tenantId, signalKey]

@@ -36,6 +36,7 @@ import io.skep.port.in.Batches;
 import io.skep.port.in.TenantScope;
 import io.skep.port.in.query.BatchSelection;
 import io.skep.port.in.query.ExpectedCount;
+import io.skep.port.in.query.IncidentSummary;
 import io.skep.port.in.query.InstanceTrees;
 import io.skep.port.in.query.Preview;
 import io.skep.port.in.query.Queries;
@@ -107,6 +108,11 @@ final class BatchSelectionUseCase implements BatchSelection {
                         }))
         .thenCompose(_ -> MatchReasons.of(queries, scope, entity, filter, listed))
         .thenApply(matches -> new Preview(items.size(), matches));
+  }
+
+  @Override
+  public CompletionStage<IncidentSummary> summarize(TenantScope scope, List<BatchItem> incidents) {
+    return IncidentSummaries.of(queries, scope, incidents);
   }
 
   private static Entity entityOf(BatchType type) {

@@ -66,7 +66,6 @@ public final class BatchRoutes implements RouteTable.Source {
     String many = "/v2/process-instances/";
     String one = "/v2/batch-operations/{key}/";
     add(table, Operation.BATCH_CANCEL_INSTANCES, many + "cancellation", this::cancel);
-    add(table, Operation.BATCH_RESOLVE_INCIDENTS, many + "incident-resolution", this::resolve);
     add(table, Operation.BATCH_MODIFY_INSTANCES, "/v2/timers/rescheduling", this::rescheduleTimers);
     add(table, Operation.BATCH_MODIFY_INSTANCES, "/v2/timers/trigger", this::triggerTimers);
     add(
@@ -86,6 +85,9 @@ public final class BatchRoutes implements RouteTable.Source {
         many(BatchType.DELETE_PROCESS_INSTANCE));
     add(table, Operation.BATCH_UPDATE_JOBS, "/v2/jobs/batch-update", this::updateJobs);
     table
+        .requiring(Operation.BATCH_RESOLVE_INCIDENTS)
+        .post(many + "incident-resolution", ReadCall.of(this::resolve))
+        .post(many + "incident-resolution/dry-run", ReadCall.of(this::tryResolution))
         .requiring(Operation.REPAIR_INSTANCE)
         .post(many + "{key}/incident-resolution", ReadCall.of(this::resolveOfOne))
         .requiring(Operation.BATCH_MIGRATE_INSTANCES)
@@ -194,9 +196,17 @@ public final class BatchRoutes implements RouteTable.Source {
     return run.of(request, BatchWork.canceling(NoteRoutes.reason(request.body())), filter);
   }
 
-  private CompletionStage<Response> resolve(Request request, Run run) {
-    ChangeFilter filter = filter(request, CURRENT_INPUTS);
-    return run.of(request, resolving(request), filter);
+  private CompletionStage<Response> resolve(Request request) {
+    ChangeFilter filter = filter(request, CURRENT_INPUTS, ConfirmedIncidents.EXPECTED);
+    BatchWork work = resolving(request);
+    return start
+        .incidents(request, work.type(), filter)
+        .thenCompose(items -> start.begin(request, work, items));
+  }
+
+  private CompletionStage<Response> tryResolution(Request request) {
+    ChangeFilter filter = filter(request, CURRENT_INPUTS, ConfirmedIncidents.EXPECTED);
+    return start.previewIncidents(request, resolving(request).type(), filter);
   }
 
   private static BatchWork resolving(Request request) {

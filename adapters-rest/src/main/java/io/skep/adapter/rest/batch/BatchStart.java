@@ -6,6 +6,7 @@ import io.skep.adapter.rest.search.ChangeFilter;
 import io.skep.adapter.rest.search.ReadCall;
 import io.skep.adapter.rest.search.SearchReader;
 import io.skep.domain.engine.operation.batch.BatchItem;
+import io.skep.domain.engine.operation.batch.BatchType;
 import io.skep.domain.engine.operation.batch.BatchWork;
 import io.skep.http.JsonWriter;
 import io.skep.http.Response;
@@ -39,6 +40,26 @@ public final class BatchStart {
     return selection
         .preview(request.tenants(), work.type(), filter.condition())
         .thenApply(filter::response);
+  }
+
+  /// Like [#preview], and adds the summary of the incidents that the change would take.
+  CompletionStage<Response> previewIncidents(Request request, BatchType type, ChangeFilter filter) {
+    return selection
+        .preview(request.tenants(), type, filter.condition())
+        .thenApply(filter::begin)
+        .thenCompose(
+            out ->
+                incidents(request, type, filter)
+                    .thenCompose(items -> selection.summarize(request.tenants(), items))
+                    .thenApply(
+                        summary -> Response.json(ConfirmedIncidents.write(summary, out).close())));
+  }
+
+  /// Selects incidents, and fails unless they are those that the request expects.
+  CompletionStage<List<BatchItem>> incidents(Request request, BatchType type, ChangeFilter filter) {
+    return selection
+        .select(request.tenants(), type, filter.condition(), filter.expected())
+        .thenApply(items -> ConfirmedIncidents.checked(request, items));
   }
 
   /// For items that are selected already. Answers with the key of the batch.

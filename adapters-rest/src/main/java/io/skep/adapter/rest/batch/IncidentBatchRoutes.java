@@ -14,7 +14,6 @@ import io.skep.domain.engine.operation.batch.BatchWork;
 import io.skep.domain.engine.operation.batch.VariableUpdate;
 import io.skep.domain.limit.DeploymentLimits;
 import io.skep.domain.limit.Limit;
-import io.skep.domain.view.Entity;
 import io.skep.http.JsonWriter;
 import io.skep.http.Problem;
 import io.skep.http.Response;
@@ -24,6 +23,7 @@ import io.skep.port.in.IncidentVariables.Failure;
 import io.skep.port.in.IncidentVariables.Trial;
 import io.skep.port.in.access.Operation;
 import io.skep.port.in.query.BatchSelection;
+import io.skep.port.in.query.IncidentSummary;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -64,16 +64,13 @@ public final class IncidentBatchRoutes implements RouteTable.Source {
   }
 
   private CompletionStage<Response> resolve(Request request) {
-    ChangeFilter filter = filter(request, CURRENT_INPUTS);
+    ChangeFilter filter = filterOfResolution(request);
     BatchWork work = BatchWork.resolving(request.body().bool(CURRENT_INPUTS, false));
     return select(request, filter).thenCompose(items -> start.begin(request, work, items));
   }
 
   private CompletionStage<Response> tryResolution(Request request) {
-    ChangeFilter filter = filter(request, CURRENT_INPUTS);
-    return selection
-        .preview(request.tenants(), SELECTED_AS, filter.condition())
-        .thenApply(filter::response);
+    return start.previewIncidents(request, SELECTED_AS, filterOfResolution(request));
   }
 
   private CompletionStage<Response> update(Request request) {
@@ -89,25 +86,30 @@ public final class IncidentBatchRoutes implements RouteTable.Source {
     ChangeFilter filter = filterOfUpdate(request);
     return updateOf(request)
         .thenCompose(
-            update ->
-                select(request, filter)
-                    .thenCompose(
-                        items ->
-                            variables
-                                .tryOut(request.tenants(), update, items)
-                                .thenApply(trial -> write(items.size(), trial))));
+            update -> select(request, filter).thenCompose(items -> tryOut(request, update, items)));
+  }
+
+  private CompletionStage<Response> tryOut(
+      Request request, VariableUpdate update, List<BatchItem> items) {
+    return variables
+        .tryOut(request.tenants(), update, items)
+        .thenCompose(
+            trial ->
+                selection
+                    .summarize(request.tenants(), items)
+                    .thenApply(summary -> write(summary, trial)));
   }
 
   private CompletionStage<List<BatchItem>> select(Request request, ChangeFilter filter) {
-    return selection.select(request.tenants(), SELECTED_AS, filter.condition(), filter.expected());
+    return start.incidents(request, SELECTED_AS, filter);
   }
 
-  private ChangeFilter filter(Request request, String... others) {
-    return filters.read(Entity.INCIDENT, request, others);
+  private ChangeFilter filterOfResolution(Request request) {
+    return filters.readOfIncidents(request, ConfirmedIncidents.EXPECTED, CURRENT_INPUTS);
   }
 
   private ChangeFilter filterOfUpdate(Request request) {
-    return filter(request, "name", "value", "expression", "retry");
+    return filters.readOfIncidents(request, ConfirmedIncidents.EXPECTED, "name", "value", "expression", "retry");
   }
 
   /// A stage, because only the rejection of a stage is reported to the audit log.
@@ -134,11 +136,11 @@ public final class IncidentBatchRoutes implements RouteTable.Source {
     return text.startsWith("=") ? text : "=" + text;
   }
 
-  private static Response write(int selected, Trial trial) {
+  private static Response write(IncidentSummary summary, Trial trial) {
     JsonWriter out =
         new JsonWriter()
             .open()
-            .number("selectedCount", selected)
+            .number("selectedCount", summary.count())
             .number("triedCount", trial.tried())
             .number("failedCount", trial.failed())
             .number("sharedCount", trial.shared())
@@ -163,6 +165,6 @@ public final class IncidentBatchRoutes implements RouteTable.Source {
               "processInstanceKeys",
               each.processInstanceKeys().stream().map(String::valueOf).toList())
           .close();
-    return Response.json(out.closeArray().close());
+    return Response.json(ConfirmedIncidents.write(summary, out.closeArray()).close());
   }
 }

@@ -69,9 +69,14 @@ public record ChangeFilter(Condition condition, ExpectedCount expected) {
   ///
   /// @throws io.skep.domain.search.QueryRejectedException if another count is expected
   public Response response(Preview preview) {
+    return Response.json(begin(preview).close());
+  }
+
+  /// Like [#response], but leaves the object open for further properties.
+  public JsonWriter begin(Preview preview) {
     expected.check(preview.count());
     JsonWriter out = new JsonWriter().open().number("selectedCount", preview.count());
-    return Response.json(withMatches(out, preview.matches()).close());
+    return withMatches(out, preview.matches());
   }
 
   /// Adds the property `matches` to the response of a dry run.

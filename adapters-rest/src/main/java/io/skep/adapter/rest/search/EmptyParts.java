@@ -25,7 +25,8 @@ record EmptyParts(boolean ignoresLists, boolean ignoresAll, boolean isErasure) {
   /// Camunda's Java client sends these with every filter or comparison that has them.
   private static final Set<String> LISTS = Set.of("tags", "variables", "$or", "$in", "$notIn");
 
-  private static final Set<String> PATTERNS = Set.of("incidentErrorPattern", "errorCause");
+  private static final Set<String> PATTERNS =
+      Set.of("incidentErrorPattern", "errorPattern", "errorCause");
 
   /// Each value of these names one instance, or one item of an instance.
   private static final List<String> KEYS =

@@ -130,9 +130,13 @@ public final class Confirmation implements Keyboard.User {
           // A search stops counting early, and also finds what the user may not change.
           ObjectNode counting = body.deepCopy();
           if (Action.isSimulated(proposal.path())) counting.put("simulate", false);
-          long count = preview(proposal.path(), counting, server).selectedCount();
-          confirming(count, body);
-          return proposal.question().apply(count);
+          ChangePreview preview = preview(proposal.path(), counting, server);
+          confirming(preview.selectedCount(), body);
+          if (preview.hasIncidents()) {
+            body.put("expectedFingerprint", preview.incidents().fingerprint());
+            IncidentReport.print(preview.incidents(), output);
+          }
+          return proposal.question().apply(preview.selectedCount());
         },
         conditions,
         output);

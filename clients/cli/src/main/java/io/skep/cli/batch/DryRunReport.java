@@ -47,6 +47,7 @@ public final class DryRunReport {
     if (answer.selectedCount() == 0) output.none("The filter matches no " + items);
     if (output.tookJson(answer) || answer.selectedCount() == 0) return;
     ofMatches(answer.matches(), answer.selectedCount(), output);
+    IncidentReport.print(answer.incidents(), output);
     output.say("Selected: %,d. Nothing was changed.", answer.selectedCount());
   }
 

@@ -6,6 +6,7 @@ import io.skep.api.model.IncidentVariablePreview;
 import io.skep.cli.argument.Values;
 import io.skep.cli.batch.Confirmation;
 import io.skep.cli.batch.FilterReading;
+import io.skep.cli.batch.IncidentReport;
 import io.skep.cli.batch.Operation;
 import io.skep.cli.connection.ChangingServer;
 import io.skep.cli.output.Output;
@@ -92,6 +93,7 @@ public final class SetVariable implements Runnable {
     IncidentVariablePreview preview = preview(body);
     if (preview.selectedCount() == 0) output.none("The filter matches no open incidents");
     if (!output.tookJson(preview) && preview.selectedCount() > 0) {
+      IncidentReport.print(preview.incidents(), output);
       show(preview);
       output.say("Selected: %,d. Nothing was changed.", preview.selectedCount());
     }

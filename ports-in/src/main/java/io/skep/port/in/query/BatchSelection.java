@@ -32,6 +32,9 @@ public interface BatchSelection {
   /// incidents, but the matching instances that have one, or have called an instance with one.
   CompletionStage<Preview> preview(TenantScope scope, BatchType type, Condition filter);
 
+  /// Counts selected incidents by element, and finds the notes on them that the caller may read.
+  CompletionStage<IncidentSummary> summarize(TenantScope scope, List<BatchItem> incidents);
+
   /// Selects the active incidents of a process instance and of the instances that it has called.
   /// Fails with `NOT_FOUND` if there is no such instance.
   CompletionStage<List<BatchItem>> incidentsOf(TenantScope scope, long processInstanceKey);
