@@ -158,7 +158,7 @@ public final class GatewayApiServer {
         .permitKeepAliveWithoutCalls(true)
         .intercept(open)
         .intercept(new CallTraces(commands))
-        .intercept(new VersionOptions())
+        .intercept(new MetadataOptions())
         // The one that is added last comes first: who may not do something takes no room.
         .intercept(new AccessControl(access, streams))
         .addStreamTracerFactory(new CallMetrics(metrics))

@@ -342,7 +342,8 @@ final class GatewayService extends GatewayImplBase {
         client,
         () ->
             Envelopes.referenced(
-                new ResolveIncident(request.getIncidentKey()), request.getOperationReference()),
+                new ResolveIncident(request.getIncidentKey(), MetadataOptions.wantsCurrentInputs()),
+                request.getOperationReference()),
         ResolveIncidentResponse.getDefaultInstance());
   }
 

@@ -71,7 +71,7 @@ final class Requests {
             .toList();
     DeploymentLimits.check(resources, Runtime.getRuntime().maxMemory());
     return new DeployResources(
-        resources, Tenants.of("DeployResource", request.getTenantId()), VersionOptions.isStaged());
+        resources, Tenants.of("DeployResource", request.getTenantId()), MetadataOptions.isStaged());
   }
 
   @SuppressWarnings("deprecation")
@@ -82,7 +82,7 @@ final class Requests {
             .toList();
     DeploymentLimits.check(resources, Runtime.getRuntime().maxMemory());
     return new DeployResources(
-        resources, Tenants.of("DeployProcess", Tenants.DEFAULT), VersionOptions.isStaged());
+        resources, Tenants.of("DeployProcess", Tenants.DEFAULT), MetadataOptions.isStaged());
   }
 
   /// Clients of 8.6 to 8.9 know that a text file is refused, and in these words.
@@ -132,7 +132,7 @@ final class Requests {
             variables(request.getVariablesBytes()),
             result,
             tenantId);
-    return VersionOptions.tagged(create)
+    return MetadataOptions.tagged(create)
         .with(elementIds(request), isDetailed(request) ? details(request) : null);
   }
 

@@ -201,6 +201,27 @@ class McpTest {
   }
 
   @Test
+  void shouldRetryWithCurrentInputsOnRequest() {
+    // given
+    String instance = create("fail", "{}");
+    String ofInstance = ReadSamples.ofInstance(instance);
+    String job = admin.search("jobs", ofInstance).items().getFirst().get("jobKey").asText();
+    assertEquals(204, admin.post("jobs/" + job + "/failure", "{'retries':0}").status());
+    String incident = keyOf("searchIncidents", instance, "incidentKey");
+    String arguments = "{'incidentKey':'%s','withCurrentInputs':%s}";
+
+    // when
+    JsonNode refused = refusal(admin, "resolveIncident", arguments, incident, "'yes'");
+    call(admin, "resolveIncident", arguments, incident, true);
+
+    // then
+    assertEquals(400, refused.get("status").asInt());
+    String causes = admin.search("causes", ofInstance).items().toString().replace("\\", "");
+    assertTrue(causes.contains("\"withCurrentInputs\":true"), causes);
+    assertEquals(1, admin.search("jobs", ofInstance).items().getFirst().get("retries").asInt());
+  }
+
+  @Test
   void shouldKeepToTheCallersPermissionsAndTenants() {
     // given
     String own = create("approve", "{}");

@@ -37,6 +37,12 @@ final class Arguments {
     return given.path(name).asText();
   }
 
+  /// `false` if it is not given.
+  boolean flag(String name) {
+    if (given.hasNonNull(name) && !given.path(name).isBoolean()) throw wrong(name, "true or false");
+    return given.path(name).asBoolean();
+  }
+
   /// 0 or more; 0 if it is not given.
   int count(String name) {
     if (!given.hasNonNull(name)) return 0;

@@ -46,7 +46,12 @@ final class ChangingTools {
             "resolveIncident",
             Tool.Effect.CHANGES,
             "Resolves an incident, so that the failed step is retried. A job with no retries left gets one retry. If the cause persists, a new incident is raised.",
-            new InputSchema().key("incidentKey"),
+            new InputSchema()
+                .key("incidentKey")
+                .with(
+                    "withCurrentInputs",
+                    "boolean",
+                    "Evaluate the element's input mappings again first, so that the retry uses corrected variables"),
             ChangingTools::resolve),
         new Tool(
             "assignUserTask",
@@ -79,8 +84,10 @@ final class ChangingTools {
     String resolution = "incidents/%d/resolution".formatted(key);
     ObjectNode result = Trees.object().put("incidentKey", Long.toString(key));
     // A caller who cannot resolve the incident is to leave its job as it is.
-    if (api.isAdmitted("POST", resolution)) retryJobOf(key, api, result);
-    api.send("POST", resolution);
+    // With current inputs, the engine gives the job a retry, unless it rejects the request.
+    if (!arguments.flag("withCurrentInputs") && api.isAdmitted("POST", resolution))
+      retryJobOf(key, api, result);
+    api.send("POST", resolution, arguments.without("incidentKey"));
     return result.put("state", "RESOLVED");
   }
 

@@ -15,30 +15,36 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
-/// Reads the metadata that stages a deployment or names a version tag, because Camunda's messages
-/// have no fields for them. Other calls ignore it: a client may add it to all of its calls.
+/// Reads the metadata that stages a deployment, names a version tag or asks for current inputs,
+/// because Camunda's messages have no fields for them. Other calls ignore it: a client may add it
+/// to all of its calls.
 @NullMarked
-final class VersionOptions implements ServerInterceptor {
+final class MetadataOptions implements ServerInterceptor {
   private static final Metadata.Key<String> STAGED =
       Metadata.Key.of("skep-staged", Metadata.ASCII_STRING_MARSHALLER);
   private static final Metadata.Key<String> TAG =
       Metadata.Key.of("skep-version-tag", Metadata.ASCII_STRING_MARSHALLER);
   private static final Metadata.Key<byte[]> UTF8_TAG =
       Metadata.Key.of("skep-version-tag-bin", Metadata.BINARY_BYTE_MARSHALLER);
+  private static final Metadata.Key<String> CURRENT_INPUTS =
+      Metadata.Key.of("skep-current-inputs", Metadata.ASCII_STRING_MARSHALLER);
 
-  private record Sent(List<String> staged, List<String> tags) {}
+  private record Sent(List<String> staged, List<String> tags, List<String> currentInputs) {}
 
   private static final Context.Key<Sent> SENT =
-      Context.keyWithDefault("version options", new Sent(List.of(), List.of()));
+      Context.keyWithDefault("metadata options", new Sent(List.of(), List.of(), List.of()));
 
   @Override
   public <Q, R> ServerCall.Listener<Q> interceptCall(
       ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
-    if (!headers.containsKey(STAGED) && !headers.containsKey(TAG) && !headers.containsKey(UTF8_TAG))
-      return next.startCall(call, headers);
+    if (!headers.containsKey(STAGED)
+        && !headers.containsKey(TAG)
+        && !headers.containsKey(UTF8_TAG)
+        && !headers.containsKey(CURRENT_INPUTS)) return next.startCall(call, headers);
     List<String> tags = values(headers, TAG);
     for (byte[] tag : values(headers, UTF8_TAG)) tags.add(new String(tag, UTF_8));
-    Context own = Context.current().withValue(SENT, new Sent(values(headers, STAGED), tags));
+    var sent = new Sent(values(headers, STAGED), tags, values(headers, CURRENT_INPUTS));
+    Context own = Context.current().withValue(SENT, sent);
     return Contexts.interceptCall(own, call, headers, next);
   }
 
@@ -53,12 +59,22 @@ final class VersionOptions implements ServerInterceptor {
   ///
   /// @throws StatusRuntimeException unless the entry is absent, `true` or `false`
   static boolean isStaged() {
-    List<String> values = SENT.get().staged;
+    return flag(STAGED, SENT.get().staged);
+  }
+
+  /// Whether the call that is being handled asks to retry an incident with current inputs.
+  ///
+  /// @throws StatusRuntimeException unless the entry is absent, `true` or `false`
+  static boolean wantsCurrentInputs() {
+    return flag(CURRENT_INPUTS, SENT.get().currentInputs);
+  }
+
+  private static boolean flag(Metadata.Key<String> key, List<String> values) {
     if (values.isEmpty() || values.equals(List.of("false"))) return false;
     if (values.equals(List.of("true"))) return true;
     throw invalid(
         "Expected one metadata entry %s with true or false, but got %s"
-            .formatted(STAGED.name(), values));
+            .formatted(key.name(), values));
   }
 
   /// A creation with the version tag of the call that is being handled, if that has one.

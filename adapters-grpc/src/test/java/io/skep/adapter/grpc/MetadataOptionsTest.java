@@ -13,12 +13,14 @@ import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.CreateProcessInstance
 import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.DeployProcessRequest;
 import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.DeployResourceRequest;
 import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.ProcessRequestObject;
+import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.ResolveIncidentRequest;
 import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.Resource;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.stub.MetadataUtils;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.process.deployment.DeploymentCommand.DeployResources;
+import io.skep.domain.engine.process.incident.IncidentCommand.ResolveIncident;
 import io.skep.domain.engine.process.instance.InstanceCommand.CreateProcessInstance;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -26,8 +28,8 @@ import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The metadata that stages a deployment or names a version tag.
-class VersionOptionsTest {
+/// The metadata that stages a deployment, names a version tag or asks for current inputs.
+class MetadataOptionsTest {
   private static final ByteString CONTENT = ByteString.copyFromUtf8("<definitions/>");
   private static final DeployResourceRequest DEPLOY =
       DeployResourceRequest.newBuilder()
@@ -83,6 +85,19 @@ class VersionOptionsTest {
     assertInvalid("true or false", () -> with("skep-staged", "").deployResource(DEPLOY));
     assertInvalid(
         "true or false", () -> with("skep-staged", "true", "false").deployResource(DEPLOY));
+  }
+
+  @Test
+  void shouldRetryWithCurrentInputsOnRequest() {
+    var request = ResolveIncidentRequest.newBuilder().setIncidentKey(5).build();
+
+    for (boolean isAsked : new boolean[] {true, false})
+      assertEquals(
+          new ResolveIncident(5, isAsked),
+          commandOf(
+              ResolveIncident.class,
+              () -> with("skep-current-inputs", "" + isAsked).resolveIncident(request)));
+    assertInvalid("true or false", () -> with("skep-current-inputs", "1").resolveIncident(request));
   }
 
   @Test
