@@ -6,6 +6,7 @@ import io.skep.domain.engine.process.camunda7.Camunda7Rules;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.search.Wildcards;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// The variables whose values are hidden from a caller, who sees [#MASK] instead.
 ///
@@ -36,6 +37,13 @@ public record MaskedVariables(List<String> patterns) {
   public boolean has(String name) {
     String local = Camunda7Rules.LOCAL;
     return matches(name) || (name.startsWith(local) && matches(name.substring(local.length())));
+  }
+
+  /// Whether any of these variables is masked.
+  ///
+  /// @param names `null` for none
+  public boolean hasAny(@Nullable List<String> names) {
+    return names != null && names.stream().anyMatch(this::has);
   }
 
   private boolean matches(String name) {

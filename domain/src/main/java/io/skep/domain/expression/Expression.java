@@ -1,6 +1,9 @@
 package io.skep.domain.expression;
 
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// A compiled expression or a static text of a deployed model. Stateless and safe to share between
@@ -25,6 +28,11 @@ public interface Expression {
     return List.of();
   }
 
+  /// The first names of its [#paths], each once.
+  default List<String> variables() {
+    return paths().stream().map(List::getFirst).distinct().toList();
+  }
+
   /// Explains why the expression is of no use as a condition: it calls a function that does not
   /// exist, or is not `true` for any variables. Deterministic, and computed at each call.
   ///
@@ -37,5 +45,15 @@ public interface Expression {
   /// Computed at each call.
   default List<MappingStep> mappings() {
     return List.of();
+  }
+
+  /// The [#variables] of its [#mappings], by the variable that they set. Computed at each call.
+  default Map<String, List<String>> variablesByTarget() {
+    var byTarget = new LinkedHashMap<String, List<String>>();
+    for (MappingStep each : mappings())
+      byTarget
+          .computeIfAbsent(each.target().getFirst(), _ -> new ArrayList<>())
+          .addAll(each.source().variables());
+    return byTarget;
   }
 }

@@ -5,6 +5,7 @@ import io.skep.domain.expression.EvaluationContext;
 import io.skep.domain.expression.Expression;
 import io.skep.domain.expression.MappingStep;
 import java.util.List;
+import java.util.Map;
 
 /// Input mappings of which one names a secret.
 record InputsWithSecrets(Expression inputs) implements Expression {
@@ -27,5 +28,10 @@ record InputsWithSecrets(Expression inputs) implements Expression {
   @Override
   public List<MappingStep> mappings() {
     return inputs.mappings();
+  }
+
+  @Override
+  public Map<String, List<String>> variablesByTarget() {
+    return inputs.variablesByTarget();
   }
 }

@@ -24,6 +24,11 @@ public abstract sealed class QuickFeel implements ParsedFeel permits QuickPath, 
   /// The only variable that it looks at.
   public abstract String variable();
 
+  @Override
+  public List<String> variables() {
+    return List.of(variable());
+  }
+
   /// The result as canonical JSON, `null` to leave it to FEEL.
   abstract byte[] quick(EvaluationContext context);
 

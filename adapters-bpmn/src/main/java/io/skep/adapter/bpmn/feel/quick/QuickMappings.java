@@ -9,7 +9,9 @@ import io.skep.domain.expression.MappingStep;
 import io.skep.domain.expression.StaticText;
 import io.skep.domain.json.JsonObject;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 
 /// Mappings of the most frequent kind: whole variables from texts and [QuickFeel] that do not see
@@ -67,6 +69,14 @@ public final class QuickMappings implements Expression {
   @Override
   public List<MappingStep> mappings() {
     return full().mappings();
+  }
+
+  /// Does without FEEL, as an evaluation usually does.
+  @Override
+  public Map<String, List<String>> variablesByTarget() {
+    var byTarget = new LinkedHashMap<String, List<String>>();
+    for (var each : mappings) byTarget.put(each.path().getFirst(), each.source().variables());
+    return byTarget;
   }
 
   private FeelExpression full() {

@@ -10,6 +10,7 @@ import io.skep.domain.engine.process.element.task.Assignment;
 import io.skep.domain.engine.process.job.RetryPolicy;
 import io.skep.domain.expression.Expression;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,9 @@ public final class ProcessModel {
   private final @Nullable Camunda7Rules camunda7;
   private final @Nullable ModelRules rules;
   private final Set<String> summaryVariables;
+
+  /// By element index; `null` until first needed. Several threads may compute equal ones.
+  private final List<@Nullable Map<String, List<String>>> inputSources;
 
   /// A process without connectors.
   public ProcessModel(
@@ -73,6 +77,7 @@ public final class ProcessModel {
     this.flows = flows;
     this.inclusiveJoins = InclusiveJoin.allOf(elements);
     this.summaryVariables = summaryVariablesOf(elements);
+    this.inputSources = new ArrayList<>(Collections.nCopies(elements.size(), null));
   }
 
   private static Set<String> summaryVariablesOf(List<Element> elements) {
@@ -87,6 +92,17 @@ public final class ProcessModel {
   /// The variables that the summaries of its user tasks name, in no order.
   public Set<String> summaryVariables() {
     return summaryVariables;
+  }
+
+  /// For each variable that an element sets by an input mapping or as the item of a loop, the
+  /// variables from which it is computed. The map has no order.
+  public Map<String, List<String>> inputSources(Element element) {
+    Map<String, List<String>> known = inputSources.get(element.index());
+    if (known == null) {
+      known = InputSources.of(element, elements);
+      inputSources.set(element.index(), known);
+    }
+    return known;
   }
 
   public String bpmnProcessId() {
