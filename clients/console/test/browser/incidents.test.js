@@ -106,9 +106,9 @@ test('should triage and repair 500 incidents with three causes in at most 15 act
 
   let left = 500;
   for (const [cause, name, value, count, sample] of [
-    [/^Can't compare/, 'amount', '=number(amount)', 150, /Process\s+"(\d+)"\s+\1$/],
-    [/^No variable/, 'amount', '0', 250, /Not set\s+0$/],
-    [/^Transfer/, 'bank', 'open', 100, /"closed"\s+"open"$/],
+    [/^Can't compare/, 'amount', '=number(amount)', 150, /Process\s+"(\d+)"\s+\1\s+amount = \1$/],
+    [/^No variable/, 'amount', '0', 250, /Not set\s+0\s+amount = 0$/],
+    [/^Transfer/, 'bank', 'open', 100, /"closed"\s+"open"\s+to = "open"\s+bank = "open"$/],
   ]) {
     await click(button(groups(page).filter({ hasText: cause }), 'Set variable'));
     await type(dialog.getByLabel('Name'), name);
@@ -201,7 +201,7 @@ test('should retry only the incidents that a list is filtered by, and show the n
     ['mail', 'SMTP 451 temporary failure'],
     ['charge', 'Payment outcome unknown'],
   ])
-    for (let failed = 0; failed < 3; )
+    for (let failed = 0; failed < 3;)
       for (const { jobKey } of await work(skep.broker, type, 3 - failed, () => {})) {
         await api('POST', `jobs/${jobKey}/failure`, { retries: 0, errorMessage });
         failed++;

@@ -1,7 +1,7 @@
 // Sets a variable for selected incidents. Only what has been previewed can be confirmed.
 import { useEffect, useState } from 'preact/hooks';
 import { explain, post } from '../../api/client';
-import type { IncidentVariablePreview } from '../../api/types';
+import type { IncidentVariablePreview, ReceivedJob } from '../../api/types';
 import { to } from '../../app/address';
 import { Dialog } from '../../ui/Dialog';
 import { Field } from '../../ui/Field';
@@ -72,7 +72,7 @@ export function SetVariable({ topic, filter, incidents: first }: Target) {
       <Subject topic={topic} />
       <SelectedIncidents incidents={selected} />
       <div class="incident-variable">
-        <Field label="Name">
+        <Field label="Name" hint="A variable, or a member such as customer.zip">
           <input
             class="mono"
             spellcheck={false}
@@ -112,6 +112,7 @@ export function SetVariable({ topic, filter, incidents: first }: Target) {
 function Preview({ preview }: { preview: IncidentVariablePreview }) {
   const { selectedCount, triedCount, failedCount, sharedCount, changes, failures } = preview;
   if (!selectedCount) return <p class="quiet">These incidents have been resolved.</p>;
+  const hasJobs = changes.some((one) => one.job);
   return (
     <>
       <p>
@@ -125,6 +126,11 @@ function Preview({ preview }: { preview: IncidentVariablePreview }) {
           {details.join(' ')}
         </p>
       ))}
+      {[...new Set(changes.flatMap((one) => one.warnings))].map((text) => (
+        <p key={text} class="wrong user-text">
+          {text}
+        </p>
+      ))}
       {changes.length > 0 && (
         <Table label="Sample of the changes">
           <thead>
@@ -133,6 +139,7 @@ function Preview({ preview }: { preview: IncidentVariablePreview }) {
               <th>Scope</th>
               <th>Old value</th>
               <th>New value</th>
+              {hasJobs && <th>The worker receives</th>}
             </tr>
           </thead>
           <tbody>
@@ -145,12 +152,41 @@ function Preview({ preview }: { preview: IncidentVariablePreview }) {
                 </td>
                 <td class="wraps user-text">
                   <code>{one.newValue}</code>
-                  {one.warnings.length > 0 && <p class="quiet">{one.warnings.join(' ')}</p>}
                 </td>
+                {hasJobs && <td class="wraps user-text">{one.job && <Received job={one.job} />}</td>}
               </tr>
             ))}
           </tbody>
         </Table>
+      )}
+    </>
+  );
+}
+
+/** The changed variables of a job, and its other ones on request. */
+function Received({ job: { elementId, variables, omittedVariables } }: { job: ReceivedJob }) {
+  const lines = (isChanged: boolean) =>
+    variables
+      .filter((one) => one.isChanged === isChanged)
+      .map(({ name, value }) => (
+        <p key={name}>
+          <code>
+            {name} = {value}
+          </code>
+        </p>
+      ));
+  const unchanged = lines(false);
+  return (
+    <>
+      {lines(true)}
+      {unchanged.length + omittedVariables > 0 && (
+        <details>
+          <summary>
+            {counted(unchanged.length + omittedVariables, 'other variable')} at {elementId}
+          </summary>
+          {unchanged}
+          {omittedVariables > 0 && <p class="quiet">And {count(omittedVariables)} more</p>}
+        </details>
       )}
     </>
   );

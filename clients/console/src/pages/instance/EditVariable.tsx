@@ -90,7 +90,13 @@ export function EditVariable({ scopeKey, variable, names = [], masks }: EditVari
       onConfirm={save}
     >
       {!variable && (
-        <Field label="Name" error={isChecked ? faultOfName : null}>
+        <Field
+          label="Name"
+          hint={
+            name.includes('.') ? 'The dot becomes part of the name. To change a member, edit its variable.' : undefined
+          }
+          error={isChecked ? faultOfName : null}
+        >
           <input value={typedName} onInput={({ currentTarget }) => setName(currentTarget.value)} />
         </Field>
       )}

@@ -2036,7 +2036,7 @@ paths:
       x-extension: true
       summary: Preview the values that a batch would set for incidents
       description: >-
-        Tries the first 1,000 incidents, without their retries.
+        Runs the change and the retry of the first 1,000 incidents in memory, each without the changes for the others.
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/IncidentVariableRequest'}}}}
       responses:
         '200': {description: Nothing was changed., content: {application/json: {schema: {$ref: '#/components/schemas/IncidentVariablePreview'}}}}
@@ -4121,10 +4121,10 @@ components:
         expectedCount: {type: integer, format: int64, description: 'The request changes nothing, and gets 409, unless this is the `selectedCount` of its dry run.'}
         expectedFingerprint: {type: string, description: 'The request changes nothing, and gets 409, unless it selects exactly the incidents whose `incidents.fingerprint` a dry run has returned.'}
         operationReference: {type: integer, format: int64}
-        name: {type: string}
+        name: {type: string, description: 'A variable, or the path to a member of an object, such as `customer.zip`. If a variable has the whole name, it is set instead. Backticks enclose a name with a dot, as in FEEL.'}
         value: {description: 'Any JSON value, including null.'}
         expression: {type: string, description: 'FEEL, with or without a leading `=`. It is evaluated in the scope of each incident.'}
-        retry: {type: boolean, description: 'If true, each incident is resolved after its variable is set. Input mappings are evaluated again, unless that is impossible or would overwrite the variable. The items of suspended instances fail without a change.'}
+        retry: {type: boolean, description: 'If true, each incident is resolved after its variable is set. Input mappings are evaluated again, unless that is impossible or would overwrite the variable. An item fails without a change if its instance is suspended, a mapping fails, the element gets an incident again at once, or its worker would receive an outdated copy of the variable.'}
     IncidentVariablePreview:
       type: object
       required: [selectedCount, triedCount, failedCount, sharedCount, changes, failures, incidents]
@@ -4133,7 +4133,7 @@ components:
         triedCount: {type: integer, description: The other counts are about this many incidents.}
         failedCount: {type: integer}
         sharedCount: {type: integer, description: The incidents whose variable would already be set for another one.}
-        changes: {type: array, description: The first 10 changes., items: {$ref: '#/components/schemas/IncidentVariableChange'}}
+        changes: {type: array, description: 'Up to 10 changes, those with warnings first.', items: {$ref: '#/components/schemas/IncidentVariableChange'}}
         failures: {type: array, description: The 10 most frequent reasons., items: {$ref: '#/components/schemas/IncidentVariableFailure'}}
         incidents: {$ref: '#/components/schemas/IncidentSummary'}
     IncidentVariableChange:
@@ -4144,9 +4144,26 @@ components:
         processInstanceKey: {$ref: '#/components/schemas/Key'}
         scopeKey: {$ref: '#/components/schemas/Key'}
         scopeElementId: {type: string}
-        oldValue: {type: [string, 'null'], description: 'JSON text, or null for a new variable. Text after 500 characters is replaced by `…`.'}
+        oldValue: {type: [string, 'null'], description: 'JSON text, or null for a new variable or member. Text after 500 characters is replaced by `…`.'}
         newValue: {type: string, description: 'JSON text, cut in the same way.'}
         warnings: {type: array, items: {type: string}}
+        job: {$ref: '#/components/schemas/ReceivedJob'}
+    ReceivedJob:
+      type: object
+      description: The job that a worker would receive after the retry. It is absent if the retry leads to no job in the same process instance.
+      required: [type, elementId, variables, omittedVariables]
+      properties:
+        type: {type: string}
+        elementId: {type: string}
+        variables: {type: array, description: 'Up to 20, those that the repair changes first.', items: {$ref: '#/components/schemas/ReceivedVariable'}}
+        omittedVariables: {type: integer}
+    ReceivedVariable:
+      type: object
+      required: [name, value, isChanged]
+      properties:
+        name: {type: string}
+        value: {type: string, description: 'JSON text, or the mask. Text after 500 characters is replaced by `…`.'}
+        isChanged: {type: boolean, description: 'Whether the element with the incident saw another value, or none. False for a masked variable.'}
     IncidentVariableFailure:
       type: object
       required: [message, details, count, processInstanceKeys]

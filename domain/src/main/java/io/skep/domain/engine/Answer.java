@@ -5,6 +5,7 @@ import io.skep.domain.engine.admin.backup.ClusterIdentity;
 import io.skep.domain.engine.admin.clock.ClockSetting;
 import io.skep.domain.engine.admin.purge.PurgeCommand.SentUpTo;
 import io.skep.domain.engine.admin.savedview.SavedView;
+import io.skep.domain.engine.operation.batch.NextJob;
 import io.skep.domain.engine.operation.batch.UpdatedScope;
 import io.skep.domain.engine.operation.dryrun.Effect;
 import io.skep.domain.engine.operation.dryrun.InstanceFate;
@@ -133,14 +134,16 @@ public sealed interface Answer extends PartitionResponse
   /// @param scope where it would be set; may be `null` after a failure
   /// @param oldValue JSON text; empty if the scope has no such variable
   /// @param newValue JSON text
-  /// @param warnings of the evaluation, or why it has failed
+  /// @param warnings of the evaluation and the retry, or the details of the failure
+  /// @param job what a worker would receive; `null` if there is no job, or the sender did not ask
   record VariableUpdateTried(
       String failure,
       UpdatedScope scope,
       String scopeElementId,
       String oldValue,
       String newValue,
-      List<String> warnings)
+      List<String> warnings,
+      NextJob job)
       implements Answer {}
 
   record DecisionEvaluated(DecisionResult result) implements Answer {}

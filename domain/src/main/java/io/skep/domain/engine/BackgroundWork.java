@@ -15,8 +15,12 @@ import io.skep.domain.engine.kernel.outbox.OutboxCommand.RefuseMessage;
 import io.skep.domain.engine.kernel.outbox.OutboxCommand.TakeMessage;
 import io.skep.domain.engine.kernel.outbox.PartialMessages;
 import io.skep.domain.engine.operation.batch.BatchCommand.EndBatchItem;
+import io.skep.domain.engine.operation.batch.BatchCommand.TryVariableUpdate;
 import io.skep.domain.engine.operation.batch.Batches;
+import io.skep.domain.engine.operation.batch.RepairPreview;
+import io.skep.domain.engine.operation.batch.RepairRun;
 import io.skep.domain.engine.operation.batch.RunningBatch;
+import io.skep.domain.engine.operation.batch.VariableUpdate;
 import io.skep.domain.engine.operation.batch.VariableUpdates;
 import io.skep.domain.engine.operation.transfer.ImportCommand.ReviewReceipt;
 import io.skep.domain.engine.process.deployment.DeploymentCommand.EndDistribution;
@@ -28,7 +32,9 @@ import io.skep.domain.engine.process.timer.TimerCommand;
 import io.skep.domain.engine.process.timer.TimerCommand.TriggerStart;
 import io.skep.domain.engine.process.timer.TimerCommand.TriggerTimer;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /// Runs the commands that the [Engine] splits into many turns: due timers, messages from other
 /// partitions, parked commands and the items of batch operations. Each item gets its own turn, so
@@ -46,6 +52,8 @@ final class BackgroundWork {
   /// No further item of a batch starts after this many steps of expressions. It is far below the
   /// limit of a turn, because clients wait behind each of a batch's many commands.
   private static final long MAX_BATCH_STEPS = 30_000;
+
+  private static final String FAULT = "Expected to set a variable, but met a fault in the engine";
 
   private final State state;
   private final Turn turn;
@@ -205,14 +213,59 @@ final class BackgroundWork {
         runner.inspect(seed, () -> VariableUpdates.decide(batch, turn));
     batchSteps += turn.expressionSteps();
     return switch (decision) {
-      case null ->
-          new EndBatchItem(
-              batch.key(), "Expected to set a variable, but met a fault in the engine", null);
+      case null -> new EndBatchItem(batch.key(), FAULT, null);
       case VariableUpdates.Refused refused -> new EndBatchItem(batch.key(), refused.reason(), null);
-      case VariableUpdates.Accepted accepted -> setAndRetry(batch, accepted, seed);
+      case VariableUpdates.Accepted accepted ->
+          turn.has(Feature.ATOMIC_REPAIRS)
+              ? repair(batch, accepted, seed)
+              : setAndRetry(batch, accepted, seed);
     };
   }
 
+  private EndBatchItem repair(RunningBatch batch, VariableUpdates.Accepted accepted, long seed) {
+    VariableUpdate update = requireNonNull(batch.work().variableUpdate());
+    long incidentKey = requireNonNull(batch.next()).key();
+    RepairRun.Result result =
+        runner.runTogether(
+            seed,
+            commands -> repairRun(update, incidentKey, commands).of(accepted),
+            done -> done.failure().isEmpty());
+    batchSteps += turn.expressionSteps();
+    String failure = result == null ? FAULT : result.failure();
+    boolean hasSet = failure.isEmpty() && accepted.change() != null;
+    return new EndBatchItem(batch.key(), failure, hasSet ? accepted.scope() : null);
+  }
+
+  /// Runs what an item of a variable update would run, and takes it back.
+  void tryRepair(TryVariableUpdate command, long seed) {
+    Answer answer =
+        runner.runTogether(
+            seed,
+            commands -> {
+              RepairRun run = repairRun(command.update(), command.incidentKey(), commands);
+              return turn.checked(RepairPreview.of(command, run::of, turn));
+            },
+            _ -> false);
+    outcome.answer =
+        answer == null ? new Rejection(Rejection.Reason.PROCESSING_ERROR, FAULT) : answer;
+  }
+
+  private RepairRun repairRun(
+      VariableUpdate update, long incidentKey, Function<Command, @Nullable Answer> commands) {
+    int from = outcome.events.size();
+    return new RepairRun(
+        update,
+        incidentKey,
+        command -> {
+          // Each command counts its steps from 0.
+          batchSteps += turn.expressionSteps();
+          return commands.apply(command);
+        },
+        () -> outcome.events.subList(from, outcome.events.size()),
+        turn);
+  }
+
+  /// For entries before [Feature#ATOMIC_REPAIRS], in which the variable stays if the retry fails.
   private EndBatchItem setAndRetry(
       RunningBatch batch, VariableUpdates.Accepted accepted, long seed) {
     Command change = accepted.change();

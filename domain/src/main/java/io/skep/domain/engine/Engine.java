@@ -14,6 +14,7 @@ import io.skep.domain.engine.kernel.outbox.OutboxCommand.ReceiveMessages;
 import io.skep.domain.engine.kernel.outbox.OutboxCommand.ReceivePiece;
 import io.skep.domain.engine.kernel.store.Archive;
 import io.skep.domain.engine.operation.batch.BatchCommand.ContinueBatches;
+import io.skep.domain.engine.operation.batch.BatchCommand.TryVariableUpdate;
 import io.skep.domain.engine.operation.batch.Batches;
 import io.skep.domain.engine.operation.dryrun.DryRun;
 import io.skep.domain.engine.process.deployment.UpgradeOrigin;
@@ -292,6 +293,8 @@ public final class Engine {
     else if (Recoveries.delays(own, state))
       outcome.answer = new Answer.Redirected(state.partitionId());
     else if (own instanceof DryRun dryRun) runner.tryOut(dryRun, seed);
+    else if (own instanceof TryVariableUpdate repair && turn.has(Feature.ATOMIC_REPAIRS))
+      background.tryRepair(repair, seed);
     else if (Envelopes.isWrapped(own)) outcome.answer = Deciders.MISPLACED_ENVELOPE;
     else runner.run(own, seed, request, -1);
   }

@@ -9,6 +9,7 @@ import io.skep.domain.expression.Evaluation;
 import io.skep.domain.expression.Expression;
 import io.skep.domain.expression.ExpressionObserver;
 import io.skep.domain.json.JsonObject;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -121,6 +122,22 @@ public final class Evaluator {
       return expression.evaluate(context.of(expression, scopeKey));
     } finally {
       context.display(null);
+    }
+  }
+
+  /// Evaluates an expression of a model once more, only to compare its result. Like
+  /// [#evaluateForDisplay], and it is not recorded as a cause either.
+  ///
+  /// @param hiddenLocal names of the element's own variables that the expression does not see
+  public Evaluation evaluateWithoutEffect(
+      Expression expression, ElementInstance self, List<String> hiddenLocal) {
+    context.hideLocal(hiddenLocal);
+    context.showClusterVariables(self.definition().tenantId(), _ -> true);
+    try {
+      return evaluateForDisplay(expression, self.key(), new HashSet<>());
+    } finally {
+      context.showClusterVariables(null, null);
+      context.hideLocal(List.of());
     }
   }
 

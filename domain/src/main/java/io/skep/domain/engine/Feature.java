@@ -555,6 +555,10 @@ public enum Feature {
   /// the jobs that would keep another type.
   RECREATED_JOBS(18),
 
+  /// A batch sets a variable and retries its incident in one step, and its dry run does the same.
+  /// The variable's name can be the path to a member.
+  ATOMIC_REPAIRS(18),
+
   /// A BPMN file with several processes is stored and sent once.
   FILES_STORED_ONCE(18),
 

@@ -22,6 +22,8 @@ import io.skep.domain.engine.process.queue.StepQueues;
 import io.skep.domain.engine.process.signal.SignalChains;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -142,21 +144,7 @@ final class TurnRunner {
     begin(seed, request, cause);
     if (isolating) turn.isolate();
     try {
-      Audit audit = Audit.begin(command, turn);
-      int begun = outcome.events.size();
-      turn.continueTrace(turn.sender().context().trace());
-      turn.inputs().commandBegins(command, turn.nowMs(), seed);
-      decideIfPermitted(command);
-      turn.inputs().commandDecided(turn.isAnswered() ? outcome.answer : null);
-      turn.continueTrace(null);
-      if (audit != null)
-        audit.finish(
-            turn.isAnswered() ? outcome.answer : new Answer.Done(-1),
-            List.copyOf(outcome.events.subList(begun, outcome.events.size())));
-      drain();
-      settleLimits();
-      if (!turn.isAnswered()) turn.answer(new Answer.Done(-1));
-      position = turn.position();
+      perform(command, seed);
       return true;
     } catch (ArchiveException e) {
       throw e;
@@ -169,6 +157,57 @@ final class TurnRunner {
       outcome.answer = rejection(command, bug);
       return false;
     }
+  }
+
+  private void perform(Command command, long seed) {
+    Audit audit = Audit.begin(command, turn);
+    int begun = outcome.events.size();
+    turn.continueTrace(turn.sender().context().trace());
+    turn.inputs().commandBegins(command, turn.nowMs(), seed);
+    decideIfPermitted(command);
+    turn.inputs().commandDecided(turn.isAnswered() ? outcome.answer : null);
+    turn.continueTrace(null);
+    if (audit != null)
+      audit.finish(
+          turn.isAnswered() ? outcome.answer : new Answer.Done(-1),
+          List.copyOf(outcome.events.subList(begun, outcome.events.size())));
+    drain();
+    settleLimits();
+    if (!turn.isAnswered()) turn.answer(new Answer.Done(-1));
+    position = turn.position();
+  }
+
+  /// Runs commands as [#run] does, but all of them take effect or none. A bug does not become an
+  /// incident here, because an isolating turn cannot be rolled back.
+  ///
+  /// @param work gets a function that runs a command and returns its answer
+  /// @param isKept whether the commands take effect after this result
+  /// @return the result of the work; `null` after a bug
+  <T> @Nullable T runTogether(
+      long seed, Function<Function<Command, @Nullable Answer>, T> work, Predicate<T> isKept) {
+    long before = position;
+    T result = null;
+    begin(seed, -1, -1);
+    try {
+      result =
+          work.apply(
+              command -> {
+                // Unlike a new turn, this keeps the journal and the mark of the outcome.
+                state.quotas().beginTurn();
+                turn.begin(state.clock(), nowMs, seed, -1, position, -1);
+                perform(command, seed);
+                return outcome.answer;
+              });
+      if (isKept.test(result)) return result;
+    } catch (ArchiveException e) {
+      throw e;
+    } catch (RuntimeException bug) {
+      outcome.fault = bug;
+    }
+    state.undoTurn();
+    outcome.rollback();
+    position = before;
+    return result;
   }
 
   private void settleLimits() {

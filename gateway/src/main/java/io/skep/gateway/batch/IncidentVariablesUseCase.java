@@ -9,11 +9,14 @@ import io.skep.domain.access.Permit;
 import io.skep.domain.access.ResourceType;
 import io.skep.domain.access.caller.MaskGuard;
 import io.skep.domain.engine.Answer;
+import io.skep.domain.engine.Engine;
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.admin.audit.Failure;
 import io.skep.domain.engine.kernel.permission.Need;
 import io.skep.domain.engine.operation.batch.BatchCommand.TryVariableUpdate;
 import io.skep.domain.engine.operation.batch.BatchItem;
+import io.skep.domain.engine.operation.batch.VariablePath;
 import io.skep.domain.engine.operation.batch.VariableUpdate;
 import io.skep.domain.limit.Limit;
 import io.skep.domain.search.QueryRejectedException;
@@ -21,6 +24,7 @@ import io.skep.port.in.IncidentVariables;
 import io.skep.port.in.Reveals;
 import io.skep.port.in.TenantScope;
 import io.skep.port.in.query.ReadingException;
+import io.skep.port.out.Membership;
 import io.skep.port.out.Reply;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -33,10 +37,12 @@ final class IncidentVariablesUseCase implements IncidentVariables {
       new Permit(ResourceType.EXPRESSION, PermissionType.EVALUATE);
 
   private final BatchDryRunsUseCase dryRuns;
+  private final Membership membership;
 
   @Inject
-  IncidentVariablesUseCase(BatchDryRunsUseCase dryRuns) {
+  IncidentVariablesUseCase(BatchDryRunsUseCase dryRuns, Membership membership) {
     this.dryRuns = dryRuns;
+    this.membership = membership;
   }
 
   @Override
@@ -48,7 +54,9 @@ final class IncidentVariablesUseCase implements IncidentVariables {
       throw new QueryRejectedException(refusal.reason(), refusal.message());
     }
     MaskGuard guard = scope.guard();
-    boolean isPersonal = guard.personal().has(name);
+    VariablePath path = VariablePath.parse(name);
+    boolean isPersonal =
+        guard.personal().has(name) || (path != null && guard.personal().has(path.variable()));
     // Also if other commands ignore such a value: here it is all that the caller asks for.
     if (isPersonal && guard.overwrite() != MaskGuard.Overwrite.ALLOW)
       throw new QueryRejectedException(
@@ -87,9 +95,12 @@ final class IncidentVariablesUseCase implements IncidentVariables {
 
   private CompletableFuture<Void> tryOut(
       TenantScope scope, VariableUpdate update, List<BatchItem> some, TrialCounts counts) {
+    boolean showsJob =
+        Feature.ATOMIC_REPAIRS.isIn(membership.commonLogicVersion(Engine.LOGIC_VERSION));
     List<CompletableFuture<Answer>> answers =
         some.stream()
-            .map(item -> dryRuns.ask(scope.restrict(new TryVariableUpdate(item.key(), update))))
+            .map(item -> new TryVariableUpdate(item.key(), update, showsJob))
+            .map(command -> dryRuns.ask(scope.restrict(command)))
             .toList();
     return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
         .thenRun(
@@ -109,7 +120,7 @@ final class IncidentVariablesUseCase implements IncidentVariables {
 
   /// Reports to the audit log which instances' personal values the result may show.
   private static Trial reported(Trial trial, VariableUpdate update, Reveals reveals) {
-    if (!update.isPersonal() && update.expression().isEmpty()) return trial;
+    if (!update.isPersonal() && update.expression().isEmpty() && !update.retries()) return trial;
     for (Change change : trial.changes()) reveals.read(change.incident().processInstanceKey());
     for (Failure failure : trial.failures()) reveals.read(failure.processInstanceKeys().getFirst());
     return trial;

@@ -41,7 +41,6 @@ final class TrialCounts {
   }
 
   private void list(BatchItem incident, VariableUpdateTried answer) {
-    if (changes.size() == MAX_LISTED) return;
     changes.add(
         new Change(
             incident,
@@ -49,7 +48,8 @@ final class TrialCounts {
             answer.scopeElementId(),
             answer.oldValue().isEmpty() ? null : answer.oldValue(),
             answer.newValue(),
-            answer.warnings()));
+            answer.warnings(),
+            answer.job()));
   }
 
   private void fail(BatchItem incident, String message, List<String> details) {
@@ -77,6 +77,11 @@ final class TrialCounts {
             .sorted(Comparator.comparingInt(Failure::count).reversed())
             .limit(MAX_LISTED)
             .toList();
-    return new Trial(tried, failed, shared, List.copyOf(changes), frequent);
+    List<Change> warnedFirst =
+        changes.stream()
+            .sorted(Comparator.comparing(each -> each.warnings().isEmpty()))
+            .limit(MAX_LISTED)
+            .toList();
+    return new Trial(tried, failed, shared, warnedFirst, frequent);
   }
 }

@@ -11,6 +11,7 @@ import io.skep.adapter.rest.search.ReadCall;
 import io.skep.domain.engine.operation.batch.BatchItem;
 import io.skep.domain.engine.operation.batch.BatchType;
 import io.skep.domain.engine.operation.batch.BatchWork;
+import io.skep.domain.engine.operation.batch.NextJob;
 import io.skep.domain.engine.operation.batch.VariableUpdate;
 import io.skep.domain.limit.DeploymentLimits;
 import io.skep.domain.limit.Limit;
@@ -28,6 +29,7 @@ import jakarta.inject.Inject;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /// Routes for batch operations on exactly the incidents that a filter finds.
 public final class IncidentBatchRoutes implements RouteTable.Source {
@@ -145,7 +147,7 @@ public final class IncidentBatchRoutes implements RouteTable.Source {
             .number("failedCount", trial.failed())
             .number("sharedCount", trial.shared())
             .openArray("changes");
-    for (Change each : trial.changes())
+    for (Change each : trial.changes()) {
       out.open()
           .key("incidentKey", each.incident().key())
           .key("processInstanceKey", each.incident().processInstanceKey())
@@ -153,8 +155,9 @@ public final class IncidentBatchRoutes implements RouteTable.Source {
           .text("scopeElementId", each.scopeElementId())
           .text("oldValue", each.oldValue())
           .text("newValue", each.newValue())
-          .texts("warnings", each.warnings())
-          .close();
+          .texts("warnings", each.warnings());
+      write(each.job(), out).close();
+    }
     out.closeArray().openArray("failures");
     for (Failure each : trial.failures())
       out.open()
@@ -166,5 +169,21 @@ public final class IncidentBatchRoutes implements RouteTable.Source {
               each.processInstanceKeys().stream().map(String::valueOf).toList())
           .close();
     return Response.json(ConfirmedIncidents.write(summary, out.closeArray()).close());
+  }
+
+  private static JsonWriter write(@Nullable NextJob job, JsonWriter out) {
+    if (job == null) return out;
+    out.open("job")
+        .text("type", job.type())
+        .text("elementId", job.elementId())
+        .number("omittedVariables", job.omitted())
+        .openArray("variables");
+    for (NextJob.Variable each : job.variables())
+      out.open()
+          .text("name", each.name())
+          .text("value", each.value())
+          .bool("isChanged", each.isChanged())
+          .close();
+    return out.closeArray().close();
   }
 }

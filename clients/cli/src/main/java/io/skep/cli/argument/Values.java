@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -56,6 +57,14 @@ public final class Values {
       values.put(pair[0], pair[1]);
     }
     return values;
+  }
+
+  /// The distinct names that are given one by one, and not in a JSON object.
+  public List<String> singleNames() {
+    return Stream.concat(single.stream(), texts.stream())
+        .map(one -> pair(one)[0])
+        .distinct()
+        .toList();
   }
 
   /// Reads `NAME=VALUE` pairs as `--set` does.

@@ -63,6 +63,11 @@ public final class Confirmation implements Keyboard.User {
     return isDryRun;
   }
 
+  /// Whether `--yes` answers the question.
+  public boolean isSkipped() {
+    return yes;
+  }
+
   boolean isDetached() {
     return detach;
   }

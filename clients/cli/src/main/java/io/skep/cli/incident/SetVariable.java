@@ -11,7 +11,6 @@ import io.skep.cli.batch.Operation;
 import io.skep.cli.connection.ChangingServer;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
-import io.skep.cli.output.Table;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -20,8 +19,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "incident-set",
     description = {
-      "Sets one variable for the open incidents that a filter selects, where their retries see it. --dry-run shows old and new values.",
-      "A variable that several incidents share is set once. The exit code is 1 if an item fails, for example because the expression gives null with a warning."
+      "Sets one variable, or a member such as customer.zip, for the open incidents that a filter selects. --dry-run shows old and new values, and what a worker receives after the retry.",
+      "A variable that several incidents share is set once. An item that fails changes nothing, and the exit code is 1: for example if the retry fails at once, or the worker would receive an outdated copy of the variable."
     })
 public final class SetVariable implements Runnable {
   private static final String CALL = "variable-update";
@@ -58,6 +57,7 @@ public final class SetVariable implements Runnable {
       dryRun(confirmation.expecting(body), filter);
       return;
     }
+    if (confirmation.isSkipped()) new RepairReport(preview(body), output).warn();
     var batch = new IncidentBatch(confirmation, server, output);
     String operation = batch.run(CALL, filter, update, count -> question(count, body));
     if (retries) batch.requireNoNewIncidents(operation);
@@ -83,7 +83,7 @@ public final class SetVariable implements Runnable {
   }
 
   private String question(long count, ObjectNode body) {
-    if (!output.isJson()) show(preview(body));
+    if (!output.isJson()) new RepairReport(preview(body), output).print();
     return "Set the variable for %s%s"
         .formatted(Operation.counted(count, "incident"), retries ? ", and retry" : "");
   }
@@ -94,7 +94,7 @@ public final class SetVariable implements Runnable {
     if (preview.selectedCount() == 0) output.none("The filter matches no open incidents");
     if (!output.tookJson(preview) && preview.selectedCount() > 0) {
       IncidentReport.print(preview.incidents(), output);
-      show(preview);
+      new RepairReport(preview, output).print();
       output.say("Selected: %,d. Nothing was changed.", preview.selectedCount());
     }
     if (preview.failedCount() > 0)
@@ -102,32 +102,5 @@ public final class SetVariable implements Runnable {
           "%,d of %s would fail"
               .formatted(
                   preview.failedCount(), Operation.counted(preview.triedCount(), "incident")));
-  }
-
-  private void show(IncidentVariablePreview preview) {
-    var changes = new Table("INSTANCE", "SCOPE", "OLD VALUE", "NEW VALUE");
-    for (var each : preview.changes())
-      changes.row(
-          each.processInstanceKey(),
-          each.scopeElementId(),
-          each.hasOldValue() ? each.oldValue() : "(not set)",
-          each.newValue());
-    changes.optionalColumn(
-        "WARNINGS",
-        preview.changes().stream().map(each -> String.join(" ", each.warnings())).toList());
-    if (!changes.isEmpty()) output.table(changes);
-    var failures = new Table("WOULD FAIL", "FIRST INSTANCE", "WHY");
-    for (var each : preview.failures())
-      failures.wholeRow(
-          each.count(),
-          each.processInstanceKeys().getFirst(),
-          each.message() + "\n" + String.join("\n", each.details()));
-    if (!failures.isEmpty()) output.table(failures);
-    if (preview.sharedCount() > 0)
-      output.say(
-          "The variable of %s is already set for another one.",
-          Operation.counted(preview.sharedCount(), "incident"));
-    if (preview.triedCount() < preview.selectedCount())
-      output.say("Only the first %,d incidents were tried.", preview.triedCount());
   }
 }

@@ -14,7 +14,12 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "set", description = "Sets variables of an instance or of one of its elements.")
+@Command(
+    name = "set",
+    description = {
+      "Sets variables of an instance or of one of its elements.",
+      "-s customer.zip=8001 sets a member of the object customer. To create a variable whose name has a dot, put the name in backticks or use -v."
+    })
 public final class SetVariables implements Runnable {
   @Parameters(paramLabel = "KEY", description = "Process instance key or element instance key")
   private long key;
@@ -59,9 +64,15 @@ public final class SetVariables implements Runnable {
       throw new Problem.Misuse("Add the variables to set, such as -s amount=20");
     var body = Json.object();
     var values = variables.read();
+    var expectedValues = Values.ofPairs(expected);
+    var members = new MemberChanges(server, output, key, local, values, expectedValues);
+    for (String name : variables.singleNames())
+      if (members.resolve(name) && (absent.contains(name) || expectedValues.get(name) != null))
+        throw new Problem.Misuse(
+            "--expect and --expect-absent take whole variables, not the path '%s'".formatted(name));
     body.set("variables", values);
     body.put("local", local);
-    if (!expected.isEmpty()) body.set("expectedVariables", Values.ofPairs(expected));
+    if (!expectedValues.isEmpty()) body.set("expectedVariables", expectedValues);
     if (!absent.isEmpty()) absent.forEach(body.putArray("expectedAbsent")::add);
     var answer = server.put("/element-instances/" + key + "/variables", body);
     report(answer, values.propertyStream().map(Map.Entry::getKey).toList());

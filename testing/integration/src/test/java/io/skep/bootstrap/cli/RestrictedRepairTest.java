@@ -67,7 +67,9 @@ class RestrictedRepairTest {
           new String[] {
             "-s iban=NEW",
             "--feel iban=1",
+            "-s iban.bank=NEW",
             "--feel n=iban",
+            "--feel n=to",
             "--feel 'n=assert(1, false, iban)'",
             "--feel 'n=for i in [1] return {a: iban}'"
           }) {
@@ -77,6 +79,9 @@ class RestrictedRepairTest {
         assertFalse(result.toString().contains("HIDDEN"), result::toString);
       }
     }
+    String received = skep.runAs("bob", set + "--and-retry -s n=2").out();
+    assertContains("to = \"[masked]\"\n", received);
+    assertFalse(received.contains("HIDDEN"), received);
     assertContains(
         "contains the mask", skep.fails("incident set --all --yes --set-text iban=[masked]"));
     assertContains("HIDDEN", skep.ok("incident set --all --dry-run --feel n=iban"));

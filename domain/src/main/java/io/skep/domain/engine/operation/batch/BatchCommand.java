@@ -75,7 +75,9 @@ public sealed interface BatchCommand extends Command {
 
   /// Reports what a batch would do for one incident, and changes nothing. Answered with
   /// [io.skep.domain.engine.Answer.VariableUpdateTried].
-  record TryVariableUpdate(long incidentKey, VariableUpdate update) implements BatchCommand {
+  ///
+  /// @param showsJob whether the answer has a [NextJob], which gateways up to 0.5 cannot read
+  record TryVariableUpdate(long incidentKey, VariableUpdate update, boolean showsJob) implements BatchCommand {
     private static final CommandKind KIND =
         CommandKind.<TryVariableUpdate>to(
                 null, null, c -> new Destination.Fixed(Routing.ofKey(c.incidentKey())))
@@ -90,10 +92,11 @@ public sealed interface BatchCommand extends Command {
                         + Footprint.ofExpression(c.update().expression()))
             .byKey()
             .needing(Feature.BATCH_VARIABLE_UPDATES);
+    private static final CommandKind WITH_JOB = KIND.needing(Feature.ATOMIC_REPAIRS);
 
     @Override
     public CommandKind kind() {
-      return KIND;
+      return showsJob ? WITH_JOB : KIND;
     }
   }
 

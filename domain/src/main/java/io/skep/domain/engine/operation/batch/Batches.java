@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
+import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.Sender;
 import io.skep.domain.engine.State;
@@ -41,7 +42,7 @@ public final class Batches {
     switch (command) {
       case CreateBatch create -> create(create, turn);
       case ChangeBatch change -> change(change, turn);
-      case BatchCommand.TryVariableUpdate tried -> VariableUpdates.tryOut(tried, turn);
+      case BatchCommand.TryVariableUpdate tried -> RepairPreview.answerWithoutRetry(tried, turn);
       case EndBatchItem(long batchKey, String failure, UpdatedScope updated) -> {
         if (updated != null) turn.append(new BatchEvent.BatchScopeUpdated(batchKey, updated));
         end(requireNonNull(turn.state().batches().get(batchKey)), failure, turn);
@@ -52,7 +53,11 @@ public final class Batches {
 
   private static void create(CreateBatch command, Turn turn) {
     VariableUpdate update = command.work().variableUpdate();
-    if (update != null && VariableUpdates.refusesSyntax(update, turn)) return;
+    Rejection invalid = update == null ? null : VariableUpdates.syntaxRejection(update, turn);
+    if (invalid != null) {
+      turn.reject(invalid);
+      return;
+    }
     long key = command.batchKey() == 0 ? turn.nextKey() : command.batchKey();
     // The command may be a retry after a lost response.
     if (turn.state().batches().get(key) == null) {

@@ -5,15 +5,13 @@ import static java.util.Objects.requireNonNull;
 
 import io.skep.domain.access.MaskedVariables;
 import io.skep.domain.access.Permit;
-import io.skep.domain.engine.Answer;
+import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.kernel.permission.CommandPermits;
 import io.skep.domain.engine.kernel.permission.Need;
-import io.skep.domain.engine.operation.batch.BatchCommand.TryVariableUpdate;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.PartKind;
-import io.skep.domain.engine.process.element.limits.InstanceSizeLimit;
 import io.skep.domain.engine.process.incident.Incident;
 import io.skep.domain.engine.process.usertask.UserTasks;
 import io.skep.domain.engine.process.variable.VariableCommand.SetVariables;
@@ -24,10 +22,11 @@ import io.skep.domain.expression.Expression;
 import io.skep.domain.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Decides what a [VariableUpdate] does for one incident, and changes nothing. A batch item and its
-/// dry run use the same decision. The item then runs an ordinary [SetVariables], so that its
+/// dry run use the same decision. A [RepairRun] then runs an ordinary [SetVariables], so that its
 /// permission, audit entry and recorded cause are those of any other change.
 public final class VariableUpdates {
   /// What the sender needs on the process of each incident, and on the cluster variables that the
@@ -37,11 +36,6 @@ public final class VariableUpdates {
           CommandPermits.UPDATE_INSTANCE,
           CommandPermits.READ_INSTANCE,
           CommandPermits.READ_CLUSTER_VARIABLE);
-
-  /// A dry run shows this many characters of each value and warning.
-  public static final int SHOWN_CHARS = 500;
-
-  private static final int SHOWN_WARNINGS = 5;
 
   /// The result for one incident.
   public sealed interface Decision {}
@@ -63,6 +57,7 @@ public final class VariableUpdates {
   /// @param withCurrentInputs how to retry the incident
   public record Accepted(
       UpdatedScope scope,
+      VariablePath path,
       @Nullable SetVariables change,
       boolean withCurrentInputs,
       List<String> warnings)
@@ -70,15 +65,14 @@ public final class VariableUpdates {
 
   private VariableUpdates() {}
 
-  /// Rejects the turn's command if the expression is not valid FEEL, and returns whether it has.
-  static boolean refusesSyntax(VariableUpdate update, Turn turn) {
+  /// The rejection of an expression that is not valid FEEL; `null` if there is none.
+  static @Nullable Rejection syntaxRejection(VariableUpdate update, Turn turn) {
     try {
       expressionOf(update, turn);
-      return false;
+      return null;
     } catch (IllegalArgumentException e) {
-      turn.reject(
+      return new Rejection(
           Reason.INVALID_ARGUMENT, "Expected a FEEL expression, but: %s".formatted(e.getMessage()));
-      return true;
     }
   }
 
@@ -92,7 +86,7 @@ public final class VariableUpdates {
   }
 
   /// @param batch `null` in a dry run
-  private static Decision decide(
+  static Decision decide(
       VariableUpdate update, long incidentKey, @Nullable RunningBatch batch, Turn turn) {
     Incident incident = turn.sender().visible(turn.state().incidents().get(incidentKey));
     if (incident == null) return new Refused("Expected an active incident, but it is resolved");
@@ -106,20 +100,22 @@ public final class VariableUpdates {
       return new Refused(
           "Expected an active process instance, but it is suspended: resume it first");
 
+    UpdatedName name = UpdatedName.of(update, self, turn);
+    if (!name.problem().isEmpty()) return new Refused(name.problem());
     Expression expression = expressionOf(update, turn);
-    UpdateTarget target = UpdateTarget.of(self, update.name(), expression, turn);
+    UpdateTarget target = UpdateTarget.of(self, name.path().variable(), expression, turn);
     UpdatedScope earlier = batch == null ? null : batch.updatedScope(target.scope().key());
     if (earlier != null)
       return earlier.conflictsWith(target.updated())
           ? new Refused(UpdatedScope.CONFLICT)
-          : new Accepted(earlier, null, target.withCurrentInputs(), List.of());
+          : new Accepted(earlier, name.path(), null, target.withCurrentInputs(), List.of());
     if (target.scope().part(PartKind.USER_TASK) != 0
         && UserTasks.hasUpdatingListeners(target.scope(), turn))
       return new Refused(
           "Expected a variable that can be set at once, but it belongs to a user task with updating listeners: set it on the task");
     return expression == null
-        ? accept(update, target, update.value().getBytes(UTF_8), List.of())
-        : evaluate(update, expression, self, target, turn);
+        ? accept(name, target, update.value().getBytes(UTF_8), List.of(), turn)
+        : evaluate(update, name, expression, self, target, turn);
   }
 
   private static @Nullable Expression expressionOf(VariableUpdate update, Turn turn) {
@@ -128,11 +124,11 @@ public final class VariableUpdates {
 
   private static Decision evaluate(
       VariableUpdate update,
+      UpdatedName name,
       Expression expression,
       ElementInstance self,
       UpdateTarget target,
       Turn turn) {
-    var masks = new MaskedVariables(update.masked());
     var denied = new ArrayList<String>();
     Evaluation evaluation =
         turn.evaluator()
@@ -140,11 +136,12 @@ public final class VariableUpdates {
                 expression,
                 self,
                 target.hiddenLocal(),
-                name -> {
-                  if (masks.has(name) && denied.isEmpty()) denied.add(name);
-                  return !masks.has(name);
+                read -> {
+                  boolean isHidden = update.hides(read, self, turn);
+                  if (isHidden && denied.isEmpty()) denied.add(read);
+                  return !isHidden;
                 },
-                name -> turn.sender().may(CommandPermits.READ_CLUSTER_VARIABLE, name));
+                read -> turn.sender().may(CommandPermits.READ_CLUSTER_VARIABLE, read));
     if (!denied.isEmpty())
       return new Refused(
           "Expected the permission %s to read the variable '%s' in an expression, but the caller does not have it"
@@ -157,7 +154,7 @@ public final class VariableUpdates {
       case Evaluation.Value value -> {
         String problem = problemOf(value, update, turn);
         yield problem == null
-            ? accept(update, target, value.json(), value.warnings())
+            ? accept(name, target, value.json(), value.warnings(), turn)
             : new Refused("Expected a value from the expression, but " + problem, value.warnings());
       }
     };
@@ -177,59 +174,27 @@ public final class VariableUpdates {
     return null;
   }
 
-  private static Accepted accept(
-      VariableUpdate update, UpdateTarget target, byte[] value, List<String> warnings) {
-    JsonObject variable = new JsonObject.Builder().append(update.name(), value).build();
+  private static Decision accept(
+      UpdatedName name, UpdateTarget target, byte[] value, List<String> warnings, Turn turn) {
+    VariablePath path = name.path();
+    long scopeKey = target.scope().key();
+    byte[] whole = path.writtenIn(Variables.local(scopeKey, List.of(path.variable()), turn), value);
+    if (whole == null)
+      return new Refused(
+          "Expected each name before the last in '%s' to be an object, but one is missing or has another type"
+              .formatted(path));
+    if (whole.length > VariableSizeLimit.MAX_VALUE_BYTES)
+      return new Refused(
+          "Expected variable '%s' to have %d bytes at most, but it would have more"
+              .formatted(path.variable(), VariableSizeLimit.MAX_VALUE_BYTES));
+    JsonObject variable = new JsonObject.Builder().append(path.variable(), whole).build();
     return new Accepted(
         target.updated(),
-        new SetVariables(target.scope().key(), variable, /* local */ true),
+        path,
+        new SetVariables(scopeKey, variable, /* local */ true),
         target.withCurrentInputs(),
-        warnings);
-  }
-
-  static void tryOut(TryVariableUpdate command, Turn turn) {
-    VariableUpdate update = command.update();
-    if (refusesSyntax(update, turn)) return;
-    switch (decide(update, command.incidentKey(), null, turn)) {
-      case Refused(String reason, List<String> details) ->
-          turn.answer(new Answer.VariableUpdateTried(reason, null, "", "", "", shown(details)));
-      case Accepted accepted -> {
-        SetVariables change = requireNonNull(accepted.change());
-        long scopeKey = change.elementInstanceKey();
-        String excess =
-            InstanceSizeLimit.excessOf(scopeKey, change.variables(), /* local */ true, turn);
-        turn.answer(
-            new Answer.VariableUpdateTried(
-                excess == null ? "" : excess,
-                accepted.scope(),
-                turn.state().elements().get(scopeKey).element().id(),
-                oldValue(update, scopeKey, turn),
-                shown(change.variables().value(0)),
-                shown(accepted.warnings())));
-      }
-    }
-  }
-
-  private static String oldValue(VariableUpdate update, long scopeKey, Turn turn) {
-    JsonObject found = Variables.local(scopeKey, List.of(update.name()), turn);
-    if (found.isEmpty()) return "";
-    return new MaskedVariables(update.masked()).has(update.name())
-        ? MaskedVariables.MASK_JSON
-        : shown(found.value(0));
-  }
-
-  private static String shown(byte[] json) {
-    // A character has at most four bytes.
-    return shown(new String(json, 0, Math.min(json.length, 4 * (SHOWN_CHARS + 1)), UTF_8));
-  }
-
-  private static List<String> shown(List<String> warnings) {
-    return warnings.stream().limit(SHOWN_WARNINGS).map(VariableUpdates::shown).toList();
-  }
-
-  private static String shown(String text) {
-    return text.codePointCount(0, text.length()) <= SHOWN_CHARS
-        ? text
-        : text.substring(0, text.offsetByCodePoints(0, SHOWN_CHARS)) + "…";
+        name.warning().isEmpty()
+            ? warnings
+            : Stream.concat(Stream.of(name.warning()), warnings.stream()).toList());
   }
 }

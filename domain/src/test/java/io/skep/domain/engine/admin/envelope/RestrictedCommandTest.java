@@ -237,7 +237,7 @@ class RestrictedCommandTest {
             .orElseThrow();
     var command =
         new BatchCommand.TryVariableUpdate(
-            incidentKey, new VariableUpdate("n", "1", "", false, List.of(), false));
+            incidentKey, new VariableUpdate("n", "1", "", false, List.of(), false), true);
 
     // then
     assertEquals(new EngineFixture().process(command).answer(), process(command, OTHERS));

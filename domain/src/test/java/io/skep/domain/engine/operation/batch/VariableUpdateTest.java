@@ -24,6 +24,9 @@ import io.skep.domain.engine.operation.batch.BatchCommand.TryVariableUpdate;
 import io.skep.domain.engine.operation.batch.BatchEvent.BatchItemEnded;
 import io.skep.domain.engine.process.incident.IncidentCommand;
 import io.skep.domain.engine.process.instance.SuspensionCommand.SuspendProcessInstance;
+import io.skep.domain.expression.Evaluation;
+import io.skep.domain.expression.Expression;
+import io.skep.domain.expression.FakeExpression;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -138,6 +141,97 @@ class VariableUpdateTest {
     assertEquals(1, partition.incidents().size());
   }
 
+  /// Fails the job of a task whose input mapping works only while `n` is 1.
+  private long failingWithStrictMapping() {
+    Expression inputs = FakeExpression.mapping("m", _ -> 0);
+    Expression strict =
+        FakeExpression.of(
+            "strict",
+            it ->
+                it.number("n") == 1
+                    ? inputs.evaluate(it.context())
+                    : new Evaluation.Failure("n is too large", List.of()));
+    partition.deploy(ModelBuilder.process("p").start("s").task("work").inputs(strict));
+    long instance = partition.create("p", "{\"n\":1}");
+    partition.fail(partition.activate("work"), 0, 0);
+    return instance;
+  }
+
+  @Test
+  void shouldChangeNothingIfTheRetryIsRejected() {
+    // given
+    long instance = failingWithStrictMapping();
+    var dryRun = new TryVariableUpdate(partition.incident().key(), update("2", true), true);
+    long digest = partition.digest();
+
+    // when
+    var tried = (Answer.VariableUpdateTried) partition.process(dryRun).answer();
+
+    // then
+    assertEquals(digest, partition.digest());
+    assertEquals(List.of("n is too large"), tried.warnings());
+
+    // when
+    partition.process(batch(dryRun.update()));
+
+    // then
+    assertEquals(List.of(tried.failure()), finish());
+    assertValue(1, instance);
+    assertEquals(1, partition.incidents().size());
+  }
+
+  @Test
+  void shouldKeepTheVariableOfARejectedRetryInAnOlderLog() {
+    // given
+    partition.follow(17);
+    long instance = failingWithStrictMapping();
+
+    // when
+    partition.process(batch(update("2", true)));
+
+    // then
+    assertTrue(finish().getFirst().startsWith("The variable was set"));
+    assertValue(2, instance);
+  }
+
+  @Test
+  void shouldSetAMemberOnlyInANewerLog() {
+    for (int logic : new int[] {17, 18}) {
+      // given
+      partition.follow(logic);
+      partition.deploy(ModelBuilder.process("p").start("s").task("work"));
+      long instance = partition.create("p", "{\"a\":{\"b\":1}}");
+      partition.fail(partition.activate("work"), 0, 0);
+
+      // when
+      partition.process(batch(new VariableUpdate("a.b", "2", "", false, List.of(), false)));
+      finish();
+
+      // then
+      assertEquals(
+          logic == 17 ? "{\"a\":{\"b\":1},\"a.b\":2}" : "{\"a\":{\"b\":2}}",
+          partition.variables(instance));
+      partition.cancel(instance);
+    }
+  }
+
+  @Test
+  void shouldChangeNothingIfTheElementGetsAnIncidentAgain() {
+    // given
+    partition.deploy(
+        ModelBuilder.process("p").start("s").task("work").type(FakeExpression.failing("no type")));
+    long instance = partition.create("p", "{\"n\":1}");
+    long incidentKey = partition.incident().key();
+
+    // when
+    partition.process(batch(update("2", true)));
+
+    // then
+    assertTrue(finish().getFirst().contains("gets an incident again"));
+    assertValue(1, instance);
+    assertEquals(incidentKey, partition.incident().key());
+  }
+
   @Test
   void shouldNotSetTheVariableForAResolvedIncident() {
     // given
@@ -155,7 +249,7 @@ class VariableUpdateTest {
   @Test
   void shouldNeedThePermissionsToUpdateAndToRead() {
     long instance = failing(1);
-    var dryRun = new TryVariableUpdate(partition.incident().key(), update("2", true));
+    var dryRun = new TryVariableUpdate(partition.incident().key(), update("2", true), true);
     for (Permit lacking : List.of(CommandPermits.UPDATE_INSTANCE, CommandPermits.READ_INSTANCE)) {
       // given
       Grants grants = Granted.allBut(lacking, "other");
@@ -166,7 +260,8 @@ class VariableUpdateTest {
       partition.process(PermittedCommand.of(batch(dryRun.update()), grants));
 
       // then
-      assertEquals(new Answer.VariableUpdateTried(refusal, null, "", "", "", List.of()), answer);
+      assertEquals(
+          new Answer.VariableUpdateTried(refusal, null, "", "", "", List.of(), null), answer);
       assertEquals(List.of(refusal), finish());
       assertValue(1, instance);
     }
@@ -176,7 +271,7 @@ class VariableUpdateTest {
   void shouldNotShowAnotherTenantsVariable() {
     // given
     failing(1);
-    var dryRun = new TryVariableUpdate(partition.incident().key(), update("2", true));
+    var dryRun = new TryVariableUpdate(partition.incident().key(), update("2", true), true);
 
     // when
     var own = partition.process(dryRun);

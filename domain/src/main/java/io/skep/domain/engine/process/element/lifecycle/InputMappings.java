@@ -82,6 +82,15 @@ public final class InputMappings {
     return hiddenOnRepeat(requireNonNull(self.element().node().inputs()), loopOf(self, turn));
   }
 
+  /// What the mappings give with the current variables, without setting anything; `null` if there
+  /// are none, or they have replaced their own sources in a loop.
+  public static @Nullable Evaluation preview(ElementInstance self, Turn turn) {
+    if (!applyTo(self)) return null;
+    Expression mappings = requireNonNull(self.element().node().inputs());
+    List<String> hidden = hiddenOnRepeat(mappings, loopOf(self, turn));
+    return hidden == null ? null : turn.evaluator().evaluateWithoutEffect(mappings, self, hidden);
+  }
+
   private static @Nullable MultiInstance loopOf(ElementInstance self, Turn turn) {
     return MultiInstances.isIteration(self)
         ? (MultiInstance) turn.state().elements().get(self.scopeKey()).element()
