@@ -33,6 +33,7 @@ const COLUMNS: Columns<BatchOperation> = [
   ['Items', (one) => one.operationsTotalCount],
   ['Done', (one) => one.operationsCompletedCount],
   ['Failed', (one) => one.operationsFailedCount],
+  ['Description', (one) => one.description],
 ];
 const ITEM_COLUMNS: Columns<BatchOperationItem> = [
   ['Item', (one) => one.itemKey],
@@ -151,6 +152,7 @@ function Operation({ batch, isAlone }: { batch: BatchOperation; isAlone: boolean
           </Button>
         )}
       </div>
+      {batch.description && <p class="user-text operation-more">{batch.description}</p>}
       {batch.errors?.map(({ message }, at) => (
         <p key={at} class="problem user-text operation-more">
           {message}

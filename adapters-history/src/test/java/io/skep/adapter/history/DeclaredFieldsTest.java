@@ -88,6 +88,8 @@ class DeclaredFieldsTest {
           field ->
               field.matches(
                   "CAUSE.(storedVariables|clusterVariables|randomDraws|importedInstance)"));
+      // IncidentSelectionTest of the whole broker finds it.
+      unwritten.remove("BATCH_OPERATION.description");
       // LatestVersionsTest gives it.
       unwritten.remove("FORM.withheldProcessIds");
       // ErasureReceiptTest of the whole broker finds it.

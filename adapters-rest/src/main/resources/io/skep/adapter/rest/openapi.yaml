@@ -8264,7 +8264,7 @@ components:
         tenantId: {type: string}
     BatchOperation:
       type: object
-      required: [batchOperationKey, batchOperationType, state, startDate, endDate, actorType, actorId, operationsTotalCount, operationsFailedCount, operationsCompletedCount, errors, isErasure]
+      required: [batchOperationKey, batchOperationType, state, startDate, endDate, actorType, actorId, operationsTotalCount, operationsFailedCount, operationsCompletedCount, errors, isErasure, description]
       properties:
         batchOperationKey: {type: string, pattern: '^-?[0-9]+$'}
         batchOperationType: {type: string, enum: [CANCEL_PROCESS_INSTANCE, RESOLVE_INCIDENT, MIGRATE_PROCESS_INSTANCE, MODIFY_PROCESS_INSTANCE, DELETE_PROCESS_INSTANCE, DELETE_PROCESS_DEFINITION, DELETE_DECISION_INSTANCE, DELETE_DECISION_DEFINITION, ADD_VARIABLE, UPDATE_VARIABLE, SUSPEND_PROCESS_INSTANCE, RESUME_PROCESS_INSTANCE, UPDATE_JOB, RESCHEDULE_TIMER, TRIGGER_TIMER], x-strict-hides: [RESCHEDULE_TIMER, TRIGGER_TIMER]}
@@ -8278,6 +8278,7 @@ components:
         operationsCompletedCount: {type: integer, format: int64}
         errors: {type: array, items: {$ref: '#/components/schemas/BatchOperationError'}}
         isErasure: {type: boolean, x-extension: true}
+        description: {type: [string, 'null'], x-extension: true}
     BatchOperationPage:
       type: object
       required: [items, page]

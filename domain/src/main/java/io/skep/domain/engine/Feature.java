@@ -559,6 +559,9 @@ public enum Feature {
   /// The variable's name can be the path to a member.
   ATOMIC_REPAIRS(18),
 
+  /// A batch operation can have a description.
+  DESCRIBED_BATCHES(18),
+
   /// A BPMN file with several processes is stored and sent once.
   FILES_STORED_ONCE(18),
 

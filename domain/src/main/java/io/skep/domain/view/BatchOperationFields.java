@@ -40,5 +40,8 @@ public final class BatchOperationFields {
   /// Whether a deletion is a part of an erasure. Absent if it is not.
   public static final TypedField<Boolean> IS_ERASURE = FIELDS.flag("isErasure", SHOW);
 
+  /// What an operation on selected incidents does, and where. Absent for other operations.
+  public static final TypedField<String> DESCRIPTION = FIELDS.text("description", SHOW);
+
   private BatchOperationFields() {}
 }

@@ -58,10 +58,10 @@ final class BatchesUseCase implements Batches {
   @Override
   public CompletionStage<Long> create(
       BatchWork asked, List<BatchItem> items, TenantScope scope, Caller caller) {
-    // During an upgrade the batch matters more than its reference.
-    boolean isUpgraded =
-        membership.commonLogicVersion(Engine.LOGIC_VERSION) >= FIRST_WITH_REFERENCES;
-    BatchWork work = isUpgraded ? asked : asked.referenced(0);
+    // During an upgrade the batch matters more than its reference and description.
+    int logic = membership.commonLogicVersion(Engine.LOGIC_VERSION);
+    BatchWork known = Feature.DESCRIBED_BATCHES.isIn(logic) ? asked : asked.described("");
+    BatchWork work = logic >= FIRST_WITH_REFERENCES ? known : known.referenced(0);
     var byPartition = new TreeMap<Integer, List<BatchItem>>();
     Topology topology = membership.topology();
     for (BatchItem item : items) {

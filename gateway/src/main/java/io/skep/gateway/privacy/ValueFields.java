@@ -132,7 +132,11 @@ record ValueFields(List<Field> erasing, List<Field> reported, Reason reason) {
               AuditLogFields.RELATED_ENTITY_KEY,
               AuditLogFields.ENTITY_DESCRIPTION);
       case BATCH_OPERATION ->
-          reported(Reason.RETAINED, BatchOperationFields.ACTOR_ID, BatchOperationFields.ERRORS);
+          reported(
+              Reason.RETAINED,
+              BatchOperationFields.ACTOR_ID,
+              BatchOperationFields.ERRORS,
+              BatchOperationFields.DESCRIPTION);
       case BATCH_OPERATION_ITEM ->
           reported(Reason.RETAINED, BatchOperationItemFields.ERROR_MESSAGE);
       case CLUSTER_VARIABLE ->

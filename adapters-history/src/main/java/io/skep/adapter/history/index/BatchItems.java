@@ -52,6 +52,8 @@ record BatchItems(Batch batch) {
     if (!created.tenantIds().isEmpty())
       row.set(BatchOperationFields.TENANT_IDS, created.tenantIds());
     if (created.work().isErasure()) row.set(BatchOperationFields.IS_ERASURE, true);
+    if (!created.work().description().isEmpty())
+      row.set(BatchOperationFields.DESCRIPTION, created.work().description());
     if (!created.username().isEmpty())
       row.set(
               BatchOperationFields.ACTOR_TYPE,

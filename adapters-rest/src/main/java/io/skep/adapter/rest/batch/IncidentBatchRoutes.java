@@ -1,7 +1,9 @@
 package io.skep.adapter.rest.batch;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.adapter.rest.http.JsonBody;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
@@ -68,7 +70,7 @@ public final class IncidentBatchRoutes implements RouteTable.Source {
   private CompletionStage<Response> resolve(Request request) {
     ChangeFilter filter = filterOfResolution(request);
     BatchWork work = BatchWork.resolving(request.body().bool(CURRENT_INPUTS, false));
-    return select(request, filter).thenCompose(items -> start.begin(request, work, items));
+    return select(request, filter).thenCompose(items -> begin(request, work, items));
   }
 
   private CompletionStage<Response> tryResolution(Request request) {
@@ -81,7 +83,7 @@ public final class IncidentBatchRoutes implements RouteTable.Source {
         .thenCompose(
             update ->
                 select(request, filter)
-                    .thenCompose(items -> start.begin(request, BatchWork.setting(update), items)));
+                    .thenCompose(items -> begin(request, BatchWork.setting(update), items)));
   }
 
   private CompletionStage<Response> tryUpdate(Request request) {
@@ -102,6 +104,14 @@ public final class IncidentBatchRoutes implements RouteTable.Source {
                     .thenApply(summary -> write(summary, trial)));
   }
 
+  private CompletionStage<Response> begin(Request request, BatchWork work, List<BatchItem> items) {
+    JsonNode body = requireNonNull(ReadCall.body(request));
+    return selection
+        .summarize(request.tenants(), items)
+        .thenApply(incidents -> work.described(RepairDescription.of(work, incidents, body)))
+        .thenCompose(described -> start.begin(request, described, items));
+  }
+
   private CompletionStage<List<BatchItem>> select(Request request, ChangeFilter filter) {
     return start.incidents(request, SELECTED_AS, filter);
   }
@@ -111,7 +121,8 @@ public final class IncidentBatchRoutes implements RouteTable.Source {
   }
 
   private ChangeFilter filterOfUpdate(Request request) {
-    return filters.readOfIncidents(request, ConfirmedIncidents.EXPECTED, "name", "value", "expression", "retry");
+    return filters.readOfIncidents(
+        request, ConfirmedIncidents.EXPECTED, "name", "value", "expression", "retry");
   }
 
   /// A stage, because only the rejection of a stage is reported to the audit log.

@@ -140,6 +140,7 @@ public final class Operation {
       return;
     }
     output.say("Operation %s, %s, is %s", key, kind(batch), progress(batch));
+    output.lines(2, batch.description());
     for (var error : batch.errors()) output.lines(2, error.message());
     if (failed == 0) return;
     var table = new Table("FAILED INSTANCE", "WHY");

@@ -2,6 +2,7 @@ package io.skep.cli.batch;
 
 import io.skep.api.Json;
 import io.skep.api.Search;
+import io.skep.api.model.BatchOperation;
 import io.skep.api.model.BatchOperationPage;
 import io.skep.cli.connection.ChangingServer;
 import io.skep.cli.output.Output;
@@ -84,6 +85,8 @@ public final class Operations implements Runnable {
           item.operationsFailedCount(),
           Output.time(item.startDate()),
           item.actorId());
+    table.optionalColumn(
+        "DESCRIPTION", answer.items().stream().map(BatchOperation::description).toList());
     output.page(answer, answer.page(), table, "No batch operations");
   }
 }

@@ -100,6 +100,17 @@ class IncidentSelectionTest {
   }
 
   @Test
+  void shouldDescribeAnOperationWithoutValues() {
+    // when
+    skep.ok("incident set -s name=secret --and-retry --yes --error ada@example.com");
+
+    // then
+    assertContains(
+        "\n  Set name and retry at mail in shop, selected by errorMessage\n",
+        skep.ok("operation show " + skep.single("operation list", "batchOperationKey")) + "\n");
+  }
+
+  @Test
   void shouldCountByElementAndShowTheNotesBeforeAsking() {
     // given
     JsonNode charge = openAt("charge").getFirst();

@@ -57,9 +57,11 @@ public sealed interface BatchCommand extends Command {
 
     private static final CommandKind WITH_REASON = KIND.needing(Feature.NOTES);
     private static final CommandKind RECREATING = KIND.needing(Feature.RECREATED_JOBS);
+    private static final CommandKind DESCRIBED = KIND.needing(Feature.DESCRIBED_BATCHES);
 
     @Override
     public CommandKind kind() {
+      if (work != null && !work.description().isEmpty()) return DESCRIBED;
       if (work != null && !work.recreatedJobTypes().isEmpty()) return RECREATING;
       if (work != null && !work.reason().isEmpty()) return WITH_REASON;
       if (work != null && work.withCurrentInputs()) return WITH_INPUTS;
@@ -77,7 +79,8 @@ public sealed interface BatchCommand extends Command {
   /// [io.skep.domain.engine.Answer.VariableUpdateTried].
   ///
   /// @param showsJob whether the answer has a [NextJob], which gateways up to 0.5 cannot read
-  record TryVariableUpdate(long incidentKey, VariableUpdate update, boolean showsJob) implements BatchCommand {
+  record TryVariableUpdate(long incidentKey, VariableUpdate update, boolean showsJob)
+      implements BatchCommand {
     private static final CommandKind KIND =
         CommandKind.<TryVariableUpdate>to(
                 null, null, c -> new Destination.Fixed(Routing.ofKey(c.incidentKey())))

@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
 /// @param variableUpdate for variable updates, else `null`
 /// @param reason for cancellations, else empty
 /// @param recreatedJobTypes for migrations; see [MigrateProcessInstance]
+/// @param description for people, without values, because an erasure does not remove it; may be
+///   empty
 public record BatchWork(
     BatchType type,
     long targetDefinitionKey,
@@ -37,12 +39,13 @@ public record BatchWork(
     boolean withCurrentInputs,
     @Nullable VariableUpdate variableUpdate,
     String reason,
-    List<String> recreatedJobTypes) {
+    List<String> recreatedJobTypes,
+    String description) {
 
   /// A deletion that is a part of an erasure.
   public static BatchWork erasing(BatchType type) {
     return new BatchWork(
-        type, 0, List.of(), List.of(), 0, null, null, true, false, null, "", List.of());
+        type, 0, List.of(), List.of(), 0, null, null, true, false, null, "", List.of(), "");
   }
 
   /// A resolution of incidents.
@@ -59,7 +62,8 @@ public record BatchWork(
         withCurrentInputs,
         null,
         "",
-        List.of());
+        List.of(),
+        "");
   }
 
   /// An update of a variable for incidents.
@@ -76,7 +80,8 @@ public record BatchWork(
         false,
         update,
         "",
-        List.of());
+        List.of(),
+        "");
   }
 
   /// A cancellation of instances.
@@ -95,7 +100,8 @@ public record BatchWork(
         false,
         null,
         reason,
-        List.of());
+        List.of(),
+        "");
   }
 
   /// A migration of instances.
@@ -113,7 +119,8 @@ public record BatchWork(
         false,
         null,
         "",
-        recreatedJobTypes);
+        recreatedJobTypes,
+        "");
   }
 
   /// An update of jobs.
@@ -130,7 +137,8 @@ public record BatchWork(
         false,
         null,
         "",
-        List.of());
+        List.of(),
+        "");
   }
 
   /// New dates for timers.
@@ -147,7 +155,8 @@ public record BatchWork(
         false,
         null,
         "",
-        List.of());
+        List.of(),
+        "");
   }
 
   /// Work without a reference.
@@ -165,7 +174,8 @@ public record BatchWork(
         false,
         null,
         "",
-        List.of());
+        List.of(),
+        "");
   }
 
   /// Work that needs no more than its type.
@@ -175,6 +185,15 @@ public record BatchWork(
 
   /// The same work under another reference, 0 for none.
   public BatchWork referenced(long reference) {
+    return labeled(reference, description);
+  }
+
+  /// The same work with another description, empty for none.
+  public BatchWork described(String text) {
+    return labeled(operationReference, text);
+  }
+
+  private BatchWork labeled(long reference, String description) {
     return new BatchWork(
         type,
         targetDefinitionKey,
@@ -187,7 +206,8 @@ public record BatchWork(
         withCurrentInputs,
         variableUpdate,
         reason,
-        recreatedJobTypes);
+        recreatedJobTypes,
+        description);
   }
 
   BatchWork filtered(VariableFilter filter) {
@@ -204,7 +224,8 @@ public record BatchWork(
         withCurrentInputs,
         variableUpdate,
         reason,
-        recreatedJobTypes);
+        recreatedJobTypes,
+        description);
   }
 
   /// Returns the migration or modification command for one instance.
