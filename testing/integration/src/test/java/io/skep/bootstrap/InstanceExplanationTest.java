@@ -56,6 +56,14 @@ class InstanceExplanationTest {
             </zeebe:ioMapping>
           </extensionElements></serviceTask>
         </process>
+        <process id="payout" isExecutable="true">
+          <startEvent id="asked"/><sequenceFlow id="in" sourceRef="asked" targetRef="large"/>
+          <exclusiveGateway id="large" default="no"/>
+          <sequenceFlow id="yes" sourceRef="large" targetRef="paid">
+            <conditionExpression>=amount &gt; 1000 or salary &gt; 90000</conditionExpression>
+          </sequenceFlow>
+          <sequenceFlow id="no" sourceRef="large" targetRef="paid"/><endEvent id="paid"/>
+        </process>
       </definitions>
       """;
   private static final Caller ROOT = new Caller("root", Set.of(Role.ADMINISTER), List.of());
@@ -99,6 +107,22 @@ class InstanceExplanationTest {
       assertTrue(revealed.contains(value), revealed);
       assertFalse((explanation.body() + prompt.body()).contains(value), explanation::body);
     }
+  }
+
+  @Test
+  void shouldNameTheMaskedVariableInsteadOfBlamingACorrectOne() {
+    // given
+    var clerk = new Caller("payer", Set.of(Role.OPERATE), List.of());
+    Api masked = broker.as(clerk, new MaskedVariables(List.of("salary")));
+    String start = "{'processDefinitionId':'payout','variables':{'amount':52,'salary':'615 EUR'}}";
+    String own = admin.post("process-instances", start).json().get("processInstanceKey").asText();
+
+    // when
+    String explanation = masked.get("process-instances/%s/explanation".formatted(own)).body();
+
+    // then
+    assertTrue(explanation.contains("salary is masked, so Skep cannot show why"), explanation);
+    assertFalse(explanation.contains("amount is 52, so"), explanation);
   }
 
   @Test

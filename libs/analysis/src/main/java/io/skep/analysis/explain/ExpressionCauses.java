@@ -6,6 +6,7 @@ import io.skep.port.in.query.InstanceExplanations.Evaluated;
 import io.skep.port.in.query.InstanceExplanations.Fact;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -30,9 +31,8 @@ record ExpressionCauses(@Nullable Element element, List<Finding> findings) {
   Diagnosis ofConditions(String gateway) {
     List<Finding> conditions = findings.stream().filter(each -> !flowsOf(each).isEmpty()).toList();
     List<String> statements =
-        Stream.concat(
-                conditions.stream().flatMap(each -> each.faults().stream()),
-                conditions.stream().flatMap(each -> each.values().stream()))
+        Stream.<Function<Finding, List<String>>>of(Finding::faults, Finding::masks, Finding::values)
+            .flatMap(kind -> conditions.stream().flatMap(each -> kind.apply(each).stream()))
             .distinct()
             .toList();
     var facts = new ArrayList<Fact>();
@@ -55,12 +55,31 @@ record ExpressionCauses(@Nullable Element element, List<Finding> findings) {
   /// @return `null` if it is not known which expression that is
   @Nullable Diagnosis ofFailure() {
     for (Finding each : findings) if (each.hasFailed()) return of(each);
+    List<Finding> masked = findings.stream().filter(Finding::isMasked).toList();
+    if (!masked.isEmpty()) return ofMasked(masked);
     if (findings.size() != 1 || findings.getFirst().values().isEmpty()) return null;
     // The result has the right type, and only the engine's message says what is wrong with it.
     Finding only = findings.getFirst();
     var facts = new ArrayList<>(List.of(new Fact("Expression", only.evaluated().text())));
     String text = sentence(only.values(), "Skep cannot use the " + subjectOf(only), facts);
     return new Diagnosis(text, facts, List.of(), false);
+  }
+
+  /// The visible values may all be correct, so the sentence names only the masked variables.
+  private Diagnosis ofMasked(List<Finding> masked) {
+    var facts = new ArrayList<Fact>();
+    addExpressions(facts);
+    addFaultyInputs(facts);
+    List<String> masks = masked.stream().flatMap(each -> each.masks().stream()).distinct().toList();
+    boolean isKnown = findings.size() == 1;
+    String text =
+        sentence(
+            masks.isEmpty() ? List.of("A variable is masked") : masks,
+            isKnown
+                ? "Skep cannot show why the %s has failed".formatted(subjectOf(masked.getFirst()))
+                : "Skep cannot show which expression has failed",
+            facts);
+    return new Diagnosis(text, facts, isKnown ? flowsOf(masked.getFirst()) : List.of(), false);
   }
 
   private Diagnosis of(Finding failed) {
@@ -92,7 +111,8 @@ record ExpressionCauses(@Nullable Element element, List<Finding> findings) {
     for (Finding each : findings) {
       if (each.slot().mapping() != null) continue;
       String variables =
-          Finding.joined(Stream.concat(each.faults().stream(), each.values().stream()).toList());
+          Finding.joined(
+              Stream.of(each.faults(), each.masks(), each.values()).flatMap(List::stream).toList());
       String text = each.evaluated().text() + (variables.isEmpty() ? "" : ", where " + variables);
       boolean hasResult = facts.stream().anyMatch(fact -> fact.name().equals(each.slot().label()));
       facts.add(new Fact(hasResult ? "Computed from" : each.slot().label(), text));

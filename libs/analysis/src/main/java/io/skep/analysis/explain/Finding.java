@@ -30,6 +30,11 @@ record Finding(Slot slot, Evaluated evaluated, @Nullable Mistyped mistyped) {
     return evaluated.outcome() == Outcome.FAILED;
   }
 
+  /// Whether the caller may not know its result, nor whether it has failed.
+  boolean isMasked() {
+    return evaluated.outcome() == Outcome.MASKED;
+  }
+
   /// What is wrong with its variables, such as `amount is missing`.
   List<String> faults() {
     var faults = new ArrayList<String>();
@@ -41,6 +46,14 @@ record Finding(Slot slot, Evaluated evaluated, @Nullable Mistyped mistyped) {
       if (read.state() == ReadState.MISSING) faults.add(missing(read));
       else if (isNull(read)) faults.add(read.name() + " is null");
     return faults;
+  }
+
+  /// The variables that keep the caller from seeing its result, such as `salary is masked`.
+  List<String> masks() {
+    return evaluated.reads().stream()
+        .filter(read -> read.state() == ReadState.MASKED)
+        .map(read -> read.name() + " is masked")
+        .toList();
   }
 
   /// The values of its other variables, such as `limit is 100`.

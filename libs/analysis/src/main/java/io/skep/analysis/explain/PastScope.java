@@ -94,6 +94,9 @@ final class PastScope implements EvaluationContext {
   private final Set<String> tainted = new HashSet<>();
   private List<String> earlierWarnings = List.of();
 
+  /// Whether a mapping has failed on the mask. A later mapping can repeat that failure.
+  private boolean hasFailedOnMask;
+
   /// What the engine gave the current expression; `null` if that is not known.
   private PastEvaluations.@Nullable Seen seen;
 
@@ -148,7 +151,9 @@ final class PastScope implements EvaluationContext {
     boolean readsMask = used.stream().anyMatch(path -> isHidden(path.getFirst()));
     List<String> notes = notes(evaluation, used, reads);
     if (mapping != null) remember(mapping, evaluation, readsMask);
-    if (readsMask || (!slot.target().isEmpty() && values.isMasked(slot.target())))
+    if (readsMask
+        || (!slot.target().isEmpty() && values.isMasked(slot.target()))
+        || (hasFailedOnMask && evaluation instanceof Evaluation.Failure))
       return new Evaluated(slot.label(), slot.text(), Outcome.MASKED, null, null, reads, List.of());
     // The engine has more memory, so this does not show that the expression failed there.
     if (evaluation instanceof Evaluation.Failure failed
@@ -234,6 +239,7 @@ final class PastScope implements EvaluationContext {
 
   private void remember(MappingStep mapping, Evaluation evaluation, boolean readsMask) {
     if (readsMask) tainted.addAll(mapping.target());
+    hasFailedOnMask |= readsMask && evaluation instanceof Evaluation.Failure;
     earlierWarnings = evaluation.warnings();
   }
 
