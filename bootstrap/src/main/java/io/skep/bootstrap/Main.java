@@ -30,6 +30,7 @@ import io.skep.bootstrap.system.Logging;
 import io.skep.bootstrap.training.CommandTraining;
 import io.skep.bootstrap.training.HeadStart;
 import io.skep.cli.CommandNames;
+import io.skep.cli.CommandSpelling;
 import io.skep.cli.Terminal;
 import io.skep.load.LoadGenerator;
 import java.io.Console;
@@ -78,7 +79,8 @@ public final class Main {
   }
 
   /// @return the exit code; for a broker or gateway that runs, only after it was stopped
-  int run(List<String> arguments) {
+  int run(List<String> typed) {
+    List<String> arguments = CommandSpelling.canonical(typed);
     if (arguments.size() > 1
         && arguments.getFirst().equals("help")
         && !List.of("--help", "-h").contains(arguments.get(1)))

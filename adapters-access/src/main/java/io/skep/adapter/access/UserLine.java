@@ -15,7 +15,8 @@ public final class UserLine {
     if (name.isBlank() || name.contains(":") || name.startsWith("#"))
       throw new IllegalArgumentException(
           "Expected a name without a colon, but got '%s'".formatted(name));
-    if (password.length == 0) throw new IllegalArgumentException("Expected a password");
+    if (password.length == 0)
+      throw new IllegalArgumentException("Type a password, or pipe one to standard input");
     List<String> of = User.words(tenants);
     var caller = new Caller(name.strip(), User.roles(User.words(roles)), of);
     return new User(caller, PasswordHash.of(password)).line();

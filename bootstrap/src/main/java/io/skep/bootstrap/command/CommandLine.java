@@ -6,6 +6,7 @@ import io.skep.adapter.config.value.FilePaths;
 import io.skep.cli.CommandEntry;
 import io.skep.cli.CommandHelp;
 import io.skep.cli.CommandNames;
+import io.skep.cli.CommandSpelling;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -261,7 +262,7 @@ public record CommandLine(Task task, Role role, List<Path> configFiles, List<Str
     Optional<String> later = words.stream().filter(names::contains).findFirst();
     List<String> nouns =
         CommandNames.all().stream()
-            .filter(each -> each.verb().equals(typed))
+            .filter(each -> each.verb().equals(CommandSpelling.verbOf(typed)))
             .map(CommandEntry::head)
             .toList();
     if (!nouns.isEmpty() && !names.contains(typed))

@@ -16,7 +16,7 @@ public final class UserCommand {
       Usage: skep user NAME [--roles ROLE,..] [--tenants ID,..] >> FILE
       Prints an entry for the users file (skep.access.users). Prompts for the password, or reads it from
       standard input. Roles: look, work (default), operate, administer. Without --tenants, the user has access
-      to all tenants.
+      to all tenants. To list the stored users, run 'skep access list users'.
       """;
 
   private final PrintStream out;
@@ -52,7 +52,7 @@ public final class UserCommand {
       err.println(e.getMessage());
       return ExitCodes.MISUSED;
     } catch (IOException e) {
-      err.println("Expected a password, but: " + e.getMessage());
+      err.println("Cannot read the password: " + e.getMessage());
       return ExitCodes.FAILED;
     }
   }

@@ -75,8 +75,9 @@ public final class Terminal {
       PrintWriter err,
       Keyboard keyboard,
       Map<String, String> variables,
-      List<String> arguments,
+      List<String> typed,
       Consumer<Object> wiring) {
+    List<String> arguments = CommandSpelling.canonical(typed);
     CommandTree tree = tree(variables, keyboard);
     CommandEntry entry = CommandTree.entryOf(arguments);
     boolean isEarlier = entry == null && CommandTree.usesEarlierName(arguments);
@@ -104,9 +105,10 @@ public final class Terminal {
     return code;
   }
 
-  /// `skep job --json list` is read as the earlier `skep job KEY`.
+  /// `skep job --json list` is read as the earlier `skep job KEY`, and `skep jobs fail KEY` as the
+  /// earlier `skep jobs`.
   private static void pointToLateVerb(List<String> arguments, PrintWriter err) {
-    String noun = arguments.getFirst();
+    String noun = CommandSpelling.singular(arguments.getFirst());
     arguments.stream()
         .filter(CommandHelp.verbsOf(noun)::contains)
         .findFirst()
