@@ -137,11 +137,12 @@ public final class UnknownNames {
     return names;
   }
 
-  /// Without patterns, expressions and keys. Elements come as `SOURCE=TARGET` or `ID@KEY` too.
+  /// Without patterns, expressions, keys and `@me`. Elements come as `SOURCE=TARGET` or `ID@KEY`
+  /// too.
   private static Stream<String> parts(NameKind kind, String value) {
     Stream<String> parts =
         kind == NameKind.ELEMENT ? Stream.of(value.split("[=@]", -1)) : Stream.of(value);
-    return parts.filter(part -> !part.isBlank() && !part.matches("(?s)=.*|\\d+|.*[*?].*"));
+    return parts.filter(part -> !part.isBlank() && !part.matches("(?s)@me|=.*|\\d+|.*[*?].*"));
   }
 
   private static <T> @Nullable T mixin(CommandSpec command, Class<T> type) {

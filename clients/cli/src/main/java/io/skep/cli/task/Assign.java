@@ -1,6 +1,7 @@
 package io.skep.cli.task;
 
 import io.skep.api.Json;
+import io.skep.cli.connection.Caller;
 import io.skep.cli.connection.ChangingServer;
 import io.skep.cli.output.Output;
 import picocli.CommandLine.Command;
@@ -14,14 +15,15 @@ public final class Assign implements Runnable {
   @Parameters(paramLabel = "KEY", description = "User task key")
   private long key;
 
-  @Parameters(paramLabel = "USER", description = "Assignee")
-  private String user;
+  @Parameters(paramLabel = "USER", description = "Assignee, or @me")
+  private String assignee;
 
   @Mixin private ChangingServer server;
   @Mixin private Output output;
 
   @Override
   public void run() {
+    String user = Caller.resolve(assignee, server);
     var body = Json.object().put("assignee", user);
     var answer = TaskChange.run(server, key, path -> server.post(path + "/assignment", body));
     if (!output.tookJson(answer)) output.say("Assigned to %s", user);

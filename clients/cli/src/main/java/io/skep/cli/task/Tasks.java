@@ -9,6 +9,7 @@ import io.skep.api.model.TaskPage;
 import io.skep.api.model.TaskVariables;
 import io.skep.cli.argument.ScopeFilter;
 import io.skep.cli.argument.VariableFilter;
+import io.skep.cli.connection.Caller;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.EarlierName;
 import io.skep.cli.output.Output;
@@ -30,7 +31,7 @@ public final class Tasks implements Runnable {
   /// So many tasks' variables does the server give at once.
   private static final int TASKS_AT_ONCE = 100;
 
-  @Option(names = "--assignee", paramLabel = "USER", description = "Filter by assignee")
+  @Option(names = "--assignee", paramLabel = "USER", description = "Filter by assignee, or @me")
   private @Nullable String assignee;
 
   @Option(names = "--unassigned", description = "Show only unassigned tasks")
@@ -130,7 +131,7 @@ public final class Tasks implements Runnable {
         scope
             .search("tasks")
             .where("state", completed ? "COMPLETED" : "CREATED")
-            .where("assignee", assignee)
+            .where("assignee", assignee == null ? null : Caller.resolve(assignee, server))
             .where("candidateGroup", group)
             .where("businessId", businessId)
             .limit(limit);
