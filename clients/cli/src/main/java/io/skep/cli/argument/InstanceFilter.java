@@ -75,7 +75,7 @@ public final class InstanceFilter {
   @Option(
       names = "--error",
       paramLabel = "TEXT",
-      description = "Filter by text in an incident's error message")
+      description = "Filter by text in an incident's error message, in any case")
   private @Nullable String error;
 
   @Option(
@@ -177,12 +177,11 @@ public final class InstanceFilter {
     return parameter == null ? option : parameter;
   }
 
-  /// Returns the condition that a field contains a text.
+  /// Returns the condition that a field contains a text, in any case.
   ///
   /// @throws Problem.Misuse if the text is empty
   public static ObjectNode containing(String option, String text) {
-    return Json.object()
-        .put("$like", "*" + filled(option, text).replaceAll("[\\\\*?]", "\\\\$0") + "*");
+    return Json.object().put("$containsIgnoreCase", filled(option, text));
   }
 
   public static String filled(String option, String value) {

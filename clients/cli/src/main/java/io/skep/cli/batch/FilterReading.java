@@ -78,6 +78,7 @@ public final class FilterReading {
 
   private static String ofOperator(String operator, JsonNode operand) {
     if (operator.equals("$like")) return "matches the pattern \"" + operand.asText() + "\"";
+    if (operator.equals("$containsIgnoreCase")) return "contains " + operand + ", in any case";
     if (operator.equals("$in"))
       return "is " + String.join(" or ", itemsOf(operand).map(JsonNode::toString).toList());
     String order = TIME_ORDERS.get(operator);

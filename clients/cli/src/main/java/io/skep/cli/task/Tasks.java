@@ -7,6 +7,7 @@ import io.skep.api.Json;
 import io.skep.api.Search;
 import io.skep.api.model.TaskPage;
 import io.skep.api.model.TaskVariables;
+import io.skep.cli.argument.InstanceFilter;
 import io.skep.cli.argument.ScopeFilter;
 import io.skep.cli.argument.VariableFilter;
 import io.skep.cli.connection.Caller;
@@ -138,9 +139,7 @@ public final class Tasks implements Runnable {
     if (unassigned) search.without("assignee");
     if (postponed) search.where("isPostponed", true);
     if (summary != null)
-      search.matching(
-          "summary",
-          Json.object().put("$containsIgnoreCase", ScopeFilter.given("--summary", summary)));
+      search.matching("summary", InstanceFilter.containing("--summary", summary));
     if (!where.isEmpty()) search.matching("variables", where.read());
     if (dueBefore != null) {
       String time = TaskTime.read("--due-before", dueBefore);
