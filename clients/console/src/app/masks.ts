@@ -15,4 +15,8 @@ function toRegExp(pattern: string) {
 
 export const isMasked = ({ variables }: Masks, name: string) => variables.some((one) => toRegExp(one).test(name));
 
+/** Also true for a copy that an input mapping has made, which can have any name but has the mask as its value. */
+export const isHiddenValue = (masks: Masks, name: string, value: unknown) =>
+  isMasked(masks, name) || (masks.variables.length > 0 && value === masks.mask);
+
 export const mayReplace = ({ overwrite = 'ALLOW' }: Masks) => overwrite === 'ALLOW';

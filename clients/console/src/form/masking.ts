@@ -1,6 +1,6 @@
 // What masked variables mean for one filling of a form: which fields are hidden, and which values must not be sent.
 import type { Masks, MemberUpdate } from '../api/types';
-import { isMasked, mayReplace } from '../app/masks';
+import { isHiddenValue, mayReplace } from '../app/masks';
 import { type Place, referencesTo, replaceUnknown } from './references';
 import type { Component } from './schema';
 import { isObject, isSame, originalPath, type Path, valueAt, type Variables, withValueAt } from './values';
@@ -49,7 +49,8 @@ export class Masking {
     this.#bind(schema, { field: schema, path: [], inRow: [], place: { lists: 0 }, conditions: [] });
     // A field of a variable that does not exist yet hides nothing, but the server may not take its value either.
     const locked = this.mayReplace ? [] : [...this.#bindings.values()].flatMap(({ path }) => path.slice(0, 1));
-    this.#names = new Set([...Object.keys(variables), ...locked].filter((name) => isMasked(masks, name)));
+    const names = [...Object.keys(variables), ...locked];
+    this.#names = new Set(names.filter((name) => isHiddenValue(masks, name, variables[name])));
   }
 
   #bind({ components = [] }: Component, around: Binding) {

@@ -3,7 +3,7 @@ import type { Masks } from '../api/types';
 import './variables.css';
 import type { Ref } from 'preact';
 import { useImperativeHandle, useRef, useState } from 'preact/hooks';
-import { isMasked, mayReplace, NO_MASKS } from '../app/masks';
+import { isHiddenValue, isMasked, mayReplace, NO_MASKS } from '../app/masks';
 import { t } from '../i18n/strings';
 import { Button } from '../ui/Button';
 import { Field } from '../ui/Field';
@@ -34,12 +34,13 @@ export interface VariablesEditorProps {
 export function VariablesEditor(props: VariablesEditorProps) {
   const { variables = {}, masks = NO_MASKS, edits: initial, onChange, handle } = props;
   const isLocked = (name: string) => isMasked(masks, name) && !mayReplace(masks);
+  const hides = (name: string) => isHiddenValue(masks, name, variables[name]);
   const [edits, setEdits] = useState<Edits>(initial ?? { changed: {}, added: [] });
   const [isChecked, setChecked] = useState(false);
   const list = useRef<HTMLDivElement>(null);
   const { changed, added } = edits;
   const rows = Object.entries(variables).map(([name, value]) => {
-    const isHidden = isMasked(masks, name);
+    const isHidden = hides(name);
     const original: Draft = isHidden ? { text: '' } : draftOf(value);
     const draft = Object.hasOwn(changed, name) && !isLocked(name) ? changed[name]! : original;
     // An emptied field of a masked value means to keep it, also if the user has been allowed to see it since.
@@ -87,7 +88,7 @@ export function VariablesEditor(props: VariablesEditorProps) {
           <ValueField
             key={name}
             label={name}
-            masked={isLocked(name) ? 'locked' : isMasked(masks, name) ? 'replaceable' : undefined}
+            masked={isLocked(name) ? 'locked' : hides(name) ? 'replaceable' : undefined}
             draft={draft}
             isChecked={isChecked && isWanted}
             onChange={(next) => change({ changed: { ...changed, [name]: next } })}

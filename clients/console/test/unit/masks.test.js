@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { isMasked } from '../../src/app/masks.ts';
+import { isHiddenValue, isMasked } from '../../src/app/masks.ts';
 import { Masking } from '../../src/form/masking.ts';
 import { referencesTo, replaceUnknown, usesVariable } from '../../src/form/references.ts';
 import { SEED } from '../support/seed.js';
@@ -11,6 +11,12 @@ test('should match names as the server does', () => {
   const names = ['email', 'Email', 'payerIban', 'a.b', 'axb', 'n1', 'n12', 'x*', 'xy'];
   const masked = names.filter((name) => isMasked(masks('email', '*Iban', 'a.b', 'n?', 'x\\*'), name));
   assert.deepEqual(masked, ['email', 'payerIban', 'a.b', 'n1', 'x*']);
+});
+
+test('should take a variable with the mask as its value for a masked copy', () => {
+  assert.ok(isHiddenValue(masks('iban'), 'account', '[masked]'));
+  assert.ok(!isHiddenValue(masks('iban'), 'account', 'DE02'));
+  assert.ok(!isHiddenValue(masks(), 'account', '[masked]'));
 });
 
 test('should tell a variable from members, texts and longer names', () => {

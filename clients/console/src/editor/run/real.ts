@@ -54,7 +54,8 @@ async function sampleOf(origin: string, changes: InstanceStepChange[], steps: In
   const entries: [string, unknown][] = [];
   const missing: Missing[] = [];
   for (const [name, change] of new Map(changes.map((one) => [one.name, one]))) {
-    const text = isMasked(masks, name) ? null : await wholeOf(change, steps);
+    const isCopy = masks.variables.length > 0 && change.value === JSON.stringify(masks.mask);
+    const text = isCopy || isMasked(masks, name) ? null : await wholeOf(change, steps);
     if (text) entries.push([name, parse(text)]);
     else missing.push({ name, reason: text === null ? 'masked' : 'lost' });
   }

@@ -3,7 +3,7 @@ import { useState } from 'preact/hooks';
 import { call, Problem, search } from '../../api/client';
 import { parse } from '../../api/json';
 import type { Masks, Variable } from '../../api/types';
-import { isMasked, mayReplace } from '../../app/masks';
+import { isHiddenValue, isMasked, mayReplace } from '../../app/masks';
 import { t } from '../../i18n/strings';
 import { Button } from '../../ui/Button';
 import { Dialog } from '../../ui/Dialog';
@@ -23,7 +23,7 @@ export interface EditVariableProps {
 }
 
 export function EditVariable({ scopeKey, variable, names = [], masks }: EditVariableProps) {
-  const isHidden = !!variable && isMasked(masks, variable.name);
+  const isHidden = !!variable && isHiddenValue(masks, variable.name, parse(variable.value));
   const [typedName, setName] = useState('');
   const [draft, setDraft] = useState<Draft>(() =>
     variable && !isHidden ? draftOf(parse(variable.value)) : { text: '' },
@@ -52,7 +52,7 @@ export function EditVariable({ scopeKey, variable, names = [], masks }: EditVari
   function expecting(seen: string | undefined) {
     if (seen === undefined) return { expectedAbsent: [name] };
     // A masked value cannot be compared, and what is typed does not derive from it.
-    return isMasked(masks, name) ? {} : { expectedVariables: { [name]: parse(seen) } };
+    return isHiddenValue(masks, name, parse(seen)) ? {} : { expectedVariables: { [name]: parse(seen) } };
   }
 
   async function readCurrent() {

@@ -160,7 +160,7 @@ final class EventVocabulary {
 
   private static Vocabulary incident(IncidentEvent event, RecordContext context) {
     return switch (event) {
-      case IncidentEvent.IncidentCreated(_, var type, String message, _, _, _) ->
+      case IncidentEvent.IncidentCreated(_, var type, String message, _, _, _, _) ->
           incident("CREATED", IncidentErrorType.of(type), message, event, context);
       case IncidentEvent.IncidentMigrated(_, var type, String message, _, _, _) ->
           incident("MIGRATED", IncidentErrorType.of(type), message, event, context);

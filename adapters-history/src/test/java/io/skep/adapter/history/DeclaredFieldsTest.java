@@ -90,6 +90,8 @@ class DeclaredFieldsTest {
                   "CAUSE.(storedVariables|clusterVariables|randomDraws|importedInstance)"));
       // IncidentSelectionTest of the whole broker finds it.
       unwritten.remove("BATCH_OPERATION.description");
+      // MaskPropertyTest of the whole broker depends on these.
+      unwritten.removeAll(List.of("VARIABLE.sourceNames", "INCIDENT.messageVariables"));
       // LatestVersionsTest gives it.
       unwritten.remove("FORM.withheldProcessIds");
       // ErasureReceiptTest of the whole broker finds it.

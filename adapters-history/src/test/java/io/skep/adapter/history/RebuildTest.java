@@ -38,6 +38,7 @@ class RebuildTest {
           "failures",
           "errorMessage",
           "errorHashCode",
+          "messageVariables",
           "worker",
           "deadline",
           "activationNumber",

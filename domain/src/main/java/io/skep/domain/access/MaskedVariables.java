@@ -6,6 +6,7 @@ import io.skep.domain.engine.process.camunda7.Camunda7Rules;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.search.Wildcards;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The variables whose values are hidden from a caller, who sees [#MASK] instead.
@@ -24,8 +25,18 @@ public record MaskedVariables(List<String> patterns) {
   /// [#MASK] as canonical JSON.
   public static final String MASK_JSON = "\"" + MASK + "\"";
 
+  /// The text that replaces an incident's message if that may quote a masked value.
+  public static final String MASKED_MESSAGE =
+      "The message is " + MASK + ", because it may quote a masked variable.";
+
   public MaskedVariables {
     patterns = List.copyOf(patterns);
+  }
+
+  /// Returns these masks, and masks for the variables with exactly these names.
+  public MaskedVariables with(List<String> names) {
+    return new MaskedVariables(
+        Stream.concat(patterns.stream(), names.stream().map(Wildcards::exactly)).toList());
   }
 
   /// Whether nothing is masked.

@@ -16,6 +16,7 @@ import io.skep.domain.engine.process.element.ElementEvent;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.InstanceDetails;
 import io.skep.domain.engine.process.element.Place;
+import io.skep.domain.engine.process.incident.IncidentEvent.IncidentCreated;
 import io.skep.domain.engine.process.instance.note.Note;
 import io.skep.domain.engine.process.instance.note.NoteEvent;
 import io.skep.domain.engine.process.job.Job;
@@ -36,10 +37,12 @@ import io.skep.domain.engine.process.usertask.TaskSummary;
 import io.skep.domain.engine.process.usertask.UserTask;
 import io.skep.domain.engine.process.usertask.UserTaskEvent;
 import io.skep.domain.engine.process.usertask.UserTaskEvent.Step;
+import io.skep.domain.engine.process.variable.MappedSources;
 import io.skep.domain.engine.process.variable.VariableEvent;
 import io.skep.domain.engine.process.variable.VariableScope;
 import io.skep.domain.json.JsonObject;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -195,7 +198,12 @@ public final class EngineSurvey {
       if (variables.key(i) <= lastKey)
         events.accept(
             new VariableEvent.VariableCreated(
-                variables.key(i), scope.key(), scope.processInstanceKey(), document, i));
+                variables.key(i),
+                scope.key(),
+                scope.processInstanceKey(),
+                document,
+                i,
+                MappedSources.ofLocal(scope, variables.name(i), state)));
     }
   }
 
@@ -203,7 +211,7 @@ public final class EngineSurvey {
     long key = holder.partKey(i);
     switch (holder.partKind(i)) {
       case JOB -> job(state.jobs().get(key), events);
-      case INCIDENT -> events.accept(state.incidents().get(key).created());
+      case INCIDENT -> events.accept(incident(state.incidents().get(key).created(), holder));
       case MESSAGE_SUBSCRIPTION -> {
         ProcessSubscription waiting = state.processSubscriptions().get(key);
         events.accept(
@@ -230,6 +238,17 @@ public final class EngineSurvey {
               new TaskDraftSaved(key, holder.place(), state.userTasks().draft(key).variables()));
       case COMPENSATION -> {}
     }
+  }
+
+  /// The state does not have the failed expression, which may have read any variable in scope.
+  private Event incident(IncidentCreated created, ElementInstance holder) {
+    if (!created.type().isOfExpression()) return created;
+    var names = new LinkedHashSet<String>();
+    for (long key = holder.key(); key != 0; key = state.elements().get(key).scopeKey()) {
+      VariableScope scope = state.variables().get(key);
+      for (int i = 0; scope != null && i < scope.size(); i++) names.add(scope.name(i));
+    }
+    return created.quoting(MappedSources.including(names, holder, state));
   }
 
   private static void job(Job job, Consumer<Event> events) {

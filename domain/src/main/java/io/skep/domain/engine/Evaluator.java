@@ -4,12 +4,14 @@ import io.skep.domain.engine.process.deployment.DecisionDefinition;
 import io.skep.domain.engine.process.deployment.ProcessDefinition;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.job.secret.SecretPlace;
+import io.skep.domain.engine.process.variable.MappedSources;
 import io.skep.domain.expression.DecisionOutcome;
 import io.skep.domain.expression.Evaluation;
 import io.skep.domain.expression.Expression;
 import io.skep.domain.expression.ExpressionObserver;
 import io.skep.domain.json.JsonObject;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -23,8 +25,29 @@ import org.jspecify.annotations.Nullable;
 public final class Evaluator {
   private final ScopeContext context;
 
+  /// What the current turn has evaluated last, and in which scope.
+  private @Nullable Expression last;
+
+  private long lastScopeKey;
+
   Evaluator(ScopeContext context) {
     this.context = context;
+  }
+
+  void beginTurn() {
+    last = null;
+  }
+
+  /// The variables that the last expression of this turn names, with those from which they are
+  /// mapped; empty if it has evaluated none.
+  ///
+  /// @param self stands in for a scope that no longer exists
+  public List<String> lastVariables(ElementInstance self, State state) {
+    if (last == null) return List.of();
+    var names = new LinkedHashSet<>(last.variables());
+    last.variablesByTarget().values().forEach(names::addAll);
+    ElementInstance scope = lastScopeKey == 0 ? null : state.elements().get(lastScopeKey);
+    return MappedSources.including(names, scope == null ? self : scope, state);
   }
 
   /// Frees the memory of parsed variables, including those that no longer exist.
@@ -50,6 +73,8 @@ public final class Evaluator {
 
   /// Evaluates an expression against the variables that are visible in a scope.
   public Evaluation evaluate(Expression expression, long scopeKey) {
+    last = expression;
+    lastScopeKey = scopeKey;
     Evaluation result = expression.evaluate(context.of(expression, scopeKey));
     ExpressionObserver observer = context.observer();
     if (observer != null) observer.onResult(expression, scopeKey, result);

@@ -585,6 +585,10 @@ public enum Feature {
   /// An import installs the notes of an instance.
   IMPORTED_NOTES(18),
 
+  /// Variables, task summaries and incidents name the variables from which they are computed, so
+  /// that masks can follow input mappings.
+  MAPPED_SOURCES(18),
+
   /// A tenant in the directory can have a UUID as its ID.
   UUID_TENANTS(18),
 

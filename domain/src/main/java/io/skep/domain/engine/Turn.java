@@ -125,6 +125,7 @@ public final class Turn {
     bytesMade = 0;
     bytesShared = 0;
     context.begin(nowMs, seed);
+    evaluator.beginTurn();
     conditions.clear();
     summaries.clear();
     followUps.clear();

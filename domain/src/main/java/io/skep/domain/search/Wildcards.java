@@ -12,7 +12,12 @@ public final class Wildcards {
 
   /// The pattern of all texts that contain a literal.
   public static String containing(String literal) {
-    return "*" + literal.replace("\\", "\\\\").replace("*", "\\*").replace("?", "\\?") + "*";
+    return "*" + exactly(literal) + "*";
+  }
+
+  /// The pattern that only this text fits.
+  public static String exactly(String literal) {
+    return literal.replace("\\", "\\\\").replace("*", "\\*").replace("?", "\\?");
   }
 
   /// Whether the whole text fits. Takes time in proportion to the product of both lengths at worst.

@@ -9,6 +9,7 @@ import io.skep.domain.view.field.FieldList;
 import io.skep.domain.view.field.TypedField;
 import io.skep.domain.view.value.IncidentErrorType;
 import io.skep.domain.view.value.IncidentState;
+import java.util.List;
 
 /// The fields of [io.skep.domain.view.Entity#INCIDENT].
 public final class IncidentFields {
@@ -45,6 +46,9 @@ public final class IncidentFields {
 
   /// See [ErrorPatterns#causeOf].
   public static final TypedField<String> ERROR_CAUSE = FIELDS.text("errorCause", FILTER);
+
+  /// The variables whose values the message may quote. Their masks apply to the message.
+  public static final TypedField<List<String>> MESSAGE_VARIABLES = FIELDS.texts("messageVariables");
 
   private IncidentFields() {}
 }

@@ -7,6 +7,7 @@ import static io.skep.domain.view.field.Use.SORT;
 
 import io.skep.domain.view.field.FieldList;
 import io.skep.domain.view.field.TypedField;
+import java.util.List;
 
 /// The fields of [io.skep.domain.view.Entity#VARIABLE].
 public final class VariableFields {
@@ -25,6 +26,9 @@ public final class VariableFields {
 
   /// The element instance whose step created it; none if it came before its instance's first step.
   public static final TypedField<Long> CREATED_BY_KEY = FIELDS.key("createdByKey");
+
+  /// The variables from which input mappings compute it. Their masks apply to it too.
+  public static final TypedField<List<String>> SOURCE_NAMES = FIELDS.texts("sourceNames");
 
   private VariableFields() {}
 }

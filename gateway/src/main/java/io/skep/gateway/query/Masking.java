@@ -9,6 +9,9 @@ import io.skep.domain.access.MaskedVariables;
 import io.skep.domain.engine.process.camunda7.Camunda7Rules;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.search.Hits;
+import io.skep.domain.search.Page;
+import io.skep.domain.search.Search;
+import io.skep.domain.search.Tally;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.TaskEntryFields;
 import io.skep.domain.view.TaskFields;
@@ -19,10 +22,13 @@ import io.skep.domain.view.field.Field;
 import io.skep.domain.view.field.Hit;
 import io.skep.domain.view.field.Operator;
 import io.skep.domain.view.field.TypedField;
+import io.skep.port.in.TenantScope;
+import io.skep.port.in.query.Queries;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -32,8 +38,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Hides the values of personal variables from a caller. Hits contain a mask instead of the value,
-/// and no filter or sort order reveals anything about it.
-record Masking(MaskedVariables masked) {
+/// and no filter or sort order reveals anything about it. The same holds for their mapped copies.
+///
+/// @param knowsSources `false` while some brokers would reject a filter on the sources of variables
+///   and messages, during an upgrade
+record Masking(MaskedVariables masked, boolean knowsSources) {
 
   /// Rewrites a filter to skip masked variables wherever it, a sort order or a grouping uses
   /// values. Apply [ReadRule#restrict] first: otherwise it would narrow the search for masked names
@@ -51,6 +60,54 @@ record Masking(MaskedVariables masked) {
   boolean isCompared(Condition filter, List<Field> arranging) {
     return (arranging.stream().anyMatch(Masking::isValue) && !namesOnlyShown(filter))
         || isCompared(filter, false);
+  }
+
+  /// The searches that find something if the results can depend on a mapped copy or on a hidden
+  /// message. [#isCompared] cannot know that from the names in a filter.
+  List<Search> indirectlyCompared(Condition filter, List<Field> arranging) {
+    if (!knowsSources) return List.of();
+    List<Condition.Compare> comparisons = comparisonsIn(filter).toList();
+    List<Field> used =
+        Stream.concat(arranging.stream(), comparisons.stream().map(Condition.Compare::field))
+            .toList();
+    var searches = new ArrayList<Search>();
+    if (used.stream().anyMatch(MessageMasking::covers))
+      searches.add(any(Entity.INCIDENT, messages().isHidden()));
+    if (used.stream().anyMatch(Masking::isValue)) {
+      List<Condition> names =
+          comparisons.stream()
+              .filter(each -> each.field().equals(VariableFields.NAME))
+              .map(Condition.class::cast)
+              .toList();
+      searches.add(any(Entity.VARIABLE, Condition.all(new Condition.Any(names), isCopy())));
+    }
+    return searches;
+  }
+
+  private static Search any(Entity entity, Condition condition) {
+    return new Search(entity, condition, List.of(), Page.first(1), false);
+  }
+
+  private static Stream<Condition.Compare> comparisonsIn(Condition filter) {
+    return switch (filter) {
+      case Condition.All(var all) -> all.stream().flatMap(Masking::comparisonsIn);
+      case Condition.Any(var any) -> any.stream().flatMap(Masking::comparisonsIn);
+      case Condition.Related related -> comparisonsIn(related.condition());
+      case Condition.Unrelated(var related) -> comparisonsIn(related);
+      case Condition.Compare compare -> Stream.of(compare);
+      case Condition.Member member -> Stream.of(member.compare());
+    };
+  }
+
+  /// Whether [#blind] leaves incidents out of a tally, which [MessageMasking#ofHidden] counts.
+  boolean hidesMessagesIn(Tally tally) {
+    return knowsSources
+        && !masked.isEmpty()
+        && tally.by().stream().anyMatch(MessageMasking::covers);
+  }
+
+  MessageMasking messages() {
+    return new MessageMasking(masked);
   }
 
   /// @param isShown whether the enclosing conditions allow only variables that are not masked
@@ -83,12 +140,16 @@ record Masking(MaskedVariables masked) {
       case Condition.Any(var any) -> new Condition.Any(any.stream().map(this::blind).toList());
       case Condition.Related related -> blindRelation(related);
       case Condition.Unrelated(var related) -> new Condition.Unrelated(blindRelation(related));
+      case Condition.Compare compare when knowsSources && MessageMasking.covers(compare.field()) ->
+          messages().blind(compare);
       case Condition.Compare compare -> blind(filter, compare.field());
       case Condition.Member member -> blind(filter, member.compare().field());
     };
   }
 
   private Condition blind(Condition comparison, Field field) {
+    if (knowsSources && MessageMasking.covers(field))
+      return Condition.all(comparison, messages().isShown());
     return isValue(field) ? Condition.all(comparison, isShown(field)) : comparison;
   }
 
@@ -114,19 +175,21 @@ record Masking(MaskedVariables masked) {
       Field key = TaskFields.USER_TASK_KEY;
       return new Condition.Unrelated(
           new Condition.Related(
-              Entity.TASK, key, key, hasMaskedName(TaskFields.SUMMARY_VARIABLES)));
+              Entity.TASK, key, key, hasMaskedName(TaskFields.SUMMARY_VARIABLES, masked)));
     }
     Field variableKey =
         Entity.VARIABLE.has(value) ? VariableFields.VARIABLE_KEY : VariableValueFields.VARIABLE_KEY;
+    Condition isNamed = hasMaskedName(VariableFields.NAME, masked);
+    Condition isHidden = knowsSources ? new Condition.Any(List.of(isNamed, isCopy())) : isNamed;
     return new Condition.Unrelated(
-        new Condition.Related(
-            Entity.VARIABLE,
-            VariableFields.VARIABLE_KEY,
-            variableKey,
-            hasMaskedName(VariableFields.NAME)));
+        new Condition.Related(Entity.VARIABLE, VariableFields.VARIABLE_KEY, variableKey, isHidden));
   }
 
-  private Condition hasMaskedName(Field name) {
+  private Condition isCopy() {
+    return hasMaskedName(VariableFields.SOURCE_NAMES, masked);
+  }
+
+  static Condition hasMaskedName(Field name, MaskedVariables masked) {
     return new Condition.Any(
         masked.patterns().stream()
             .flatMap(pattern -> Stream.of(pattern, Camunda7Rules.LOCAL + pattern))
@@ -136,25 +199,53 @@ record Masking(MaskedVariables masked) {
 
   /// Replaces the personal values in a page with masks.
   ///
-  /// @param variables finds all variables that match a condition, regardless of permissions
-  CompletionStage<Hits> mask(
-      Entity entity, Hits page, Function<Condition, CompletionStage<List<Hit>>> variables) {
+  /// @param all a scope in which `queries` finds all variables, regardless of permissions and masks
+  CompletionStage<Hits> mask(Entity entity, Hits page, Queries queries, TenantScope all) {
     return switch (entity) {
       case VARIABLE -> completedFuture(each(page, this::maskVariable));
-      case VARIABLE_VALUE -> maskFormerValues(page, variables);
+      case VARIABLE_VALUE -> maskFormerValues(page, queries, all);
+      case INCIDENT -> completedFuture(each(page, messages()::mask));
       case TASK ->
-          completedFuture(
-              each(each(page, maskObject(TaskFields.COMPLETION_VARIABLES)), this::maskSummary));
-      case TASK_ENTRY -> completedFuture(each(page, maskObject(TaskEntryFields.VARIABLES)));
-      case CAUSE -> completedFuture(each(page, hit -> CauseMasking.mask(hit, masked)));
+          maskObjects(entity, TaskFields.COMPLETION_VARIABLES, page, queries, all)
+              .thenApply(tasks -> each(tasks, this::maskSummary));
+      case TASK_ENTRY -> maskObjects(entity, TaskEntryFields.VARIABLES, page, queries, all);
+      case CAUSE ->
+          masksOf(entity, page.hits(), queries, all)
+              .thenApply(masks -> each(page, hit -> CauseMasking.mask(hit, masks.apply(hit))));
       default -> completedFuture(page);
     };
   }
 
+  /// The masks for what was sent to the instances of some hits. A form or a worker can send a
+  /// mapped copy back, so the names of an instance's copies are masked too.
+  private CompletionStage<Function<Hit, MaskedVariables>> masksOf(
+      Entity entity, List<Hit> hits, Queries queries, TenantScope all) {
+    Field instance = requireNonNull(entity.processInstanceField());
+    List<Long> keys =
+        hits.stream()
+            .map(hit -> (Long) hit.value(instance))
+            .filter(Objects::nonNull)
+            .distinct()
+            .toList();
+    if (keys.isEmpty() || !knowsSources) return completedFuture(_ -> masked);
+    Condition copies = Condition.all(VariableFields.PROCESS_INSTANCE_KEY.in(keys), isCopy());
+    List<Field> by = List.of(VariableFields.PROCESS_INSTANCE_KEY, VariableFields.NAME);
+    return queries
+        .count(all, new Tally(Entity.VARIABLE, copies, by, null))
+        .thenApply(groups -> hit -> masked.with(namesOf(hit.value(instance), groups)));
+  }
+
+  private static List<String> namesOf(@Nullable Object instanceKey, List<Tally.Group> copies) {
+    return copies.stream()
+        .filter(group -> Objects.equals(group.values().getFirst(), instanceKey))
+        .map(group -> (String) requireNonNull(group.values().getLast()))
+        .toList();
+  }
+
   /// The keys of the process instances for which [#mask] would hide a value in a page.
   CompletionStage<List<Long>> instancesWithMasked(
-      Entity entity, Hits page, Function<Condition, CompletionStage<List<Hit>>> variables) {
-    return mask(entity, page, variables)
+      Entity entity, Hits page, Queries queries, TenantScope all) {
+    return mask(entity, page, queries, all)
         .thenApply(
             hidden -> {
               var keys = new ArrayList<Long>();
@@ -168,8 +259,13 @@ record Masking(MaskedVariables masked) {
             });
   }
 
-  private Hit maskVariable(Hit variable) {
+  private boolean isMasked(Hit variable) {
     return masked.has(requireNonNull(VariableFields.NAME.of(variable)))
+        || masked.hasAny(VariableFields.SOURCE_NAMES.of(variable));
+  }
+
+  private Hit maskVariable(Hit variable) {
+    return isMasked(variable)
         ? with(
             variable, Map.of(VariableFields.VALUE, MASK_JSON, VariableFields.IS_TRUNCATED, false))
         : variable;
@@ -177,8 +273,7 @@ record Masking(MaskedVariables masked) {
 
   /// Even whether the evaluation has failed can depend on a masked value.
   private Hit maskSummary(Hit task) {
-    List<String> read = TaskFields.SUMMARY_VARIABLES.of(task);
-    if (read == null || read.stream().noneMatch(masked::has)) return task;
+    if (!masked.hasAny(TaskFields.SUMMARY_VARIABLES.of(task))) return task;
     var changes = new HashMap<Field, @Nullable Object>();
     changes.put(TaskFields.SUMMARY, MaskedVariables.MASK);
     changes.put(TaskFields.SUMMARY_ERROR, null);
@@ -186,20 +281,19 @@ record Masking(MaskedVariables masked) {
   }
 
   /// A former value does not have its variable's name. One whose variable is not found is masked.
-  private CompletionStage<Hits> maskFormerValues(
-      Hits page, Function<Condition, CompletionStage<List<Hit>>> variables) {
+  private CompletionStage<Hits> maskFormerValues(Hits page, Queries queries, TenantScope all) {
     if (page.hits().isEmpty()) return completedFuture(page);
     List<Long> keys =
         page.hits().stream().map(VariableValueFields.VARIABLE_KEY::of).distinct().toList();
     Map<Field, Object> mask =
         Map.of(VariableValueFields.VALUE, MASK_JSON, VariableValueFields.IS_TRUNCATED, false);
-    return variables
-        .apply(VariableFields.VARIABLE_KEY.in(keys))
+    return queries
+        .all(all, Entity.VARIABLE, VariableFields.VARIABLE_KEY.in(keys), false)
         .thenApply(
             found -> {
               Set<Long> shown =
                   found.stream()
-                      .filter(each -> !masked.has(requireNonNull(VariableFields.NAME.of(each))))
+                      .filter(each -> !isMasked(each))
                       .map(VariableFields.VARIABLE_KEY::of)
                       .collect(Collectors.toSet());
               return each(
@@ -211,13 +305,19 @@ record Masking(MaskedVariables masked) {
             });
   }
 
-  private UnaryOperator<Hit> maskObject(TypedField<String> field) {
-    return hit -> {
-      String json = field.of(hit);
-      if (json == null) return hit;
-      JsonObject variables = JsonObject.ofCanonical(json.getBytes(UTF_8));
-      return with(hit, Map.of(field, masked.mask(variables).toString()));
-    };
+  private CompletionStage<Hits> maskObjects(
+      Entity entity, TypedField<String> field, Hits page, Queries queries, TenantScope all) {
+    List<Hit> filled = page.hits().stream().filter(hit -> field.of(hit) != null).toList();
+    return masksOf(entity, filled, queries, all)
+        .thenApply(masks -> each(page, hit -> maskObject(hit, field, masks)));
+  }
+
+  private static Hit maskObject(
+      Hit hit, TypedField<String> field, Function<Hit, MaskedVariables> masks) {
+    String json = field.of(hit);
+    if (json == null) return hit;
+    JsonObject variables = JsonObject.ofCanonical(json.getBytes(UTF_8));
+    return with(hit, Map.of(field, masks.apply(hit).mask(variables).toString()));
   }
 
   static Hits each(Hits page, UnaryOperator<Hit> change) {

@@ -2,6 +2,8 @@ package io.skep.gateway.query;
 
 import io.skep.domain.cluster.Topology;
 import io.skep.domain.encoding.CorruptStateException;
+import io.skep.domain.engine.Engine;
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.protocol.PartitionQuery.QueryHistory;
 import io.skep.domain.protocol.QueryResult.HistoryRead;
@@ -93,6 +95,11 @@ final class PartitionQueries {
     this.clock = clock;
     this.settings = settings;
     ids = new AtomicLong(clock.nanoTime() * 0x9E3779B97F4A7C15L);
+  }
+
+  /// Whether all brokers have a feature, and so know the fields that came with it.
+  boolean have(Feature feature) {
+    return feature.isIn(membership.commonLogicVersion(Engine.LOGIC_VERSION));
   }
 
   CompletionStage<Hits> search(Search search, Cancellation cancellation) {

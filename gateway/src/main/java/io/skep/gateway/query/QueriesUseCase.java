@@ -4,6 +4,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedStage;
 
 import io.skep.domain.access.MaskedVariables;
+import io.skep.domain.engine.Feature;
 import io.skep.domain.search.Hits;
 import io.skep.domain.search.Order;
 import io.skep.domain.search.Page;
@@ -33,7 +34,6 @@ import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
 
 /// Runs all searches and counts of the history, and adds the caller's tenants, permissions and
 /// masks to each. Because it is the only entry point, no search can bypass these restrictions.
@@ -58,15 +58,15 @@ final class QueriesUseCase implements Queries {
                     page -> Masking.each(page, hit -> CauseMasking.restrict(hit, scope.grants())))
             : find(scope, search);
     if (!scope.masked().isEmpty()) {
-      var masking = new Masking(scope.masked());
-      return found.thenCompose(page -> masking.mask(search.entity(), page, variables(scope)));
+      Masking masking = masking(scope.masked());
+      return found.thenCompose(page -> masking.mask(search.entity(), page, this, ofNames(scope)));
     }
     Reveals reveals = scope.reveals();
     if (reveals.personal().isEmpty()) return found;
     return found.thenCompose(
         page ->
-            new Masking(reveals.personal())
-                .instancesWithMasked(search.entity(), page, variables(scope))
+            masking(reveals.personal())
+                .instancesWithMasked(search.entity(), page, this, ofNames(scope))
                 .thenApply(
                     keys -> {
                       keys.forEach(reveals::read);
@@ -74,10 +74,13 @@ final class QueriesUseCase implements Queries {
                     }));
   }
 
-  /// Finds variables for their names, which are not returned to the caller.
-  private Function<Condition, CompletionStage<List<Hit>>> variables(TenantScope scope) {
-    TenantScope names = PermissionBypass.toFindTarget(scope).masking(MaskedVariables.NONE);
-    return condition -> all(names, Entity.VARIABLE, condition, false);
+  private Masking masking(MaskedVariables masked) {
+    return new Masking(masked, !masked.isEmpty() && partitions.have(Feature.MAPPED_SOURCES));
+  }
+
+  /// The scope to find variables for their names, which are not returned to the caller.
+  private static TenantScope ofNames(TenantScope scope) {
+    return PermissionBypass.toFindTarget(scope).masking(MaskedVariables.NONE);
   }
 
   /// Searches without masking the values in the hits.
@@ -169,6 +172,15 @@ final class QueriesUseCase implements Queries {
 
   @Override
   public CompletionStage<List<Tally.Group>> count(TenantScope scope, Tally tally) {
+    Masking masking = masking(scope.masked());
+    CompletionStage<List<Tally.Group>> shown = countShown(scope, tally);
+    if (!masking.hidesMessagesIn(tally)) return shown;
+    return shown.thenCombine(
+        countShown(scope, masking.messages().ofHidden(tally)),
+        (some, hidden) -> MessageMasking.merge(tally, some, hidden));
+  }
+
+  private CompletionStage<List<Tally.Group>> countShown(TenantScope scope, Tally tally) {
     var groupedBy = new ArrayList<>(tally.by());
     if (tally.distinct() != null) groupedBy.add(tally.distinct());
     return visible(scope, tally.entity(), tally.condition(), groupedBy)
@@ -181,13 +193,33 @@ final class QueriesUseCase implements Queries {
   /// @param arranging the fields by which the results are sorted or grouped
   private CompletionStage<Condition> visible(
       TenantScope scope, Entity entity, Condition filter, List<Field> arranging) {
-    Reveals reveals = scope.reveals();
-    if (!reveals.personal().isEmpty()
-        && new Masking(reveals.personal()).isCompared(filter, arranging)) reveals.compared();
     Condition readable = ReadRule.restrict(scope.grants(), entity, filter);
-    Condition condition = new Masking(scope.masked()).blind(readable, arranging);
-    if (scope.tenantIds().isEmpty()) return completedFuture(condition);
-    return own(scope, entity).thenApply(own -> Condition.all(own, condition));
+    Condition condition = masking(scope.masked()).blind(readable, arranging);
+    CompletionStage<Condition> restricted =
+        scope.tenantIds().isEmpty()
+            ? completedFuture(condition)
+            : own(scope, entity).thenApply(own -> Condition.all(own, condition));
+    return scope.reveals().personal().isEmpty()
+        ? restricted
+        : auditComparisons(scope, filter, arranging).thenCompose(_ -> restricted);
+  }
+
+  /// Reports a search whose results can depend on values that are masked for other callers.
+  private CompletionStage<Boolean> auditComparisons(
+      TenantScope scope, Condition filter, List<Field> arranging) {
+    Masking masking = masking(scope.reveals().personal());
+    CompletionStage<Boolean> isCompared = completedFuture(masking.isCompared(filter, arranging));
+    for (Search search : masking.indirectlyCompared(filter, arranging))
+      isCompared = isCompared.thenCompose(is -> is ? completedFuture(true) : finds(scope, search));
+    return isCompared.thenApply(
+        is -> {
+          if (is) scope.reveals().compared();
+          return is;
+        });
+  }
+
+  private CompletionStage<Boolean> finds(TenantScope scope, Search search) {
+    return search(ofNames(scope), search).thenApply(found -> !found.hits().isEmpty());
   }
 
   private CompletionStage<Condition> own(TenantScope scope, Entity entity) {

@@ -31,6 +31,8 @@ class ValueFieldsTest {
           "tasks.summaryError",
           // Names from the model.
           "tasks.summaryVariables",
+          "variables.sourceNames",
+          "incidents.messageVariables",
           "forms.withheldProcessIds",
           "element-instances.taskSummaryVariables",
           "tasks.businessId",

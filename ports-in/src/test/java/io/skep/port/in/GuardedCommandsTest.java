@@ -118,12 +118,23 @@ class GuardedCommandsTest {
               QueryRejectedException.class, () -> guard.filter(json("{'email':" + value + "}")));
       assertEquals(Rejection.Reason.INVALID_ARGUMENT, refusal.reason());
     }
-    JsonObject fine = json("{'note':'[masked]','email':{'[masked]':'not [masked]'}}");
+    JsonObject fine = json("{'note':['[masked]'],'email':{'[masked]':'not [masked]'}}");
 
     assertSame(fine, guard.filter(fine));
     assertNull(guard.maskedIn(fine));
     assertEquals(
         "email", guard.maskedIn(json("{'children':[{'variables':{'email':'[masked]'}}]}")));
+  }
+
+  @Test
+  void shouldSkipTheMaskOfAMappedCopyUnlessTheSenderSeesValues() {
+    var guard = new MaskGuard(PERSONAL, Overwrite.ALLOW);
+    JsonObject sent = json("{'account':'[masked]','note':1}");
+
+    assertEquals(json("{'note':1}"), guard.filter(sent));
+    assertEquals(json("{'note':1,'account':7}"), guard.replacement(json("{'account':7}"), sent));
+    assertSame(sent, guard.allowingOverwrite().filter(sent));
+    assertSame(sent, MaskGuard.NONE.filter(sent));
   }
 
   private static Set<String> exempt() {

@@ -34,7 +34,8 @@ final class MaskProbes {
           "{'base':100}",
           "{'base':70000,'bonus':'DE02'}");
 
-  private static final List<String> NAMES = List.of("salary", "payerIban", "localIban", "grade");
+  private static final List<String> NAMES =
+      List.of("salary", "payerIban", "localIban", "copy", "body", "pay", "grade");
   private static final List<String> BOUNDS = List.of("0", "100", "61000", "62000", "'DE'");
   private static final List<String> OF_ORDER = List.of("$gt", "$gte", "$lt", "$lte");
   private static final List<String> PATTERNS = List.of("*", "*0*", "?DE*", "{*", "???", "*long*");
@@ -74,7 +75,8 @@ final class MaskProbes {
     this.random = random;
   }
 
-  /// Each reading call of `permission/calls.txt`, also for an ended instance and its task.
+  /// Each reading call of `permission/calls.txt`, also for an ended instance and its task, and for
+  /// an instance with an incident.
   List<Probe> ofEachRoute() {
     var probes = new LinkedHashSet<Probe>();
     for (Row row : Row.all()) {
@@ -86,6 +88,7 @@ final class MaskProbes {
       String body = isGet ? null : row.body().replace("amount", "salary");
       probes.add(probe(path, body));
       probes.add(probe(ofEnded(path), isGet ? null : ofEnded(body)));
+      probes.add(probe(ofFailed(path), isGet ? null : ofFailed(body)));
     }
     return List.copyOf(probes);
   }
@@ -94,9 +97,28 @@ final class MaskProbes {
     return text.replace("{instance}", "{newEndedInstance}").replace("{task}", "{completedTask}");
   }
 
-  /// Each search that can compare a variable, for one salary.
+  private static String ofFailed(String text) {
+    return text.replace("{instance}", "{failedInstance}");
+  }
+
+  /// Each search that can compare a variable, its copy or a message, for one salary.
   List<Probe> ofSalary(String salary) {
-    return searches("name", "salary", salary, "{'$eq':'%s'}".formatted(salary), false);
+    String equal = "{'$eq':'%s'}".formatted(salary);
+    String copy = "'name':'copy','value':" + equal;
+    String part = "{'$containsIgnoreCase':'%s'}".formatted(salary);
+    String message = filter("'errorMessage':" + part);
+    var all = new ArrayList<>(searches("name", "salary", salary, equal, false));
+    all.addAll(
+        List.of(
+            probe("/v2/variables/search", filter(copy)),
+            probe("/v2/tasks/search", filter("'localVariables':[{%s}]".formatted(copy))),
+            probe("/v2/tasks/search", filter("'summary':" + part)),
+            probe("/v2/incidents/search", message),
+            probe("/v2/incidents/search", "{'sort':[{'field':'errorMessage'}]}"),
+            probe("/v2/process-instances/search", message),
+            probe("/v2/incidents/statistics/groups", message),
+            probe("/v2/incidents/statistics/process-instances-by-error", "{}")));
+    return all;
   }
 
   /// A search with a random filter and order.

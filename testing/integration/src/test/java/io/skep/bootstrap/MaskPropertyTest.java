@@ -36,8 +36,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Two clusters whose data differ only in masked values give equal answers to every caller who sees
-/// masks. If their answers to a caller with `REVEAL` differ, the audit log gets an entry.
-/// `-Dsearches=` sets the number of generated searches.
+/// masks, also about mapped copies and the warnings in incidents. If their answers to a caller with
+/// `REVEAL` differ, the audit log gets an entry. `-Dsearches=` sets the number of generated
+/// searches.
 @Tag("slow")
 @Tag("access")
 class MaskPropertyTest {
@@ -51,8 +52,29 @@ class MaskPropertyTest {
           <startEvent id="start"/><sequenceFlow id="flow" sourceRef="start" targetRef="review"/>
           <userTask id="review"><extensionElements>
             <zeebe:userTask/><zeebe:assignmentDefinition assignee="clerk"/>
-            <zeebe:ioMapping><zeebe:input source="=salary" target="localIban"/></zeebe:ioMapping>
+            <zeebe:ioMapping>
+              <zeebe:input source="=salary" target="localIban"/>
+              <zeebe:input source="=salary" target="copy"/>
+              <zeebe:input source="={base: copy}" target="body"/>
+              <zeebe:input source="=grade" target="rank"/>
+            </zeebe:ioMapping>
+            <zeebe:properties><zeebe:property name="skep.summary" value="=copy"/></zeebe:properties>
           </extensionElements></userTask>
+        </process>
+        <process id="payout" isExecutable="true">
+          <startEvent id="asked"/><sequenceFlow id="in" sourceRef="asked" targetRef="call"/>
+          <callActivity id="call"><extensionElements>
+            <zeebe:calledElement processId="check" propagateAllChildVariables="false"/>
+            <zeebe:ioMapping><zeebe:input source="=salary" target="pay"/></zeebe:ioMapping>
+          </extensionElements></callActivity>
+        </process>
+        <process id="check" isExecutable="true">
+          <startEvent id="called"/><sequenceFlow id="on" sourceRef="called" targetRef="large"/>
+          <exclusiveGateway id="large" default="no"/>
+          <sequenceFlow id="yes" sourceRef="large" targetRef="checked">
+            <conditionExpression>=grade &gt; 1000 or pay &gt; 90000</conditionExpression>
+          </sequenceFlow>
+          <sequenceFlow id="no" sourceRef="large" targetRef="checked"/><endEvent id="checked"/>
         </process>
       </definitions>
       """;
@@ -131,8 +153,19 @@ class MaskPropertyTest {
       compare(first, second, probe);
     }
     for (Probe probe : probes.ofEachRoute()) compare(first, second, probe);
+    assertStillFindsWhatIsNotMasked(first.readers.getFirst());
     for (int i = Integer.getInteger("searches", 60); i > 0; i--)
       compare(first, second, probes.next());
+  }
+
+  /// Equal answers would also follow from hiding everything.
+  private static void assertStillFindsWhatIsNotMasked(Api api) {
+    assertEquals(1, api.search("variables", "{'name':'rank','value':'2'}").items().size());
+    assertEquals(1, api.search("incidents", "{'errorMessage':{'$like':'*mask*'}}").items().size());
+    JsonNode group = api.post("incidents/statistics/groups", "{}").items().getFirst();
+    assertEquals(1, group.path("incidentCount").asInt());
+    String ofCause = "{'errorCause':'%s'}".formatted(group.path("errorCause").asText());
+    assertEquals(1, api.search("incidents", ofCause).items().size());
   }
 
   private static void compare(Side first, Side second, Probe probe) {
@@ -158,7 +191,8 @@ class MaskPropertyTest {
     return CURSORS.matcher(POSITIONS.matcher(text).replaceAll("")).replaceAll("");
   }
 
-  /// One cluster. Its last instance has ended, and the task of the first one has a draft.
+  /// One cluster. Its last order has ended, the task of the first one has a draft, and a payout has
+  /// an incident whose warning quotes the salary.
   private static final class Side {
     final BrokerWithCallers broker;
     final List<Api> readers;
@@ -173,8 +207,10 @@ class MaskPropertyTest {
       this.broker = broker;
       readers = READERS.stream().map(reader -> broker.as(reader, MASKED)).toList();
       root = broker.revealing(new Caller("clerk", Set.of(Role.ADMINISTER), List.of()), MASKED);
-      JsonNode deployed = root.upload("deployments", "resources", Map.of("a.bpmn", MODEL)).json();
-      things.put("process", deployed.findValue("processDefinitionKey").asText());
+      root.upload("deployments", "resources", Map.of("a.bpmn", MODEL)).json();
+      JsonNode order =
+          root.search("process-definitions", "{'processDefinitionId':'order'}").items().getFirst();
+      things.put("process", order.path("processDefinitionKey").asText());
       for (int i = 0; i < INSTANCES; i++) {
         // No value is repeated, because setting the same value again is not a change.
         var values = new ArrayList<>(MaskProbes.VALUES);
@@ -182,6 +218,15 @@ class MaskPropertyTest {
         if (i == 0) values.set(1, salary);
         create(i, values);
       }
+      fail(salary);
+    }
+
+    private void fail(String salary) {
+      String start = "{'processDefinitionId':'payout','variables':{'grade':9,'salary':'%s EUR'}}";
+      root.post("process-instances", start.formatted(salary)).json();
+      JsonNode incident = root.search("incidents", "{}").items().getFirst();
+      things.put("incident", incident.path("incidentKey").asText());
+      things.put("failedInstance", incident.path("processInstanceKey").asText());
     }
 
     private void create(int number, List<String> values) {
@@ -198,11 +243,16 @@ class MaskPropertyTest {
             root.put(
                 "element-instances/%s/variables".formatted(scope),
                 "{'local':true,'variables':{'salary':%s}}".formatted(values.get(1))));
+      done(
+          root.put(
+              "element-instances/%s/variables".formatted(element),
+              "{'local':true,'variables':{'copy':%s}}".formatted(values.get(1))));
       if (number == 0) {
         done(
             root.post(
                 "/v1/tasks/%s/variables".formatted(taskKey),
-                "{'variables':[{'name':'salary','value':'%s'}]}".formatted(values.get(1))));
+                "{'variables':[{'name':'salary','value':'%1$s'},{'name':'copy','value':'%1$s'}]}"
+                    .formatted(values.get(1))));
         String salary = "{'name':'salary','scopeKey':'%s'}".formatted(instance);
         String variable =
             root.search("variables", salary).items().getFirst().path("variableKey").asText();
@@ -214,7 +264,7 @@ class MaskPropertyTest {
                 "variable", variable,
                 "taskVariable", taskKey + "-salary"));
       } else if (number == INSTANCES - 1) {
-        String entered = "{'variables':{'salary':%s}}".formatted(values.get(3));
+        String entered = "{'variables':{'salary':%1$s,'copy':%1$s}}".formatted(values.get(3));
         done(root.post("tasks/%s/completion".formatted(taskKey), entered));
         things.putAll(Map.of("newEndedInstance", instance, "completedTask", taskKey));
       }

@@ -205,7 +205,7 @@ class MaskingTest {
       // then
       String filter = "{'filter':{'scopeKey':'%s'},'sort':[{'field':'name'}]}".formatted(own);
       assertEquals(
-          List.of("1", "\"secret-old\"", "\"[masked]\"", "\"DE02\""),
+          List.of("1", "\"secret-old\"", "\"DE02\""),
           admin.post("variables/search", filter).json().findValuesAsText("value"));
     }
   }

@@ -15,9 +15,12 @@ record IncidentItems(Batch batch, ElementDictionary places, StoredItems stored) 
 
   void apply(IncidentEvent event, long timeMs) {
     switch (event) {
-      case IncidentEvent.IncidentCreated created ->
-          begin(created, created.type(), created.message())
-              .setTime(IncidentFields.CREATION_TIME, timeMs);
+      case IncidentEvent.IncidentCreated created -> {
+        Row row = begin(created, created.type(), created.message());
+        row.setTime(IncidentFields.CREATION_TIME, timeMs);
+        if (!created.variables().isEmpty())
+          row.set(IncidentFields.MESSAGE_VARIABLES, created.variables());
+      }
       // A migrated incident stays active, because users search for unresolved incidents.
       case IncidentEvent.IncidentMigrated migrated ->
           batch.change(Entity.INCIDENT, migrated.key()).setPlace(places.of(migrated.place()));

@@ -29,9 +29,11 @@ final class VariableItems {
   void apply(VariableEvent event) {
     switch (event) {
       case VariableEvent.VariableCreated created -> {
-        setValue(batch.begin(Entity.VARIABLE, created.key()), created)
-            .set(VariableFields.SCOPE_KEY, created.scopeKey())
-            .set(VariableFields.PROCESS_INSTANCE_KEY, created.processInstanceKey());
+        Row row =
+            setValue(batch.begin(Entity.VARIABLE, created.key()), created)
+                .set(VariableFields.SCOPE_KEY, created.scopeKey())
+                .set(VariableFields.PROCESS_INSTANCE_KEY, created.processInstanceKey());
+        if (!created.sources().isEmpty()) row.set(VariableFields.SOURCE_NAMES, created.sources());
         batch.noteVariable(created.processInstanceKey(), created.key());
       }
       case VariableEvent.VariableUpdated updated ->

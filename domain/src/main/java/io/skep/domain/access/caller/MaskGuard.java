@@ -18,11 +18,19 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param personal the variables that are masked for some callers, not necessarily for this one
 /// @param overwrite what happens to this caller's other values for these variables
-public record MaskGuard(MaskedVariables personal, Overwrite overwrite) implements VariableFilter {
+/// @param protectsCopies whether the mask is skipped for every variable. A mapped copy of a
+///   personal variable is masked too, and can have any name
+public record MaskGuard(MaskedVariables personal, Overwrite overwrite, boolean protectsCopies)
+    implements VariableFilter {
   /// No variable is personal.
   public static final MaskGuard NONE = new MaskGuard(MaskedVariables.NONE, Overwrite.ALLOW);
 
   private static final byte[] MASK_BYTES = MASK_JSON.getBytes(UTF_8);
+
+  /// The guard of a caller who sees masks.
+  public MaskGuard(MaskedVariables personal, Overwrite overwrite) {
+    this(personal, overwrite, !personal.isEmpty());
+  }
 
   /// What happens to a value that would replace a masked one.
   public enum Overwrite {
@@ -37,7 +45,7 @@ public record MaskGuard(MaskedVariables personal, Overwrite overwrite) implement
   /// For callers who see the values, and for variables that replace none, as in a new instance.
   @Override
   public MaskGuard allowingOverwrite() {
-    return overwrite == Overwrite.ALLOW ? this : new MaskGuard(personal, Overwrite.ALLOW);
+    return new MaskGuard(personal, Overwrite.ALLOW, /* protectsCopies */ false);
   }
 
   /// The variables that may be stored; the same object if all of them may.
@@ -74,8 +82,9 @@ public record MaskGuard(MaskedVariables personal, Overwrite overwrite) implement
     for (int i = 0; i < accepted.size(); i++) all.append(accepted.name(i), accepted, i);
     for (int i = 0; i < previous.size(); i++) {
       String name = previous.name(i);
-      if (personal.has(name) && (overwrite != Overwrite.ALLOW || sentAsMask.contains(name)))
-        all.append(name, previous, i);
+      if (sentAsMask.contains(name)
+          ? skips(name, MASK_BYTES)
+          : personal.has(name) && overwrite != Overwrite.ALLOW) all.append(name, previous, i);
     }
     return all.build();
   }
@@ -92,13 +101,13 @@ public record MaskGuard(MaskedVariables personal, Overwrite overwrite) implement
   ///
   /// @param value canonical JSON
   public boolean skips(String name, byte[] value) {
-    return personal.has(name)
-        && (overwrite == Overwrite.IGNORE || Arrays.equals(value, MASK_BYTES));
+    boolean isMask = Arrays.equals(value, MASK_BYTES);
+    return personal.has(name) ? overwrite == Overwrite.IGNORE || isMask : protectsCopies && isMask;
   }
 
   private boolean isStored(JsonObject variables, int i) {
     String name = variables.name(i);
-    if (!personal.has(name)) return true;
+    if (!personal.has(name)) return !(protectsCopies && variables.hasValue(i, MASK_BYTES));
     if (overwrite == Overwrite.IGNORE || variables.hasValue(i, MASK_BYTES)) return false;
     if (overwrite == Overwrite.REJECT) {
       throw new QueryRejectedException(

@@ -175,13 +175,18 @@ record IncidentCauses(InstanceView view, ElementRun run, List<Finding> findings)
     Hit decision = found.getLast();
     add(facts, "Decision", DecisionInstanceFields.DECISION_DEFINITION_ID.of(decision));
     // An input is an expression, so its value may come from a masked variable.
-    boolean isMasked = visible().keySet().stream().anyMatch(view.reader().scope().masked()::has);
+    boolean isMasked = visible().values().stream().anyMatch(this::isMasked);
     String inputs = requireNonNullElse(DecisionInstanceFields.EVALUATED_INPUTS.of(decision), "[]");
     for (byte[] json : JsonArray.items(inputs.getBytes(UTF_8))) {
       JsonObject input = JsonObject.parse(json);
       String value = isMasked ? MaskedVariables.MASK : member(input, "inputValue");
       add(facts, ("Input " + member(input, "inputName")).strip(), value);
     }
+  }
+
+  private boolean isMasked(VariableVersion version) {
+    MaskedVariables masked = view.reader().scope().masked();
+    return masked.has(version.name()) || version.isCopyOf(masked);
   }
 
   private static String member(JsonObject object, String name) {
@@ -192,7 +197,7 @@ record IncidentCauses(InstanceView view, ElementRun run, List<Finding> findings)
   private void addLargestVariables(List<Fact> facts) {
     record Size(String name, int characters) {}
     visible().values().stream()
-        .filter(each -> !view.reader().scope().masked().has(each.name()))
+        .filter(each -> !isMasked(each))
         .sorted(Comparator.comparingInt(each -> -each.text().length()))
         .limit(MAX_FACTS)
         .map(

@@ -63,6 +63,11 @@ final class PastScope implements EvaluationContext {
   interface Budget {
     boolean isMasked(String name);
 
+    /// Whether a variable is masked because it is mapped from a masked one.
+    default boolean isMaskedCopy(VariableVersion version) {
+      return false;
+    }
+
     /// Counts an expression, and says whether it may still be evaluated.
     boolean admit();
 
@@ -269,9 +274,11 @@ final class PastScope implements EvaluationContext {
   }
 
   private boolean isHidden(String name) {
-    return assigned.indexOf(name) >= 0
-        ? tainted.contains(name) || values.isMasked(name)
-        : values.isMasked(name) && (visible.containsKey(name) || valueOf(name) != null);
+    if (assigned.indexOf(name) >= 0) return tainted.contains(name) || values.isMasked(name);
+    VariableVersion version = visible.get(name);
+    return values.isMasked(name)
+        ? version != null || valueOf(name) != null
+        : version != null && values.isMaskedCopy(version);
   }
 
   private boolean isSecret(List<String> path) {

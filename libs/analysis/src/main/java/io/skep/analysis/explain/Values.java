@@ -46,6 +46,11 @@ final class Values implements PastScope.Budget {
   }
 
   @Override
+  public boolean isMaskedCopy(VariableVersion version) {
+    return version.isCopyOf(reader.scope().masked());
+  }
+
+  @Override
   public boolean admit() {
     expressions++;
     return !isSpent();

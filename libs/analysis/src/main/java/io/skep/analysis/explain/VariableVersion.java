@@ -2,6 +2,7 @@ package io.skep.analysis.explain;
 
 import io.skep.analysis.past.HistoryReader;
 import io.skep.analysis.past.PastVariable;
+import io.skep.domain.access.MaskedVariables;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.VariableFields;
 import io.skep.domain.view.VariableValueFields;
@@ -19,6 +20,11 @@ record VariableVersion(PastVariable variable, int index, Moment since, boolean i
 
   long scopeKey() {
     return variable.scopeKey();
+  }
+
+  /// Whether input mappings compute it from one of these variables.
+  boolean isCopyOf(MaskedVariables masked) {
+    return masked.hasAny(VariableFields.SOURCE_NAMES.of(variable.latest()));
   }
 
   /// JSON, or its beginning.

@@ -356,11 +356,13 @@ final class Run implements ExpressionObserver {
 
   @Override
   public void onVariable(String name, byte @Nullable [] value) {
-    boolean isMasked = value != null && allowance.masked().has(name);
+    byte[] mask = MaskedVariables.MASK_JSON.getBytes(UTF_8);
+    MaskedVariables masked = allowance.masked();
+    // A mapped copy can have any name.
+    boolean isMasked =
+        value != null && (masked.has(name) || (!masked.isEmpty() && Arrays.equals(value, mask)));
     if (isMasked) maskedReads.add(name);
-    if (evaluations != null)
-      evaluations.read(
-          name, isMasked ? MaskedVariables.MASK_JSON.getBytes(UTF_8) : value, allowance);
+    if (evaluations != null) evaluations.read(name, isMasked ? mask : value, allowance);
   }
 
   /// Further numbers come from the sandbox's seed, because the recorded one must stay unknown.

@@ -247,7 +247,7 @@ public final class Effects {
 
   private void incident(IncidentEvent event) {
     switch (event) {
-      case IncidentEvent.IncidentCreated(long key, var type, String message, _, _, Place place) -> {
+      case IncidentEvent.IncidentCreated(long key, var type, var message, _, _, var place, _) -> {
         if (state.incidents().get(key) != null) incidents++;
         at(place, Subject.INCIDENT, Action.CREATED, key).named(type.name(), message);
       }

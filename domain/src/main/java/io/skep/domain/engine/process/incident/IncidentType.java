@@ -29,6 +29,11 @@ public enum IncidentType implements Numbered {
     this.number = number;
   }
 
+  /// Whether the message describes a failed expression, and so can quote the values that it read.
+  public boolean isOfExpression() {
+    return this == IO_MAPPING_ERROR || this == EXTRACT_VALUE_ERROR;
+  }
+
   @Override
   public int number() {
     return number;

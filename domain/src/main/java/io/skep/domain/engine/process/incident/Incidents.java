@@ -88,7 +88,11 @@ public final class Incidents {
 
   /// Stops an element instance where it is.
   public static void raise(ElementInstance self, IncidentType type, String message, Turn turn) {
-    turn.append(new IncidentCreated(turn.nextKey(), type, message, self.key(), 0, self.place()));
+    var created = new IncidentCreated(turn.nextKey(), type, message, self.key(), 0, self.place());
+    turn.append(
+        type.isOfExpression()
+            ? created.quoting(turn.evaluator().lastVariables(self, turn.state()))
+            : created);
     RolloutCounting.incidentRaised(self.place(), turn);
   }
 

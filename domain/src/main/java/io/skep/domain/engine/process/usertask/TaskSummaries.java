@@ -8,6 +8,7 @@ import io.skep.domain.engine.process.element.ElementEvent.TaskSummarized;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.PartKind;
 import io.skep.domain.engine.process.element.task.Assignment;
+import io.skep.domain.engine.process.variable.MappedSources;
 import io.skep.domain.engine.process.variable.VariableEvent;
 import io.skep.domain.expression.Evaluation;
 import io.skep.domain.expression.Expression;
@@ -61,7 +62,10 @@ public final class TaskSummaries {
   private static TaskSummary evaluate(Expression expression, ElementInstance self, Turn turn) {
     var read = new LinkedHashSet<String>();
     Evaluation result = turn.evaluator().evaluateForDisplay(expression, self.key(), read);
-    List<String> variables = List.copyOf(read);
+    List<String> variables =
+        turn.has(Feature.MAPPED_SOURCES)
+            ? MappedSources.including(read, self, turn.state())
+            : List.copyOf(read);
     String error = errorOf(result);
     if (!error.isEmpty()) return new TaskSummary("", line(error, MAX_ERROR_CHARS), variables);
     var value = (Evaluation.Value) result;

@@ -8,8 +8,8 @@ import java.util.List;
 ///
 /// @param text one line of at most [#MAX_CHARS] characters; empty if there is none
 /// @param error why the text is missing or out of date; empty if it is neither
-/// @param variables the names that the evaluation read. If one of them is masked for a caller, so
-///   are the text and the error
+/// @param variables the names that the evaluation read, and those from which they are mapped. If
+///   one of them is masked for a caller, so are the text and the error
 public record TaskSummary(String text, String error, List<String> variables) {
   /// The name of the `zeebe:property`.
   public static final String PROPERTY = "skep.summary";

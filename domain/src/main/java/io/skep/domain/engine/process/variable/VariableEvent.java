@@ -31,9 +31,21 @@ public sealed interface VariableEvent extends Event {
     }
   }
 
+  /// @param sources see [MappedSources#ofLocal]
   record VariableCreated(
-      long key, long scopeKey, long processInstanceKey, JsonObject document, int member)
-      implements Assignment {}
+      long key,
+      long scopeKey,
+      long processInstanceKey,
+      JsonObject document,
+      int member,
+      List<String> sources)
+      implements Assignment {
+    /// A variable that is computed from no other.
+    public VariableCreated(
+        long key, long scopeKey, long processInstanceKey, JsonObject document, int member) {
+      this(key, scopeKey, processInstanceKey, document, member, List.of());
+    }
+  }
 
   record VariableUpdated(
       long key, long scopeKey, long processInstanceKey, JsonObject document, int member)

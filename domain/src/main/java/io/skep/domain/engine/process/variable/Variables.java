@@ -63,8 +63,15 @@ public final class Variables {
     VariableScope scope = turn.state().variables().get(scopeKey);
     int at = scope == null ? -1 : scope.indexOf(variables.name(member));
     if (at < 0) {
+      // A new process instance gets its variables before it exists.
+      ElementInstance owner = turn.state().elements().get(scopeKey);
+      List<String> sources =
+          owner == null
+              ? List.of()
+              : MappedSources.ofLocal(owner, variables.name(member), turn.state());
       turn.append(
-          new VariableCreated(turn.nextKey(), scopeKey, processInstanceKey, variables, member));
+          new VariableCreated(
+              turn.nextKey(), scopeKey, processInstanceKey, variables, member, sources));
     } else if (!scope.hasValue(at, variables, member)) {
       turn.append(
           new VariableUpdated(scope.key(at), scopeKey, processInstanceKey, variables, member));

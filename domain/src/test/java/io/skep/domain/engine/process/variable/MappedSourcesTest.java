@@ -4,13 +4,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.skep.domain.engine.EngineFixture;
 import io.skep.domain.engine.ModelBuilder;
+import io.skep.domain.engine.process.element.task.Assignment;
 import io.skep.domain.expression.Evaluation;
 import io.skep.domain.expression.EvaluationContext;
 import io.skep.domain.expression.Expression;
+import io.skep.domain.expression.FakeExpression;
 import io.skep.domain.json.JsonObject;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class MappedSourcesTest {
   private final EngineFixture engine = new EngineFixture();
@@ -58,6 +62,26 @@ class MappedSourcesTest {
     engine.create("p");
 
     assertEquals(List.of("account", "iban"), sourcesOf("body"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"17, account", "18, account iban"})
+  void shouldNameTheSourcesOfASummaryOnlyUnderNewLogic(int logicVersion, String names) {
+    // given
+    Expression summary = FakeExpression.variable("account");
+    var assignment = new Assignment(null, null, null, null, null, null, null, summary);
+    engine.follow(logicVersion);
+    engine.deploy(
+        ModelBuilder.process("p")
+            .start("s")
+            .userTask("check", assignment)
+            .inputs(mapping("account", "iban")));
+
+    // when
+    engine.create("p");
+
+    // then
+    assertEquals(names, String.join(" ", engine.element("check").taskSummary().variables()));
   }
 
   @Test
