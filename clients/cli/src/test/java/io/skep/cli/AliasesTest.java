@@ -35,6 +35,8 @@ class AliasesTest {
 
   private static final Map<String, String> EXAMPLES =
       Map.of(
+          "KEY",
+          "2251799813685249",
           "OWNER",
           "user:ada",
           "HOLDER",

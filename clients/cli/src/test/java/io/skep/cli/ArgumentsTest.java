@@ -36,11 +36,11 @@ class ArgumentsTest {
           start order -v @/not/there             | Cannot read the variables in '/not/there'
           start order -s =1                      | Use NAME=VALUE
           instance set 5                         | Add the variables to set
-          instance cancel five                   | To select by process, use --process ID
+          cancel five                            | is not a key
           cancel -y --tag a --incidents=         | Add true or false after --incidents=
           instance a^b                           | is not a verb
           instance --json a^b                    | is not a key
-          history a^b                            | is not a whole number
+          history a^b                            | is not a key
           start a --process-version 0            | Use a version of 1 or higher
           instnce                                | Did you mean: skep instance
           deploy /not/there                      | read '/not/there': there is no such file

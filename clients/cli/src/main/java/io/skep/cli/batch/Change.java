@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.api.model.BatchDryRun;
 import io.skep.api.model.CreatedBatchOperation;
 import io.skep.api.model.DryRun;
+import io.skep.cli.connection.InstanceLookup;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.EarlierName;
 import io.skep.cli.output.Output;
@@ -22,7 +23,9 @@ public final class Change {
   @Parameters(
       arity = "0..1",
       paramLabel = "KEY",
-      description = "Process instance key; omit it to use a filter")
+      description = "Process instance key or business ID; omit it to use a filter")
+  private @Nullable String word;
+
   private @Nullable Long key;
 
   @Mixin private Batch batch;
@@ -31,7 +34,7 @@ public final class Change {
   ///
   /// @throws Problem.Misuse unless there is either a key or a filter
   public boolean isBatch() {
-    boolean hasFilter = batch.selects(key != null);
+    boolean hasFilter = batch.selects(word != null);
     if (!hasFilter) batch.confirmation().checkForKeys(true);
     return hasFilter;
   }
@@ -40,8 +43,10 @@ public final class Change {
     return batch.confirmation().isDryRun();
   }
 
-  public long key() {
-    return requireNonNull(key);
+  /// The key of the single instance, which the first call looks up for a business ID.
+  public long key(Server server) {
+    if (key == null) key = InstanceLookup.key(requireNonNull(word), server);
+    return key;
   }
 
   public @Nullable String process() {
@@ -98,7 +103,7 @@ public final class Change {
       return;
     }
     if (isBatch()) FilterReading.print(body.path("filter"), output);
-    String path = "/process-instances/" + (isBatch() ? "" : key + "/") + action.call();
+    String path = "/process-instances/" + (isBatch() ? "" : key(server) + "/") + action.call();
     JsonNode answer =
         server.post(isDryRun ? path + "/dry-run" : path, batch.confirmation().expecting(body));
     var dryRun = new BatchDryRun(answer);

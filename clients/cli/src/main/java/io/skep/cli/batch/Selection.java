@@ -3,6 +3,7 @@ package io.skep.cli.batch;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.api.Json;
+import io.skep.cli.connection.InstanceLookup;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
@@ -16,7 +17,7 @@ public final class Selection {
   @Parameters(
       arity = "0..*",
       paramLabel = "KEY",
-      description = "Process instance keys; omit them to use a filter")
+      description = "Process instance keys or business IDs; omit them to use a filter")
   private List<String> words = List.of();
 
   @Mixin private Batch batch;
@@ -31,11 +32,12 @@ public final class Selection {
 
   /// As above, with further properties of each request.
   public void apply(Action action, ObjectNode more, String done, Server server, Output output) {
-    List<Long> keys = words.stream().map(Selection::key).toList();
-    if (batch.isMeant(!keys.isEmpty())) {
+    if (batch.isMeant(!words.isEmpty())) {
       batch.run(action, more, server, output);
       return;
     }
+    // Nothing changes unless every word names one instance.
+    List<Long> keys = words.stream().map(word -> InstanceLookup.key(word, server)).toList();
     var missing = new StringJoiner(", ");
     var problems = new StringJoiner("\n");
     for (long key : keys) {
@@ -56,14 +58,5 @@ public final class Selection {
           "Found no instances %s with the keys %s. 'skep instance list' lists them"
               .formatted(action == Action.DELETE ? action.which() : "that are running", missing));
     if (problems.length() > 0) throw new Problem(problems.toString());
-  }
-
-  private static long key(String word) {
-    try {
-      return Long.parseLong(word);
-    } catch (NumberFormatException _) {
-      throw new Problem.Misuse(
-          "'%s' is not a key. To select by process, use --process ID".formatted(word));
-    }
   }
 }

@@ -10,6 +10,7 @@ import io.skep.api.model.Incident;
 import io.skep.api.model.ProcessInstance;
 import io.skep.api.model.Variable;
 import io.skep.api.model.VariableValue;
+import io.skep.cli.connection.InstanceLookup;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Table;
@@ -24,7 +25,9 @@ import picocli.CommandLine.Parameters;
       "The initial value of a variable has no time. For commands that were sent to this instance alone, see 'skep access audit --instance KEY'."
     })
 public final class History implements Runnable {
-  @Parameters(paramLabel = "KEY", description = "Process instance key")
+  @Parameters(paramLabel = "KEY", description = InstanceLookup.HELP)
+  private String keyOrBusinessId;
+
   private long key;
 
   @Mixin private Server server;
@@ -32,7 +35,9 @@ public final class History implements Runnable {
 
   @Override
   public void run() {
-    var timeline = new Timeline(new ProcessInstance(server.get("/process-instances/" + key)));
+    ProcessInstance instance = InstanceLookup.find(keyOrBusinessId, server);
+    key = Long.parseLong(instance.processInstanceKey());
+    var timeline = new Timeline(instance);
     timeline.addElements(of("element-instances").all(server, ElementInstance::new));
     timeline.addIncidents(of("incidents").all(server, Incident::new));
     timeline.addVariables(

@@ -10,6 +10,7 @@ import io.skep.api.model.Note;
 import io.skep.api.model.ProcessInstance;
 import io.skep.api.model.Trace;
 import io.skep.api.model.Variable;
+import io.skep.cli.connection.InstanceLookup;
 import io.skep.cli.connection.Lookups;
 import io.skep.cli.connection.Server;
 import io.skep.cli.note.NoteTable;
@@ -40,9 +41,7 @@ public final class Instance implements Runnable {
   /// The wait reasons of a very large instance would take minutes to read.
   private static final int READ_ELEMENTS = 500;
 
-  @Parameters(
-      paramLabel = "KEY",
-      description = "Process instance key, or the business ID of one instance")
+  @Parameters(paramLabel = "KEY", description = InstanceLookup.HELP)
   private String keyOrBusinessId;
 
   private long key;

@@ -68,7 +68,8 @@ public final class Migrate implements Runnable {
     Model source =
         change.isBatch()
             ? new Model(definition(change.process(), change.version(), change.tenant()))
-            : new Model(new ProcessInstance(server.get("/process-instances/" + change.key())));
+            : new Model(
+                new ProcessInstance(server.get("/process-instances/" + change.key(server))));
     ProcessDefinition target =
         definition(toProcess == null ? source.id() : toProcess, toVersion, source.tenant());
     ObjectNode plan =
@@ -95,7 +96,7 @@ public final class Migrate implements Runnable {
   private StuckJobs stuckJobs(ObjectNode body) {
     String path =
         "/process-instances/%smigration/dry-run"
-            .formatted(change.isBatch() ? "" : change.key() + "/");
+            .formatted(change.isBatch() ? "" : change.key(server) + "/");
     JsonNode answer = server.post(path, body);
     return new StuckJobs(
         change.isBatch()

@@ -15,6 +15,7 @@ import io.skep.cli.batch.DryRunReport;
 import io.skep.cli.batch.FilterReading;
 import io.skep.cli.batch.Operation;
 import io.skep.cli.connection.ChangingServer;
+import io.skep.cli.connection.InstanceLookup;
 import io.skep.cli.connection.Lookups;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
@@ -42,8 +43,8 @@ public final class Restart implements Runnable {
   @Parameters(
       arity = "0..*",
       paramLabel = "KEY",
-      description = "Process instance keys; omit them to use a filter")
-  private List<Long> keys = List.of();
+      description = "Process instance keys or business IDs; omit them to use a filter")
+  private List<String> words = List.of();
 
   @Mixin private Batch batch;
 
@@ -72,7 +73,8 @@ public final class Restart implements Runnable {
     ObjectNode plan = plan();
     ArrayNode results = plan.arrayNode();
     var answer = new Restarts(plan.objectNode().set("results", results));
-    boolean hasFilter = batch.isMeant(!keys.isEmpty());
+    boolean hasFilter = batch.isMeant(!words.isEmpty());
+    List<Long> keys = words.stream().map(word -> InstanceLookup.key(word, server)).toList();
     if (batch.confirmation().isDryRun()) {
       preview(plan);
       return;

@@ -13,7 +13,7 @@ import picocli.CommandLine.Parameters;
     description = "Adds a note to an instance, an unresolved incident or an open user task.")
 public final class AddNote implements Runnable {
   @Parameters(index = "0", paramLabel = "KEY", description = NoteOwner.KEY)
-  private long key;
+  private String key;
 
   @Parameters(index = "1", paramLabel = "TEXT", description = "Up to 2,000 characters")
   private String text;

@@ -14,7 +14,7 @@ import picocli.CommandLine.Parameters;
     })
 public final class DeleteNote implements Runnable {
   @Parameters(index = "0", paramLabel = "KEY", description = NoteOwner.KEY)
-  private long key;
+  private String key;
 
   @Parameters(
       index = "1",

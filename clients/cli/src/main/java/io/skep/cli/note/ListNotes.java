@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
     })
 public final class ListNotes implements Runnable {
   @Parameters(index = "0", paramLabel = "KEY", description = NoteOwner.KEY)
-  private long key;
+  private String key;
 
   @Mixin private Server server;
   @Mixin private Output output;

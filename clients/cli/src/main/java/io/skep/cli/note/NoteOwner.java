@@ -2,6 +2,7 @@ package io.skep.cli.note;
 
 import io.skep.api.Search;
 import io.skep.api.model.Incident;
+import io.skep.cli.connection.InstanceLookup;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Problem;
 
@@ -11,13 +12,15 @@ import io.skep.cli.output.Problem;
 /// @param deletePath under which a note is deleted by its key
 /// @param search finds its notes
 record NoteOwner(String addPath, String deletePath, Search search) {
-  static final String KEY = "Key of a process instance, an incident or a user task";
+  static final String KEY =
+      "Key of a process instance, an incident or a user task, or an instance's business ID";
 
   /// Finds out what a key belongs to. It uses searches, which are not refused to a caller who may
   /// read only tasks.
   ///
   /// @throws Problem if the caller can read nothing with this key
-  static NoteOwner find(long key, Server server) {
+  static NoteOwner find(String word, Server server) {
+    long key = InstanceLookup.key(word, server);
     if (new Search("process-instances").where("processInstanceKey", key).count(server) > 0) {
       String path = "/process-instances/" + key + "/notes";
       return new NoteOwner(path, path, new Search("notes").where("processInstanceKey", key));

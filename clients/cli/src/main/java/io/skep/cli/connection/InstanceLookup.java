@@ -1,10 +1,9 @@
-package io.skep.cli.instance;
+package io.skep.cli.connection;
 
 import io.skep.api.Json;
 import io.skep.api.Search;
 import io.skep.api.model.ProcessInstance;
 import io.skep.api.model.ProcessInstancePage;
-import io.skep.cli.connection.Server;
 import io.skep.cli.output.EarlierName;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
@@ -13,15 +12,21 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Finds the instance that a key or a business ID names.
-final class InstanceLookup {
+public final class InstanceLookup {
+  /// The help text of an argument that this class reads.
+  public static final String HELP = "Process instance key, or the business ID of one instance";
+
   private static final int MAX_LISTED = 10;
+
+  /// A key has its partition, from 1, above its lower 51 bits.
+  private static final long LOWEST_KEY = 1L << 51;
 
   private InstanceLookup() {}
 
   /// A number is tried as a key first. The earlier name of the command takes only keys.
   ///
   /// @throws Problem if there is no such instance, or the business ID belongs to several
-  static ProcessInstance find(String word, Server server) {
+  public static ProcessInstance find(String word, Server server) {
     Problem notFound = null;
     Long key = keyOf(word);
     if (key != null) {
@@ -31,14 +36,38 @@ final class InstanceLookup {
         if (EarlierName.isUsed() || !(e.isNotFound() || e.isInvalid())) throw e;
         notFound = e;
       }
-    } else if (EarlierName.isUsed() || word.isBlank())
-      throw new Problem.Misuse(
-          "'%s' is not a key. For a business ID, use 'skep instance show ID'".formatted(word));
+    } else if (EarlierName.isUsed() || word.isBlank()) throw notAKey(word);
     List<ProcessInstance> found = withBusinessId(word, server);
     if (found.size() == 1) return found.getFirst();
     if (!found.isEmpty()) throw ambiguous(word, found);
     if (notFound != null) throw notFound;
-    throw new Problem("No instance has the business ID '%s'".formatted(word));
+    throw new Problem(
+        "No instance has the business ID '%s'. To find those of a process, run 'skep instance list --process ID'"
+            .formatted(word));
+  }
+
+  /// Returns a key as it is, which needs no permission to read, or the key for a business ID. A
+  /// number that is too small to be a key is tried as a business ID.
+  ///
+  /// @throws Problem if no instance has a business ID that is not a number, or several have it
+  public static long key(String word, Server server) {
+    Long key = keyOf(word);
+    if (key == null) return Long.parseLong(find(word, server).processInstanceKey());
+    if (key >= LOWEST_KEY || EarlierName.isUsed()) return key;
+    List<ProcessInstance> found;
+    try {
+      found = withBusinessId(word, server);
+    } catch (Problem.Refusal _) {
+      // The caller may not search, so the command reports that the key does not exist.
+      return key;
+    }
+    if (found.size() > 1) throw ambiguous(word, found);
+    return found.isEmpty() ? key : Long.parseLong(found.getFirst().processInstanceKey());
+  }
+
+  private static Problem notAKey(String word) {
+    return new Problem.Misuse(
+        "'%s' is not a key. For a business ID, use a verb of 'skep instance'".formatted(word));
   }
 
   private static @Nullable Long keyOf(String word) {
