@@ -50,7 +50,7 @@ public record CommandLine(Task task, Role role, List<Path> configFiles, List<Str
         broker, gateway      Runs a broker with an embedded gateway, or a standalone gateway
         config, restore      Shows the configuration, or restores a backup into an empty data directory
         user, bench          Prints an entry for the users file, or runs a load test
-        login, logout        Signs in at the identity provider, or signs out
+        login, logout        Signs in at the identity provider, or signs out; whoami shows your user
         version, completion  Shows the version, or prints a completion script for bash and zsh
         help [NOUN] [VERB]   Shows the verbs of a noun, or the options of a command, like --help or -h
       """;

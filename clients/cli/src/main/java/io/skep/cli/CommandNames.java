@@ -466,6 +466,7 @@ public final class CommandNames {
               .formerly("backups ID --delete"),
           command("login", "access.Login", "Signs in at the identity provider"),
           command("logout", "access.Logout", "Signs out"),
+          command("whoami", "access.WhoAmI", "Shows your user, roles, groups and tenants"),
           command("completion", "Completion", "Prints a completion script for bash and zsh"));
 
   /// The commands of the launcher.

@@ -23,6 +23,7 @@ final class Grammar {
           "convert",
           "login",
           "logout",
+          "whoami",
           "completion");
 
   static final Set<String> NOUNS =

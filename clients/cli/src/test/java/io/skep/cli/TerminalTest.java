@@ -42,6 +42,16 @@ class TerminalTest {
   }
 
   @Test
+  void shouldNameTheCallersTenantAfterADenialInTheDefaultOne() {
+    server.refuse("POST /v2/process-instances", 403, "tenant is not authorized");
+    String me = "{\"tenants\":[{\"tenantId\":\"north\"}]}";
+    server.on("GET /v2/authentication/me", _ -> StubServer.Response.json(200, me));
+
+    assertTrue(shell.run("start payout").err().endsWith("Use your tenant: --tenant north\n"));
+    assertFalse(shell.run("start payout --tenant north").err().contains("--tenant"));
+  }
+
+  @Test
   void shouldSuggestHowToFindAServerIfNoneResponds() {
     server.close();
 

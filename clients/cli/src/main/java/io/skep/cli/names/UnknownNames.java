@@ -1,11 +1,13 @@
 package io.skep.cli.names;
 
 import io.skep.api.ClientException;
+import io.skep.cli.argument.Tenant;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.NearestName;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
 import io.skep.cli.output.Table;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -72,6 +74,9 @@ public final class UnknownNames {
     Output output = mixin(command, Output.class);
     // The names of an import are those of its source.
     if (server == null || output == null || nameOfClass(command).equals("import")) return;
+    Tenant used = mixin(command, Tenant.class);
+    if (used != null && failure instanceof Problem.Refusal refusal && refusal.isForbidden())
+      OwnTenants.suggest(used, server, output);
     boolean isSuspect =
         failure == null
             ? output.hasMatchedNothing() || ALWAYS_CHECKED.contains(nameOfClass(command))
@@ -146,11 +151,13 @@ public final class UnknownNames {
   }
 
   private static <T> @Nullable T mixin(CommandSpec command, Class<T> type) {
-    return command.mixins().values().stream()
-        .map(CommandSpec::userObject)
-        .filter(type::isInstance)
-        .map(type::cast)
-        .findFirst()
-        .orElse(null);
+    return mixinsOf(command).filter(type::isInstance).map(type::cast).findFirst().orElse(null);
+  }
+
+  /// A mixin can have mixins of its own.
+  private static Stream<Object> mixinsOf(CommandSpec command) {
+    Collection<CommandSpec> own = command.mixins().values();
+    return Stream.concat(
+        own.stream().map(CommandSpec::userObject), own.stream().flatMap(UnknownNames::mixinsOf));
   }
 }
