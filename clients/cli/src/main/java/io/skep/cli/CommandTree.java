@@ -50,6 +50,7 @@ record CommandTree(CommandLine root) {
     var command = new CommandLine(entry.load(), root.getFactory());
     String name = entry.verb().isEmpty() ? entry.name() : entry.verb();
     CommandForm.apply(entry, command.getCommandSpec().name(name));
+    Watch.addTo(command.getCommandSpec(), entry);
     parentOf(entry).addSubcommand(name, command);
     return command;
   }

@@ -17,7 +17,7 @@ final class Completion implements Runnable {
   @Override
   public void run() {
     var out = command.commandLine().getOut();
-    var line = command.root().commandLine();
+    var line = Terminal.describe();
     for (String name : CommandNames.OF_THE_PROGRAM) line.addSubcommand(name, CommandSpec.create());
     out.print(AutoComplete.bash("skep", line));
     out.flush();

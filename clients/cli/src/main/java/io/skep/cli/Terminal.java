@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.ToIntBiFunction;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -78,7 +79,20 @@ public final class Terminal {
       List<String> typed,
       Consumer<Object> wiring) {
     List<String> arguments = CommandSpelling.canonical(typed);
-    CommandTree tree = tree(variables, keyboard);
+    CommandEntry entry = CommandTree.entryOf(arguments);
+    ToIntBiFunction<PrintWriter, PrintWriter> once =
+        (result, errors) -> runOnce(result, errors, tree(variables, keyboard), arguments, wiring);
+    return entry != null && Watch.isAsked(entry, arguments)
+        ? Watch.repeat(once, out, err, keyboard.isAttended())
+        : once.applyAsInt(out, err);
+  }
+
+  private static int runOnce(
+      PrintWriter out,
+      PrintWriter err,
+      CommandTree tree,
+      List<String> arguments,
+      Consumer<Object> wiring) {
     CommandEntry entry = CommandTree.entryOf(arguments);
     boolean isEarlier = entry == null && CommandTree.usesEarlierName(arguments);
     if (entry != null && !entry.isRunnable()) {
@@ -94,15 +108,20 @@ public final class Terminal {
           .getCommandSpec()
           .usageMessage()
           .footerHeading("This is an earlier name of " + successors + ".%n");
-      wiring.accept(command.getCommand());
-    } else if (entry != null && !entry.name().equals("completion"))
-      wiring.accept(tree.add(entry).getCommand());
+      prepare(command, arguments, wiring);
+    } else if (entry != null) prepare(tree.add(entry), arguments, wiring);
     else if (!arguments.isEmpty() && !CommandNames.ofNoun(arguments.getFirst()).isEmpty())
       return explainNoun(tree, arguments, out, err);
     else tree.addAll();
     int code = EarlierName.run(isEarlier, () -> execute(tree.root(), entry, out, err, arguments));
     if (isEarlier && code == MISUSED) pointToLateVerb(arguments, err);
     return code;
+  }
+
+  private static void prepare(
+      CommandLine command, List<String> arguments, Consumer<Object> wiring) {
+    OutputFormat.add(command.getCommandSpec(), arguments);
+    wiring.accept(command.getCommand());
   }
 
   /// `skep job --json list` is read as the earlier `skep job KEY`, and `skep jobs fail KEY` as the
@@ -177,6 +196,7 @@ public final class Terminal {
         parsed -> {
           if (entry != null && !asksForHelp(parsed))
             CommandForm.requireOneOfGroup(entry, last(parsed));
+          OutputFormat.apply(last(parsed));
           return new CommandLine.RunLast().execute(parsed);
         });
     int code = line.execute(arguments.toArray(String[]::new));

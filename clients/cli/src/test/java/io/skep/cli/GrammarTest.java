@@ -121,7 +121,8 @@ class GrammarTest {
     // when
     shell.run(line.toString());
     for (OptionSpec option : spec.options())
-      if (option.typeInfo().isBoolean()) shell.run(line + " " + option.longestName());
+      if (option.typeInfo().isBoolean() && !option.longestName().equals(Watch.OPTION))
+        shell.run(line + " " + option.longestName());
 
     // then
     assertFalse(server.requests.isEmpty());

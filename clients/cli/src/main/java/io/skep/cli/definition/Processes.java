@@ -4,6 +4,7 @@ import io.skep.api.Search;
 import io.skep.api.model.ProcessDefinition;
 import io.skep.api.model.ProcessDefinitionPage;
 import io.skep.cli.argument.ScopeFilter;
+import io.skep.cli.argument.SortOrder;
 import io.skep.cli.connection.Lookups;
 import io.skep.cli.connection.Server;
 import io.skep.cli.job.JobControls;
@@ -11,6 +12,7 @@ import io.skep.cli.output.Output;
 import io.skep.cli.output.Table;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +22,14 @@ import picocli.CommandLine.Option;
 
 @Command(name = "processes", description = "Lists the latest version of each deployed process.")
 public final class Processes implements Runnable {
+  private static final SortOrder ORDER =
+      new SortOrder(
+          Map.of(
+              "process", "processDefinitionId",
+              "version", "version",
+              "name", "name",
+              "key", "processDefinitionKey"));
+
   @Option(
       names = "--process",
       paramLabel = "ID",
@@ -31,6 +41,12 @@ public final class Processes implements Runnable {
 
   @Option(names = "--all-versions", description = "Include older, staged and rolled-back versions")
   private boolean allVersions;
+
+  @Option(
+      names = "--sort",
+      paramLabel = "COLUMN",
+      description = "Sort by process, version, name or key" + SortOrder.HELP)
+  private @Nullable String sort;
 
   @Option(
       names = "--limit",
@@ -45,7 +61,7 @@ public final class Processes implements Runnable {
   public void run() {
     Search search = matching().sorted("processDefinitionId", "ASC").limit(limit);
     if (!allVersions) search.where("isLatestVersion", true);
-    var answer = search.ask(server, ProcessDefinitionPage::new);
+    var answer = ORDER.apply(sort, search).ask(server, ProcessDefinitionPage::new);
     var table = new Table("PROCESS", "VERSION", "NAME", "FILE", "KEY");
     for (var item : answer.items())
       table.row(

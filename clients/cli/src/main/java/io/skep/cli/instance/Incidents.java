@@ -2,20 +2,39 @@ package io.skep.cli.instance;
 
 import io.skep.api.Search;
 import io.skep.api.model.IncidentPage;
+import io.skep.cli.argument.SortOrder;
 import io.skep.cli.connection.Server;
 import io.skep.cli.incident.IncidentSelection;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Table;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 @Command(name = "incidents", description = "Lists open incidents.")
 public final class Incidents implements Runnable {
+  private static final SortOrder ORDER =
+      new SortOrder(
+          Map.of(
+              "key", "incidentKey",
+              "type", "errorType",
+              "process", "processDefinitionId",
+              "element", "elementId",
+              "instance", "processInstanceKey",
+              "since", "creationTime"));
+
   @Mixin private IncidentSelection selection;
 
   @Option(names = "--all", description = "Include resolved incidents")
   private boolean all;
+
+  @Option(
+      names = "--sort",
+      paramLabel = "COLUMN",
+      description = "Sort by key, type, process, element, instance or since" + SortOrder.HELP)
+  private @Nullable String sort;
 
   @Option(
       names = "--limit",
@@ -28,13 +47,13 @@ public final class Incidents implements Runnable {
 
   @Override
   public void run() {
-    var answer =
+    Search search =
         new Search("incidents")
             .matching(selection.read(server))
             .where("state", all ? null : "ACTIVE")
             .newestFirst("creationTime")
-            .limit(limit)
-            .ask(server, IncidentPage::new);
+            .limit(limit);
+    var answer = ORDER.apply(sort, search).ask(server, IncidentPage::new);
     var table = new Table("KEY", "TYPE", "PROCESS", "ELEMENT", "INSTANCE", "SINCE", "MESSAGE");
     for (var item : answer.items())
       table.row(

@@ -5,6 +5,7 @@ import io.skep.api.Search;
 import io.skep.api.model.ProcessInstance;
 import io.skep.api.model.ProcessInstancePage;
 import io.skep.cli.argument.InstanceFilter;
+import io.skep.cli.argument.SortOrder;
 import io.skep.cli.connection.Lookups;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
@@ -27,6 +28,16 @@ import picocli.CommandLine.Parameters;
       "A search by business ID, trace or end time includes all states."
     })
 public final class Instances implements Runnable {
+  private static final SortOrder ORDER =
+      new SortOrder(
+          Map.of(
+              "key", "processInstanceKey",
+              "process", "processDefinitionId",
+              "version", "processDefinitionVersion",
+              "started", "startDate",
+              "ended", "endDate",
+              "business-id", "businessId"));
+
   @Parameters(
       arity = "0..1",
       paramLabel = "PROCESS",
@@ -34,6 +45,12 @@ public final class Instances implements Runnable {
   private @Nullable String process;
 
   @Mixin private InstanceFilter filter;
+
+  @Option(
+      names = "--sort",
+      paramLabel = "COLUMN",
+      description = "Sort by key, process, version, started, ended or business-id" + SortOrder.HELP)
+  private @Nullable String sort;
 
   @Option(
       names = "--limit",
@@ -56,14 +73,14 @@ public final class Instances implements Runnable {
             && !conditions.has("businessId")
             && !conditions.has("traceId")
             && !conditions.has("endDate");
-    var answer =
+    Search search =
         new Search("process-instances")
             .matching(conditions)
             .where("processDefinitionId", process)
             .where("state", isOfActive ? "ACTIVE" : null)
             .newestFirst("startDate")
-            .limit(limit)
-            .ask(server, ProcessInstancePage::new);
+            .limit(limit);
+    var answer = ORDER.apply(sort, search).ask(server, ProcessInstancePage::new);
     output.page(
         answer,
         answer.page(),

@@ -3,12 +3,14 @@ package io.skep.cli.job;
 import io.skep.api.model.JobPage;
 import io.skep.cli.argument.InstanceFilter;
 import io.skep.cli.argument.ScopeFilter;
+import io.skep.cli.argument.SortOrder;
 import io.skep.cli.connection.Lookups;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Table;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -17,6 +19,16 @@ import picocli.CommandLine.Option;
 
 @Command(name = "jobs", description = "Lists jobs, newest first.")
 public final class Jobs implements Runnable {
+  private static final SortOrder ORDER =
+      new SortOrder(
+          Map.of(
+              "key", "jobKey",
+              "type", "type",
+              "state", "state",
+              "retries", "retries",
+              "worker", "worker",
+              "instance", "processInstanceKey"));
+
   @Option(names = "--type", paramLabel = "TYPE", description = "Filter by job type")
   private @Nullable String type;
 
@@ -36,6 +48,12 @@ public final class Jobs implements Runnable {
   @Mixin private ScopeFilter scope;
 
   @Option(
+      names = "--sort",
+      paramLabel = "COLUMN",
+      description = "Sort by key, type, state, retries, worker or instance" + SortOrder.HELP)
+  private @Nullable String sort;
+
+  @Option(
       names = "--limit",
       paramLabel = "N",
       description = "Maximum number of results (default: 50)")
@@ -48,13 +66,12 @@ public final class Jobs implements Runnable {
   public void run() {
     var search = scope.search("jobs");
     if (error != null) search.matching("errorMessage", InstanceFilter.containing("--error", error));
-    var answer =
-        search
-            .where("type", type)
-            .where("state", state == null ? null : state.toUpperCase(Locale.ROOT))
-            .newestFirst("jobKey")
-            .limit(limit)
-            .ask(server, JobPage::new);
+    search
+        .where("type", type)
+        .where("state", state == null ? null : state.toUpperCase(Locale.ROOT))
+        .newestFirst("jobKey")
+        .limit(limit);
+    var answer = ORDER.apply(sort, search).ask(server, JobPage::new);
     var table =
         new Table(
             "KEY",

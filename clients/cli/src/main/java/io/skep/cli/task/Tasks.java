@@ -9,6 +9,7 @@ import io.skep.api.model.TaskPage;
 import io.skep.api.model.TaskVariables;
 import io.skep.cli.argument.InstanceFilter;
 import io.skep.cli.argument.ScopeFilter;
+import io.skep.cli.argument.SortOrder;
 import io.skep.cli.argument.VariableFilter;
 import io.skep.cli.connection.Caller;
 import io.skep.cli.connection.Server;
@@ -29,6 +30,16 @@ import picocli.CommandLine.Option;
 
 @Command(name = "tasks", description = "Lists open user tasks, including job-based ones.")
 public final class Tasks implements Runnable {
+  private static final SortOrder ORDER =
+      new SortOrder(
+          Map.of(
+              "task", "name",
+              "priority", "priority",
+              "since", "creationDate",
+              "due", "dueDate",
+              "completed", "completionDate",
+              "business-id", "businessId"));
+
   /// So many tasks' variables does the server give at once.
   private static final int TASKS_AT_ONCE = 100;
 
@@ -77,6 +88,12 @@ public final class Tasks implements Runnable {
   private List<String> shown = List.of();
 
   @Option(
+      names = "--sort",
+      paramLabel = "COLUMN",
+      description = "Sort by task, priority, since, due, completed or business-id" + SortOrder.HELP)
+  private @Nullable String sort;
+
+  @Option(
       names = "--limit",
       paramLabel = "N",
       description = "Maximum number of results (default: 50)")
@@ -88,7 +105,7 @@ public final class Tasks implements Runnable {
 
   @Override
   public void run() {
-    var answer = search().ask(server, TaskPage::new);
+    var answer = ORDER.apply(sort, search()).ask(server, TaskPage::new);
     Map<String, ObjectNode> variables = shown.isEmpty() ? Map.of() : addVariables(answer);
     var headings = new ArrayList<>(List.of("KEY", "TASK", "ASSIGNEE", "GROUPS", "PRIORITY"));
     headings.addAll(completed ? List.of("COMPLETED", "BY") : List.of("SINCE", "DUE"));

@@ -5,6 +5,7 @@ import static io.skep.bootstrap.cli.Models.element;
 import static io.skep.bootstrap.cli.Models.process;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -14,6 +15,22 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("cli")
 class DailyCommandsTest {
   @RegisterExtension final CliFixture skep = new CliFixture();
+
+  @Test
+  void shouldSortByEveryOfferedColumn() {
+    skep.deploy(Models.ORDER);
+    skep.start("order -b B");
+    skep.start("order -b A");
+    skep.start("order -b C");
+
+    assertEquals(
+        List.of("A", "B", "C"),
+        skep.json("instance list --sort business-id").findValuesAsText("businessId"));
+    for (String noun : List.of("instance", "incident", "job", "task", "process")) {
+      String offered = skep.run(noun + " list --sort none").err().split("one of |;", -1)[1];
+      for (String column : offered.split(", ", -1)) skep.ok(noun + " list --sort " + column);
+    }
+  }
 
   @Test
   void shouldClaimAndListTasksAsTheCaller() {
