@@ -1,13 +1,20 @@
 package io.skep.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.cli.Shell.Result;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -79,5 +86,34 @@ class TerminalTest {
     assertTrue(script.contains("_picocli_skep_incident_list"));
     assertFalse(script.contains("pause-jobs"));
     assertTrue(script.contains("_picocli_skep_broker"));
+    assertEquals(script, shell.run("completion bash").out());
+    assertEquals(Terminal.MISUSED, shell.run("completion fish").code());
+  }
+
+  @Test
+  @Tag("slow")
+  @DisabledOnOs(OS.WINDOWS)
+  void shouldCompleteProcessIds(@TempDir Path directory) throws IOException {
+    // given
+    String page =
+        "{\"items\":[{\"processDefinitionId\":\"pay\"},{\"processDefinitionId\":\"order\"}],\"page\":{}}";
+    server.on("POST /v2/process-definitions/search", _ -> StubServer.Response.json(200, page));
+    String calls =
+        """
+        skep() { printf '%s'; }
+        try() { COMP_WORDS=("$@"); COMP_CWORD=$(($# - 1)); _complete_skep_or_process; echo "${COMPREPLY[*]}"; }
+        try skep start or
+        try skep job list --process ""
+        try skep inst
+        """
+            .formatted(shell.run("completion --process-ids").out());
+    Path script = Files.writeString(directory.resolve("s"), shell.run("completion").out() + calls);
+
+    // when
+    Process bash = new ProcessBuilder("bash", script.toString()).redirectErrorStream(true).start();
+
+    // then
+    assertEquals(
+        "order\norder pay\ninstance\n", new String(bash.getInputStream().readAllBytes(), UTF_8));
   }
 }
