@@ -69,6 +69,10 @@ public final class CommandNames {
           command("process list", "definition.Processes", "Lists deployed processes")
               .formerly("processes"),
           command(
+              "process show",
+              "definition.ShowProcess",
+              "Shows the versions of a process with their running instances"),
+          command(
                   "process list-files",
                   "definition.Resources",
                   "Lists deployed files with their deployment time and author")
@@ -81,6 +85,7 @@ public final class CommandNames {
           command("process download", "definition.Resources", "Downloads a deployed file")
               .taking("--download=KEY [--to]")
               .formerly("resources --download KEY"),
+          command("process delete", "definition.DeleteProcess", "Deletes a process or one version"),
           command(
               "process delete-versions",
               "io.skep.devtools.versions.DeleteVersions",
@@ -191,6 +196,10 @@ public final class CommandNames {
                   "Imports instances from a file, Skep, Camunda 8, Camunda 7 or Operaton")
               .formerly("import LOCATION"),
           command("incident list", "instance.Incidents", "Lists incidents").formerly("incidents"),
+          command(
+              "incident show",
+              "instance.ShowIncident",
+              "Shows an incident with its cause and notes"),
           command(
               "incident groups",
               "incident.IncidentGroups",

@@ -71,7 +71,8 @@ public final class Processes implements Runnable {
           item.resourceName(),
           item.processDefinitionKey());
     RulesColumn.addTo(table, answer.items().stream().map(ProcessDefinition::rules).toList());
-    if (!output.isJson()) table.optionalColumn("STATE", states(answer.items()));
+    if (!output.isJson())
+      table.optionalColumn("STATE", states(answer.items(), allVersions, server));
     output.page(answer, answer.page(), table, table.isEmpty() ? whyNone() : "");
   }
 
@@ -90,12 +91,12 @@ public final class Processes implements Runnable {
   }
 
   /// In the console's words; empty for a process that starts and runs as usual.
-  private List<String> states(List<ProcessDefinition> items) {
+  static List<String> states(List<ProcessDefinition> items, boolean mayBeWithheld, Server server) {
     var controls = new JobControls(server);
     var lookups = new Lookups(server);
     List<String> keys = items.stream().map(ProcessDefinition::processDefinitionKey).toList();
     Set<String> paused = lookups.withPausedStartTimers(keys.stream());
-    Set<String> withheld = allVersions ? lookups.withheld(keys.stream()) : Set.of();
+    Set<String> withheld = mayBeWithheld ? lookups.withheld(keys.stream()) : Set.of();
     var isPaused = lookups.pausedProcesses();
     var states = new ArrayList<String>();
     for (var item : items) {

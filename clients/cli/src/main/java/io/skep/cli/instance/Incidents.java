@@ -1,12 +1,17 @@
 package io.skep.cli.instance;
 
+import static java.time.temporal.ChronoUnit.MILLIS;
+
+import io.skep.api.Json;
 import io.skep.api.Search;
 import io.skep.api.model.IncidentPage;
 import io.skep.cli.argument.SortOrder;
+import io.skep.cli.argument.TimeArguments;
 import io.skep.cli.connection.Server;
 import io.skep.cli.incident.IncidentSelection;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Table;
+import java.time.Instant;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -31,6 +36,12 @@ public final class Incidents implements Runnable {
   private boolean all;
 
   @Option(
+      names = "--since",
+      paramLabel = "TIME",
+      description = "Raised at or after this time or age, such as 2026-01-31T12:00 or 2h")
+  private @Nullable String since;
+
+  @Option(
       names = "--sort",
       paramLabel = "COLUMN",
       description = "Sort by key, type, process, element, instance or since" + SortOrder.HELP)
@@ -53,6 +64,11 @@ public final class Incidents implements Runnable {
             .where("state", all ? null : "ACTIVE")
             .newestFirst("creationTime")
             .limit(limit);
+    if (since != null) {
+      Instant from = TimeArguments.past("--since", since, Instant.now());
+      search.matching(
+          "creationTime", Json.object().put("$gte", from.truncatedTo(MILLIS).toString()));
+    }
     var answer = ORDER.apply(sort, search).ask(server, IncidentPage::new);
     var table = new Table("KEY", "TYPE", "PROCESS", "ELEMENT", "INSTANCE", "SINCE", "MESSAGE");
     for (var item : answer.items())

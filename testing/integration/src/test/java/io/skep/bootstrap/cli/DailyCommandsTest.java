@@ -4,6 +4,7 @@ import static io.skep.bootstrap.cli.CliFixture.assertContains;
 import static io.skep.bootstrap.cli.Models.element;
 import static io.skep.bootstrap.cli.Models.process;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -15,6 +16,46 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("cli")
 class DailyCommandsTest {
   @RegisterExtension final CliFixture skep = new CliFixture();
+
+  @Test
+  void shouldFindAndShowAnIncident() {
+    // given
+    skep.deploy(Models.ORDER);
+    String job = skep.jobOf(skep.start("order -b A-1"));
+    skep.post("/v2/jobs/" + job + "/failure", "{\"retries\":0,\"errorMessage\":\"SMTP 451\"}");
+
+    // when
+    String incident = skep.single("incidents list --error smtp --since 1h", "incidentKey");
+    skep.ok("note add " + incident + " Waiting");
+    skep.ok("note add A-1 Other");
+
+    // then
+    String shown = skep.ok("incident show " + incident);
+    for (String part : List.of("JOB_NO_RETRIES at pay: open", "  SMTP 451\n", "Waiting"))
+      assertContains(part, shown);
+    assertFalse(shown.contains("Other"), shown);
+    assertEquals(List.of(), skep.list("incident list --since 2100-01-01", "incidentKey"));
+  }
+
+  @Test
+  void shouldDeleteAProcessOnlyIfNoInstanceRuns() {
+    // given
+    skep.deploy(Models.ORDER);
+    skep.deploy(process("order", Models.task("pay")));
+    skep.start("order -b 1001");
+    assertEquals(2, skep.json("process show order").path("items").size());
+    assertContains("nothing was deleted", skep.fails("process delete order --yes"));
+    skep.ok("instance cancel 1001");
+
+    // when
+    assertContains("Would delete 2 versions", skep.ok("process delete order --dry-run"));
+    assertContains("Add --yes", skep.run("process delete order").err());
+    assertContains("Deleted 1 version of", skep.ok("process delete order --version 1 --yes"));
+    assertContains("Deleted 1 version of", skep.ok("process delete order --yes"));
+
+    // then
+    skep.fails("start order");
+  }
 
   @Test
   void shouldSortByEveryOfferedColumn() {

@@ -1,10 +1,9 @@
-package io.skep.devtools;
+package io.skep.cli.connection;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.api.Json;
 import io.skep.api.model.VersionStatistics;
 import io.skep.api.model.VersionStatisticsPage;
-import io.skep.cli.connection.Server;
 import java.util.HashMap;
 import java.util.Map;
 
