@@ -215,6 +215,7 @@ class TaskInboxTest {
     // then: joakim is a candidate too, but of another tenant
     assertEquals("{\"lea\":\"Lea Kimmel\"}", task.get("userNames").toString());
     assertEquals(403, broker.send("kim", "GET /v2/task-assignees", "").status());
+    assertEquals(400, broker.send("lea", "GET /v2/task-assignees?name=kim", "").status());
     assertEquals(
         List.of("Kim Lee", "Lea Kimmel"),
         broker.send("lea", "GET /v2/task-assignees?text=KIM", "").json().findValuesAsText("name"));

@@ -91,6 +91,7 @@ public final class TaskSearchRoutes implements RouteTable.Source {
   }
 
   private CompletionStage<Response> assignees(Request request) {
+    request.refuseQueryExcept("text");
     String text = Objects.requireNonNullElse(request.query("text"), "").strip();
     UserNames.Found found = userNames.find(request.caller(), request.tenants(), text);
     var out = new JsonWriter().open().openArray("items");
