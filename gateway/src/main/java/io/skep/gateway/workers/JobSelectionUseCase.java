@@ -289,7 +289,7 @@ final class JobSelectionUseCase implements JobSelection {
                   jobs.stream().map(JobFields.PROCESS_DEFINITION_ID::of).distinct().toList());
       var byKey =
           new StreamJobs(
-              0,
+              StreamJobs.NO_STREAM,
               command.type(),
               command.worker(),
               command.timeoutMs(),

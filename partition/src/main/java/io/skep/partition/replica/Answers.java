@@ -135,7 +135,9 @@ final class Answers {
 
     @Override
     public void release() {
-      if (pending.command() instanceof StreamJobs && answer instanceof JobsActivated activated)
+      if (pending.command() instanceof StreamJobs stream
+          && stream.streamId() != StreamJobs.NO_STREAM
+          && answer instanceof JobsActivated activated)
         metrics.pushed(partitionId, activated.jobs().size());
       answered(pending.arrivedNanos());
       pending.answer(answer);

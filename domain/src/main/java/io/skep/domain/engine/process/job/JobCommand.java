@@ -166,7 +166,7 @@ public sealed interface JobCommand extends Command {
   /// leader keeps it until there are jobs, puts in their keys, and only then has it run. With
   /// [Feature#JOBS_BY_KEY], a gateway can name the keys itself; the request then runs at once.
   ///
-  /// @param streamId by which the gateway tells its streams apart
+  /// @param streamId by which the gateway tells its streams apart, or [#NO_STREAM]
   /// @param tenantIds one; whoever wants the jobs of several opens a stream for each
   /// @param jobKeys which jobs; those that cannot be handed out any more are left out. None stands
   ///   for whichever are next, up to [#MOST_FETCHED]: those that a limit or a pause has held back
@@ -182,6 +182,9 @@ public sealed interface JobCommand extends Command {
       OnlyProcesses processes,
       boolean withLease)
       implements HandOutJobs {
+    /// The stream ID of a worker's poll for the jobs that a filter has found.
+    public static final long NO_STREAM = 0;
+
     /// How many jobs a request without keys gets at most.
     public static final int MOST_FETCHED = 32;
 
