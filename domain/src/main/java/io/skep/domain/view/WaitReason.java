@@ -26,6 +26,7 @@ public record WaitReason(Code code, String text, List<String> details, @Nullable
     JOB_NO_RETRIES,
     JOB_ERROR_THROWN,
     JOB_PAUSED,
+    JOB_LIMITED,
     USER_TASK_UNASSIGNED,
     USER_TASK_ASSIGNED,
     USER_TASK_LISTENER,
@@ -81,7 +82,7 @@ public record WaitReason(Code code, String text, List<String> details, @Nullable
   /// A job that no worker has activated yet.
   public static WaitReason job(String type) {
     return type.equals(UserJobTask.JOB_TYPE)
-        ? USER_TASK
+        ? USER_TASK.and(Code.USER_TASK, "job " + type)
         : ofJob(Code.JOB_NOT_ACTIVATED, type, "not activated by any worker");
   }
 
@@ -111,6 +112,13 @@ public record WaitReason(Code code, String text, List<String> details, @Nullable
               Code.JOB_BACKOFF, failed.text + "; next retry at " + time, List.of(), time);
     }
     return error.isEmpty() ? failed : failed.with("last error: " + error);
+  }
+
+  /// A token at one of these joining gateways; an empty list if they are not known.
+  public static WaitReason join(List<String> gatewayIds) {
+    if (gatewayIds.isEmpty()) return JOINING_GATEWAY;
+    String gateways = String.join(" or ", gatewayIds);
+    return of(Code.JOINING_GATEWAY, "a branch that has not arrived at joining gateway " + gateways);
   }
 
   /// A job with a BPMN error that no event catches.
@@ -180,6 +188,13 @@ public record WaitReason(Code code, String text, List<String> details, @Nullable
         isProcessPaused ? and(Code.JOB_PAUSED, "the jobs of its process are paused") : this;
     if (isTypePaused) return held.and(Code.JOB_PAUSED, "its type is paused");
     return limit == null ? held : held.and(held.code, "its type is limited to " + words(limit));
+  }
+
+  /// Says that the limit of its type has been reached, unless something else keeps the job waiting.
+  public WaitReason atLimit() {
+    return needsWorker() && code != Code.JOB_BACKOFF
+        ? new WaitReason(Code.JOB_LIMITED, text, details, time)
+        : this;
   }
 
   /// Adds a job's retries, unless the text already has them or they no longer matter.

@@ -1,12 +1,7 @@
 package io.skep.analysis.explain;
 
-import static java.util.Objects.requireNonNull;
-
-import io.skep.analysis.past.HistoryReader;
+import io.skep.domain.expression.ModelDescription;
 import io.skep.domain.expression.ModelDescription.Trigger;
-import io.skep.domain.expression.ProcessReader;
-import io.skep.domain.view.Entity;
-import io.skep.domain.view.ProcessDefinitionFields;
 import io.skep.domain.view.ProcessInstanceFields;
 import io.skep.domain.view.WaitReason;
 import io.skep.domain.view.field.Hit;
@@ -16,22 +11,20 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// The signals and conditions of boundary events and event sub-processes. The history does not have
 /// them, so they come from the instance's model, if the caller may read it.
 final class AttachedEvents {
   private final List<Trigger> triggers;
 
-  AttachedEvents(HistoryReader reader, Supplier<ProcessReader> language, Hit instance) {
-    long key = requireNonNull(ProcessInstanceFields.PROCESS_DEFINITION_KEY.of(instance));
+  /// @param model `null` if the caller may not read it
+  AttachedEvents(@Nullable ModelDescription model, Hit instance) {
     String processId = ProcessInstanceFields.PROCESS_DEFINITION_ID.of(instance);
-    Hit definition = reader.find(Entity.PROCESS_DEFINITION, key);
-    String xml = definition == null ? null : ProcessDefinitionFields.XML.of(definition);
     triggers =
-        xml == null
+        model == null
             ? List.of()
-            : language.get().describe(xml).triggers().stream()
+            : model.triggers().stream()
                 .filter(trigger -> trigger.processId().equals(processId))
                 .filter(
                     trigger -> !trigger.signalNames().isEmpty() || !trigger.conditions().isEmpty())

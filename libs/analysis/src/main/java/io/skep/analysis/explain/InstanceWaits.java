@@ -83,7 +83,7 @@ final class InstanceWaits {
   }
 
   /// @param restraint the pause, hold or safe mode that applies to the process; `null` if none does
-  Report report(JobWaits jobs, AttachedEvents events, @Nullable WaitReason restraint) {
+  Report report(JobWaits jobs, AttachedEvents events, Joins joins, @Nullable WaitReason restraint) {
     if (waiters.isEmpty()) return new Report(List.of(), false);
     readIncidents();
     read(
@@ -108,7 +108,7 @@ final class InstanceWaits {
     for (Waiter waiter : waiters.values()) {
       if (isSuspended && waiter.key == instance.id()) waiter.add(WaitReason.SUSPENDED, null);
       if (restraint != null && isRestrained(waiter, restraint)) waiter.add(restraint, null);
-      addStructure(waiter);
+      addStructure(waiter, joins);
       if (waiter.isSubscribed)
         events
             .of(waiter.elementId, waiter.type, bodyIds.contains(waiter.elementId), waiter.children)
@@ -275,7 +275,7 @@ final class InstanceWaits {
   }
 
   /// Adds what follows from the element's type if it has no reason of its own.
-  private static void addStructure(Waiter waiter) {
+  private void addStructure(Waiter waiter, Joins joins) {
     if (waiter.hasOwnReason()) return;
     if (!waiter.children.isEmpty()) {
       waiter.add(WaitReason.CHILD_ELEMENTS, null);
@@ -285,7 +285,8 @@ final class InstanceWaits {
       // The caller may not read the child instance.
       case CALL_ACTIVITY -> waiter.add(WaitReason.CHILD_INSTANCE, null);
       // A token at a join is not an element instance.
-      case PROCESS, SUB_PROCESS, EVENT_SUB_PROCESS -> waiter.add(WaitReason.JOINING_GATEWAY, null);
+      case PROCESS, SUB_PROCESS, EVENT_SUB_PROCESS ->
+          waiter.add(WaitReason.join(joins.waitingIn(instance.id(), waiter.key)), null);
       default -> {}
     }
   }

@@ -13,6 +13,7 @@ import io.skep.domain.view.value.JobState;
 import io.skep.port.in.query.JobTypeReads.JobType;
 import io.skep.port.in.query.JobTypeReads.Overview;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -73,13 +74,16 @@ final class JobWaits {
     String type = requireNonNull(JobFields.TYPE.of(job));
     var process =
         new PausedProcess(tenantId, requireNonNull(JobFields.PROCESS_DEFINITION_ID.of(job)));
-    JobTypeSetting setting =
+    Optional<JobType> found =
         controls.types().stream()
-            .map(JobType::setting)
-            .filter(each -> each.tenantId().equals(tenantId) && each.type().equals(type))
-            .findFirst()
-            .orElseGet(() -> JobTypeSetting.none(tenantId, type));
-    return reason.heldBy(
-        controls.pausedProcesses().contains(process), setting.isPaused(), setting.limit());
+            .filter(each -> each.setting().tenantId().equals(tenantId))
+            .filter(each -> each.setting().type().equals(type))
+            .findFirst();
+    JobTypeSetting setting =
+        found.map(JobType::setting).orElseGet(() -> JobTypeSetting.none(tenantId, type));
+    WaitReason held =
+        reason.heldBy(
+            controls.pausedProcesses().contains(process), setting.isPaused(), setting.limit());
+    return found.filter(each -> each.usage().isHeldBack()).isPresent() ? held.atLimit() : held;
   }
 }

@@ -7,8 +7,10 @@ import io.skep.analysis.memory.AnalysisMemory.Share;
 import io.skep.analysis.past.HistoryReader;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.process.queue.ProcessName;
+import io.skep.domain.expression.ModelDescription;
 import io.skep.domain.expression.ProcessReader;
 import io.skep.domain.view.Entity;
+import io.skep.domain.view.ProcessDefinitionFields;
 import io.skep.domain.view.ProcessInstanceFields;
 import io.skep.domain.view.WaitReason;
 import io.skep.domain.view.field.Hit;
@@ -73,12 +75,21 @@ final class WaitReasonsUseCase implements WaitReasons {
                     clock.nowMs(),
                     WaitReason.PROCESS_PAUSED.equals(restraint),
                     () -> withJobControls ? controls(scope) : NO_CONTROLS);
-            var events = new AttachedEvents(reader, language::get, instance);
+            ModelDescription model = modelOf(instance, reader);
             return new InstanceWaits(reader, instance, elementInstanceKeys)
-                .report(jobs, events, restraint);
+                .report(
+                    jobs, new AttachedEvents(model, instance), new Joins(model, reader), restraint);
           }
         },
         Thread::startVirtualThread);
+  }
+
+  /// `null` if the caller may not read it.
+  private @Nullable ModelDescription modelOf(Hit instance, HistoryReader reader) {
+    long key = requireNonNull(ProcessInstanceFields.PROCESS_DEFINITION_KEY.of(instance));
+    Hit definition = reader.find(Entity.PROCESS_DEFINITION, key);
+    String xml = definition == null ? null : ProcessDefinitionFields.XML.of(definition);
+    return xml == null ? null : language.get().describe(xml);
   }
 
   private @Nullable WaitReason restraintOf(Hit instance) {

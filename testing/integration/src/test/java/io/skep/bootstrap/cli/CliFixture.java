@@ -202,11 +202,19 @@ final class CliFixture implements BeforeEachCallback, AfterEachCallback {
   }
 
   JsonNode post(String path, String contentType, String body) {
+    return send("POST", path, contentType, body);
+  }
+
+  JsonNode get(String path) {
+    return send("GET", path, null, "");
+  }
+
+  private JsonNode send(String method, String path, String contentType, String body) {
     String credentials = TestBroker.ADMIN + ":" + TestBroker.ADMIN;
     String authorization =
         "Basic " + Base64.getEncoder().encodeToString(credentials.getBytes(UTF_8));
     try {
-      Response response = broker.send(new Request("POST", path, authorization, contentType, body));
+      Response response = broker.send(new Request(method, path, authorization, contentType, body));
       assertEquals(2, response.status() / 100, response::toString);
       return parse(response.body());
     } catch (IOException e) {

@@ -95,6 +95,7 @@ class InspectionCommandsTest {
 
     assertContains(
         "skep instance modify " + key + " --activate GATEWAY", skep.ok("instance " + key));
+    assertWaitsFor("a branch that has not arrived at joining gateway join", key);
   }
 
   @Test
@@ -306,6 +307,33 @@ class InspectionCommandsTest {
 
     skep.ok("pause-jobs --type pay");
     assertWaitsFor("job pay, not activated by any worker; its type is paused", key);
+  }
+
+  @Test
+  void shouldGiveAJobThatALimitHoldsItsOwnCode() {
+    // given
+    skep.deploy(Models.ORDER);
+    skep.ok("limit pay --max-active 1");
+    List<String> keys = skep.startThree("order");
+
+    // when
+    for (int i = 0; i < keys.size(); i++) skep.activate("pay", "'timeout':600000");
+
+    // then
+    eventually(
+        () -> assertTrue(keys.stream().anyMatch(key -> waitCodes(key).contains("JOB_LIMITED"))));
+  }
+
+  private List<String> waitCodes(String instance) {
+    return skep.get("/v2/process-instances/" + instance + "/wait-reasons").findValuesAsText("code");
+  }
+
+  @Test
+  void shouldNameTheJobTypeOfAJobBasedUserTask() {
+    skep.deploy(process("order", "<userTask id='approve'/>"));
+
+    assertWaitsFor(
+        "a user to complete the task; job io.camunda.zeebe:userTask", skep.start("order"));
   }
 
   @Test
