@@ -4,6 +4,7 @@ import io.skep.api.model.MessageDiagnosis;
 import io.skep.api.model.MessagePage;
 import io.skep.api.model.MessageSubscriptionPage;
 import io.skep.cli.argument.ScopeFilter;
+import io.skep.cli.connection.ElementLabels;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
@@ -120,13 +121,14 @@ public final class Messages implements Runnable {
             .newestFirst("lastUpdatedDate")
             .limit(limit)
             .ask(server, MessageSubscriptionPage::new);
+    var elements = new ElementLabels(server, output);
     var table = new Table("NAME", "CORRELATION KEY", "PROCESS", "ELEMENT", "INSTANCE", "SINCE");
     for (var item : answer.items())
       table.row(
           item.messageName(),
           item.correlationKey(),
           item.processDefinitionId(),
-          item.elementId(),
+          elements.of(item.processDefinitionKey(), item.elementId()),
           item.processInstanceKey(),
           Output.time(item.lastUpdatedDate()));
     output.page(answer, answer.page(), table, "No matching subscriptions");

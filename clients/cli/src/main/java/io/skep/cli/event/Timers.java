@@ -3,6 +3,7 @@ package io.skep.cli.event;
 import io.skep.api.Search;
 import io.skep.api.model.Timer;
 import io.skep.api.model.TimerPage;
+import io.skep.cli.connection.ElementLabels;
 import io.skep.cli.connection.Lookups;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
@@ -50,13 +51,14 @@ public final class Timers implements Runnable {
             .sorted("dueDate", "ASC")
             .limit(limit)
             .ask(server, TimerPage::new);
+    var elements = new ElementLabels(server, output);
     var table = new Table("DUE", "TYPE", "PROCESS", "ELEMENT", "INSTANCE", "FIRES", "KEY");
     for (var timer : answer.items())
       table.row(
           Output.time(timer.dueDate()),
           timer.type(),
           timer.processDefinitionId(),
-          timer.elementId(),
+          elements.of(timer.processDefinitionKey(), timer.elementId()),
           timer.processInstanceKey(),
           fires(timer),
           timer.timerKey());

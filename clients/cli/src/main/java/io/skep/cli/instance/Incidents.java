@@ -7,6 +7,7 @@ import io.skep.api.Search;
 import io.skep.api.model.IncidentPage;
 import io.skep.cli.argument.SortOrder;
 import io.skep.cli.argument.TimeArguments;
+import io.skep.cli.connection.ElementLabels;
 import io.skep.cli.connection.Server;
 import io.skep.cli.incident.IncidentSelection;
 import io.skep.cli.output.Output;
@@ -70,13 +71,14 @@ public final class Incidents implements Runnable {
           "creationTime", Json.object().put("$gte", from.truncatedTo(MILLIS).toString()));
     }
     var answer = ORDER.apply(sort, search).ask(server, IncidentPage::new);
+    var elements = new ElementLabels(server, output);
     var table = new Table("KEY", "TYPE", "PROCESS", "ELEMENT", "INSTANCE", "SINCE", "MESSAGE");
     for (var item : answer.items())
       table.row(
           item.incidentKey(),
           item.errorType(),
           item.processDefinitionId(),
-          item.elementId(),
+          elements.of(item.processDefinitionKey(), item.elementId()),
           item.processInstanceKey(),
           Output.time(item.creationTime()),
           item.errorMessage());

@@ -10,6 +10,7 @@ import io.skep.api.model.Note;
 import io.skep.api.model.ProcessInstance;
 import io.skep.api.model.Trace;
 import io.skep.api.model.Variable;
+import io.skep.cli.connection.ElementLabels;
 import io.skep.cli.connection.InstanceLookup;
 import io.skep.cli.connection.Lookups;
 import io.skep.cli.connection.Server;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.StringJoiner;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -91,11 +93,15 @@ public final class Instance implements Runnable {
     showHead(instance);
     notes.stream().filter(Instance::isReason).forEach(this::showReason);
     showFirst(incidents, some -> some.forEach(each -> showIncident(each, variables)));
-    showWaits(instance, active, waits);
+    var labels = new ElementLabels(server, output);
+    UnaryOperator<String> label = id -> labels.of(instance.processDefinitionKey(), id);
+    showWaits(instance, active, waits, label);
     showTable(
         triggers,
         new Table("OTHER TRIGGER", "AT", "ON"),
-        item -> List.of(item.description(), item.elementId(), item.attachedTo()));
+        item ->
+            List.of(
+                item.description(), label.apply(item.elementId()), label.apply(item.attachedTo())));
     if (isPartlyRead)
       output.say(
           "%nThe instance has over %d active elements. This shows the oldest, and those with incidents.",
@@ -226,7 +232,10 @@ public final class Instance implements Runnable {
   }
 
   private void showWaits(
-      ProcessInstance instance, List<ElementInstance> active, WaitDescriptions waits) {
+      ProcessInstance instance,
+      List<ElementInstance> active,
+      WaitDescriptions waits,
+      UnaryOperator<String> label) {
     String instanceKey = Long.toString(key);
     var table = new Table("WAITS AT", "FOR", "SINCE", "KEY");
     String ofProcess = waits.ofProcess();
@@ -246,7 +255,7 @@ public final class Instance implements Runnable {
         table,
         item ->
             List.of(
-                item.elementId(),
+                label.apply(item.elementId()),
                 waits.of(item),
                 Output.time(item.startDate()),
                 item.elementInstanceKey()));

@@ -4,6 +4,7 @@ import io.skep.api.model.JobPage;
 import io.skep.cli.argument.InstanceFilter;
 import io.skep.cli.argument.ScopeFilter;
 import io.skep.cli.argument.SortOrder;
+import io.skep.cli.connection.ElementLabels;
 import io.skep.cli.connection.Lookups;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
@@ -72,6 +73,7 @@ public final class Jobs implements Runnable {
         .newestFirst("jobKey")
         .limit(limit);
     var answer = ORDER.apply(sort, search).ask(server, JobPage::new);
+    var elements = new ElementLabels(server, output);
     var table =
         new Table(
             "KEY",
@@ -90,7 +92,7 @@ public final class Jobs implements Runnable {
           item.state(),
           item.retries(),
           item.worker(),
-          item.elementId(),
+          elements.of(item.processDefinitionKey(), item.elementId()),
           item.processInstanceKey(),
           item.errorMessage(),
           Output.time(item.nextRetryTime()));

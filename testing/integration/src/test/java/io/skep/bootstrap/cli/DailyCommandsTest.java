@@ -58,6 +58,16 @@ class DailyCommandsTest {
   }
 
   @Test
+  void shouldNameElementsInTablesExceptUnderEarlierNames() {
+    skep.deploy(Models.ORDER.replace("id='pay'", "id='pay' name='Charge the card'"));
+    String instance = skep.start("order");
+
+    assertContains("Charge the card (pay)", skep.ok("job list"));
+    assertContains("Charge the card (pay)", skep.ok("instance show " + instance));
+    assertFalse(skep.ok("jobs").contains("Charge"));
+  }
+
+  @Test
   void shouldSortByEveryOfferedColumn() {
     skep.deploy(Models.ORDER);
     skep.start("order -b B");
