@@ -4412,7 +4412,7 @@ components:
         maxMs: {type: [integer, 'null'], format: int64}
     Comparison:
       description: A value to match exactly, or an object of operators that must all match.
-      oneOf: [{type: [string, number, boolean]}, {type: object, properties: {$eq: {}, $neq: {}, $exists: {type: boolean}, $gt: {}, $gte: {}, $lt: {}, $lte: {}, $in: {type: array, items: {}}, $notIn: {type: array, items: {}}, $like: {type: string, description: 'The wildcard * matches any characters, and ? matches one character'}, $containsIgnoreCase: {type: string, maxLength: 1000, description: 'The text contains this one, ignoring the case of each Unicode letter. There are no wildcards. A variable is searched as JSON, including the names in its objects'}, $inIgnoreCase: {type: array, items: {}, description: 'Like $in for texts, ignoring case. No index helps'}}}]
+      oneOf: [{type: [string, number, boolean]}, {type: object, properties: {$eq: {}, $neq: {}, $exists: {type: boolean}, $gt: {}, $gte: {}, $lt: {}, $lte: {}, $in: {type: array, items: {}}, $notIn: {type: array, items: {}}, $like: {type: string, description: 'The wildcard * matches any characters, and ? matches one character'}, $containsIgnoreCase: {type: string, maxLength: 1000, description: 'The text contains this one, ignoring the case of each Unicode letter. There are no wildcards. A variable is searched as JSON, including the names in its objects'}, $containsWords: {type: string, maxLength: 1000, description: 'The text contains each of up to 20 words, in any order, ignoring case and the accents of Latin letters'}, $inIgnoreCase: {type: array, items: {}, description: 'Like $in for texts, ignoring case. No index helps'}}}]
     CompleteAnyTaskRequest:
       type: object
       properties:

@@ -65,6 +65,7 @@ public record ConditionCheck(Function<Entity, List<Hit>> items) {
       case LESS_OR_EQUAL -> HitOrder.compareValues(value, with.getFirst()) <= 0;
       case LIKE -> Wildcards.matches((String) with.getFirst(), value.toString());
       case CONTAINS_IGNORING_CASE -> folded(value).contains(folded(with.getFirst()));
+      case CONTAINS_WORDS -> Words.areIn((String) value, Words.of((String) with.getFirst()));
       case IN_IGNORING_CASE ->
           with.stream().map(ConditionCheck::folded).anyMatch(folded(value)::equals);
       case EXISTS, NOT_EQUAL, NOT_IN -> throw new IllegalArgumentException(operator.name());

@@ -25,6 +25,7 @@ final class PreviousValueFilter {
           Operator.IN,
           Operator.LIKE,
           Operator.CONTAINS_IGNORING_CASE,
+          Operator.CONTAINS_WORDS,
           Operator.IN_IGNORING_CASE);
 
   private static final Condition NEVER = new Any(List.of());

@@ -5,6 +5,7 @@ import io.skep.adapter.history.sql.Sql;
 import io.skep.domain.search.CaseFolding;
 import io.skep.domain.search.JsonMembers;
 import io.skep.domain.search.Wildcards;
+import io.skep.domain.search.Words;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.ProcessInstanceFields;
 import io.skep.domain.view.field.Condition;
@@ -17,6 +18,7 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -30,9 +32,9 @@ final class PostgresDialect implements Dialect {
   /// The start of Unicode's private use area, whose characters have no assigned meaning.
   private static final int PRIVATE_USE = 0xE000;
 
-  /// Beyond ASCII. Only the first two planes of Unicode have letters with a case.
+  /// Beyond ASCII. Only the first two planes of Unicode have letters with a case or an accent.
   private static final int[] CHANGED_BY_FOLDING =
-      IntStream.range(0x80, 0x20000).filter(point -> CaseFolding.fold(point) != point).toArray();
+      IntStream.range(0x80, 0x20000).filter(point -> Words.fold(point) != point).toArray();
 
   private final TableNames tables;
 
@@ -107,14 +109,24 @@ final class PostgresDialect implements Dialect {
   /// PostgreSQL's own rules depend on its version and locale, except for ASCII in the collation C.
   @Override
   public String folded(String value, List<String> compared) {
+    return translated(value, compared, CaseFolding::fold);
+  }
+
+  @Override
+  public String withoutAccents(String value, String compared) {
+    return translated(value, List.of(compared), Words::fold);
+  }
+
+  private static String translated(String value, List<String> compared, IntUnaryOperator fold) {
     Set<Integer> wanted = new HashSet<>();
     compared.forEach(text -> text.codePoints().forEach(wanted::add));
     var from = new StringBuilder();
     var to = new StringBuilder();
     for (int point : CHANGED_BY_FOLDING) {
-      if (!wanted.contains(CaseFolding.fold(point))) continue;
+      int folded = fold.applyAsInt(point);
+      if (folded == point || !wanted.contains(folded)) continue;
       from.appendCodePoint(point);
-      to.appendCodePoint(CaseFolding.fold(point));
+      to.appendCodePoint(folded);
     }
     String lower = "lower(" + value + " COLLATE \"C\")";
     // No quote or backslash has a case, so the letters need no escaping.

@@ -7,6 +7,7 @@ import io.skep.adapter.history.store.pack.ValueFilter;
 import io.skep.domain.search.CaseFolding;
 import io.skep.domain.search.HitOrder;
 import io.skep.domain.search.Wildcards;
+import io.skep.domain.search.Words;
 import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Field;
 import io.skep.domain.view.field.FieldType;
@@ -47,6 +48,9 @@ final class ItemComparison implements ItemCondition {
   /// The start of the longest part of a pattern without wildcards.
   private final String literal;
 
+  /// Empty unless the operator is [Operator#CONTAINS_WORDS].
+  private final List<String> words;
+
   ItemComparison(Condition.Compare compare, Cancellation cancellation) {
     this.cancellation = cancellation;
     field = compare.field();
@@ -70,6 +74,7 @@ final class ItemComparison implements ItemCondition {
     else if (field.type() == FieldType.KEY) probes = sortedNumbers;
     else probes = with.stream().mapToLong(text -> ValueFilter.hash((String) text)).toArray();
     literal = operator == Operator.LIKE ? literalOf((String) with.getFirst()) : "";
+    words = operator == Operator.CONTAINS_WORDS ? Words.of((String) with.getFirst()) : List.of();
   }
 
   private static String literalOf(String pattern) {
@@ -136,6 +141,7 @@ final class ItemComparison implements ItemCondition {
       return members.contains(CaseFolding.fold((String) value));
     if (operator == Operator.CONTAINS_IGNORING_CASE)
       return CaseFolding.fold((String) value).contains((String) with.getFirst());
+    if (operator == Operator.CONTAINS_WORDS) return Words.areIn((String) value, words);
     if (operator == Operator.LIKE)
       return !cancellation.isCancelled()
           && value.toString().contains(literal)

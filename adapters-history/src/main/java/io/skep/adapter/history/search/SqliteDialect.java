@@ -116,7 +116,12 @@ enum SqliteDialect implements Dialect {
 
   @Override
   public String folded(String value, List<String> compared) {
-    return FoldFunction.NAME + "(" + value + ")";
+    return FoldFunction.CASE + "(" + value + ")";
+  }
+
+  @Override
+  public String withoutAccents(String value, String compared) {
+    return FoldFunction.ACCENTS + "(" + value + ")";
   }
 
   /// Validates the JSON first, because SQLite fails on JSON that is nested too deeply.

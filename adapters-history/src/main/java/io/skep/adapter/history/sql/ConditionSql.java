@@ -2,6 +2,7 @@ package io.skep.adapter.history.sql;
 
 import io.skep.domain.search.CaseFolding;
 import io.skep.domain.search.JsonMembers;
+import io.skep.domain.search.Words;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.ProcessInstanceFields;
 import io.skep.domain.view.field.Condition;
@@ -106,6 +107,7 @@ public record ConditionSql(Sql sql, Dialect dialect) {
           IN,
           LIKE,
           CONTAINS_IGNORING_CASE,
+          CONTAINS_WORDS,
           IN_IGNORING_CASE ->
           holds(compare, entity, row, value);
     }
@@ -129,7 +131,7 @@ public record ConditionSql(Sql sql, Dialect dialect) {
     sql.add("(" + json + " IS NOT NULL AND ");
     switch (compare.operator()) {
       case EXISTS -> exists(compare, json);
-      case LIKE, CONTAINS_IGNORING_CASE -> plain(compare, json);
+      case LIKE, CONTAINS_IGNORING_CASE, CONTAINS_WORDS -> plain(compare, json);
       case IN_IGNORING_CASE -> oneOfIgnoringCase(compare.values(), json);
       case EQUAL, IN -> oneOf(compare.values(), json);
       case NOT_EQUAL, NOT_IN -> {
@@ -151,6 +153,15 @@ public record ConditionSql(Sql sql, Dialect dialect) {
   private void oneOfIgnoringCase(List<Object> values, String value) {
     List<String> folded = values.stream().map(each -> CaseFolding.fold((String) each)).toList();
     oneOf(List.copyOf(folded), dialect.folded(value, folded));
+  }
+
+  private void containsWords(List<String> words, String value) {
+    sql.add("(" + value + " IS NOT NULL");
+    for (String word : words) {
+      sql.add(" AND ");
+      dialect.contains(sql, dialect.withoutAccents(value, word), word);
+    }
+    sql.add(")");
   }
 
   private void inOrder(Condition.Compare compare, String json) {
@@ -175,7 +186,14 @@ public record ConditionSql(Sql sql, Dialect dialect) {
       case GREATER_OR_EQUAL -> " >= ";
       case LESS -> " < ";
       case LESS_OR_EQUAL -> " <= ";
-      case NOT_EQUAL, EXISTS, IN, NOT_IN, LIKE, CONTAINS_IGNORING_CASE, IN_IGNORING_CASE ->
+      case NOT_EQUAL,
+          EXISTS,
+          IN,
+          NOT_IN,
+          LIKE,
+          CONTAINS_IGNORING_CASE,
+          CONTAINS_WORDS,
+          IN_IGNORING_CASE ->
           throw new IllegalArgumentException(operator.name());
     };
   }
@@ -220,6 +238,7 @@ public record ConditionSql(Sql sql, Dialect dialect) {
         String folded = CaseFolding.fold((String) first);
         dialect.contains(sql, dialect.folded(value, List.of(folded)), folded);
       }
+      case CONTAINS_WORDS -> containsWords(Words.of((String) first), value);
       case IN_IGNORING_CASE -> oneOfIgnoringCase(compare.values(), value);
       case NOT_EQUAL, NOT_IN, EXISTS ->
           throw new IllegalArgumentException(compare.operator().name());

@@ -63,6 +63,9 @@ public interface Dialect {
   ///   theirs may stay as they are
   String folded(String value, List<String> compared);
 
+  /// Like [#folded], for [io.skep.domain.search.Words#fold(String)] and one word.
+  String withoutAccents(String value, String compared);
+
   /// Adds the expression for the JSON text of a member, which is `NULL` if there is none.
   ///
   /// @param path as in [Condition.Member], with at least one name

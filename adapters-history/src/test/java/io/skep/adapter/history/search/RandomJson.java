@@ -63,6 +63,7 @@ record RandomJson(RandomSearch draw) {
           case LIKE -> List.of(draw.oneOf(List.of("9*", "\"a*\"", "*~*", "\"?\"", "{*")));
           case CONTAINS_IGNORING_CASE ->
               List.of(draw.oneOf(List.of("A", "b", "\\U", "~B", "", "TRUE")));
+          case CONTAINS_WORDS -> List.of(draw.oneOf(List.of("Á", "b a", "TRUE 9")));
           case IN, NOT_IN, IN_IGNORING_CASE ->
               List.<Object>of(value(0), value(1)).subList(0, draw.random().nextInt(3));
           default -> List.of(value(0));

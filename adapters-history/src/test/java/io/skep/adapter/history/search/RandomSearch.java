@@ -154,7 +154,7 @@ public record RandomSearch(SplittableRandom random, boolean isWithinInstances) {
         if (!isText) return comparison(field);
         values.add(oneOf(PATTERNS));
       }
-      case CONTAINS_IGNORING_CASE -> {
+      case CONTAINS_IGNORING_CASE, CONTAINS_WORDS -> {
         if (!isText) return comparison(field);
         values.add(inOtherCase(random.nextBoolean() ? text() : (String) value(field)));
       }

@@ -87,7 +87,8 @@ final class ClusterVariableFilters {
     ObjectNode operators = JsonNodeFactory.instance.objectNode();
     for (var each : said.properties()) {
       boolean isOfValues =
-          !Set.of("$like", "$containsIgnoreCase", "$exists").contains(each.getKey());
+          !Set.of("$like", "$containsIgnoreCase", "$containsWords", "$exists")
+              .contains(each.getKey());
       operators.set(each.getKey(), isOfValues ? asJson(each.getValue()) : each.getValue());
     }
     return operators;

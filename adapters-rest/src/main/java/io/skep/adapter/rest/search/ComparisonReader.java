@@ -3,8 +3,10 @@ package io.skep.adapter.rest.search;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import io.skep.domain.json.Json;
 import io.skep.domain.search.JsonMembers;
+import io.skep.domain.search.Words;
 import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Field;
 import io.skep.domain.view.field.FieldType;
@@ -24,6 +26,9 @@ public final class ComparisonReader {
   /// part.
   private static final int MOST_PART_CHARS = 1_000;
 
+  /// Each word is a comparison of its own in the databases.
+  private static final int MOST_WORDS = 20;
+
   private static final long UNUSED_KEY = 0;
 
   private static final Map<String, Operator> OPERATORS = new LinkedHashMap<>();
@@ -36,6 +41,7 @@ public final class ComparisonReader {
     OPERATORS.put("$notIn", Operator.NOT_IN);
     OPERATORS.put("$like", Operator.LIKE);
     OPERATORS.put("$containsIgnoreCase", Operator.CONTAINS_IGNORING_CASE);
+    OPERATORS.put("$containsWords", Operator.CONTAINS_WORDS);
     OPERATORS.put("$inIgnoreCase", Operator.IN_IGNORING_CASE);
     OPERATORS.put("$gt", Operator.GREATER);
     OPERATORS.put("$gte", Operator.GREATER_OR_EQUAL);
@@ -105,7 +111,7 @@ public final class ComparisonReader {
   private boolean fits(Operator operator) {
     return switch (operator) {
       case EQUAL, NOT_EQUAL, EXISTS, IN, NOT_IN -> true;
-      case LIKE, CONTAINS_IGNORING_CASE, IN_IGNORING_CASE ->
+      case LIKE, CONTAINS_IGNORING_CASE, CONTAINS_WORDS, IN_IGNORING_CASE ->
           switch (field.type()) {
             case TEXT, TEXTS, CHOICE -> true;
             default -> isVariable || (operator == Operator.LIKE && isBatchKey());
@@ -132,6 +138,7 @@ public final class ComparisonReader {
       case EXISTS -> comparison(operator, List.of(ValueReader.flag(value, at)));
       case LIKE -> like(ValueReader.text(value, "a pattern such as order*", at));
       case CONTAINS_IGNORING_CASE -> comparison(operator, List.of(part(value, at)));
+      case CONTAINS_WORDS -> comparison(operator, List.of(words(value, at)));
       case IN, NOT_IN, IN_IGNORING_CASE -> {
         if (!value.isArray()) throw SearchProblems.property(at, "an array of values", value);
         var values = new ArrayList<Object>();
@@ -167,6 +174,16 @@ public final class ComparisonReader {
           "expected at most %d characters, but there are %d"
               .formatted(MOST_PART_CHARS, text.length()));
     return isVariable ? JsonMembers.content(new String(Json.quote(text), UTF_8)) : text;
+  }
+
+  private String words(JsonNode value, String at) {
+    String text = ValueReader.text(value, "a string", at);
+    int count = Words.of(text).size();
+    if (count > MOST_WORDS)
+      throw SearchProblems.because(
+          at, "expected at most %d words, but there are %d".formatted(MOST_WORDS, count));
+    // JSON would escape a tab or a line break between the words.
+    return part(isVariable ? TextNode.valueOf(text.replaceAll("\\s", " ")) : value, at);
   }
 
   private Object bound(JsonNode value, String at) {

@@ -40,6 +40,7 @@ class SearchReaderPropertiesTest {
           Map.entry(Operator.NOT_IN, "$notIn"),
           Map.entry(Operator.LIKE, "$like"),
           Map.entry(Operator.CONTAINS_IGNORING_CASE, "$containsIgnoreCase"),
+          Map.entry(Operator.CONTAINS_WORDS, "$containsWords"),
           Map.entry(Operator.IN_IGNORING_CASE, "$inIgnoreCase"));
 
   @Test

@@ -116,6 +116,8 @@ class SearchReaderTest {
           {'state':{'$inIgnoreCase':['completed']}}                     | [2]
           {'variableValue':{'$containsIgnoreCase':'aDA'}}               | [1]
           {'variableValue':{'$containsIgnoreCase':'\\"'}}               | []
+          {'variableValue':{'$containsWords':'DÄ a'}}                   | [1]
+          {'variableValue':{'$containsWords':'ada king'}}               | []
           {'variableValue':{'$inIgnoreCase':['ADA','5']}}               | [1, 3]
           {'variableValue':'Ada'}                                       | [1]
           {'variables':[{'name':'other'}]}                              | []

@@ -23,7 +23,9 @@ public enum Operator implements Numbered {
   /// wildcards.
   CONTAINS_IGNORING_CASE(11),
   /// Like [#IN] for texts, see [io.skep.domain.search.CaseFolding]. No index helps.
-  IN_IGNORING_CASE(12);
+  IN_IGNORING_CASE(12),
+  /// The text contains each word of another one, see [io.skep.domain.search.Words].
+  CONTAINS_WORDS(13);
 
   private final int number;
 
@@ -38,7 +40,7 @@ public enum Operator implements Numbered {
 
   /// Whether upper and lower case are the same to it.
   public boolean ignoresCase() {
-    return this == CONTAINS_IGNORING_CASE || this == IN_IGNORING_CASE;
+    return this == CONTAINS_IGNORING_CASE || this == IN_IGNORING_CASE || this == CONTAINS_WORDS;
   }
 
   @Override

@@ -130,7 +130,8 @@ public final class SegmentRanges {
       case EQUAL, IN -> compare.values().stream().anyMatch(value -> range.contains((Long) value));
       case EXISTS, GREATER, GREATER_OR_EQUAL -> holds.test(range.highest);
       case LESS, LESS_OR_EQUAL -> holds.test(range.lowest);
-      case NOT_EQUAL, NOT_IN, LIKE, CONTAINS_IGNORING_CASE, IN_IGNORING_CASE -> true;
+      case NOT_EQUAL, NOT_IN, LIKE, CONTAINS_IGNORING_CASE, CONTAINS_WORDS, IN_IGNORING_CASE ->
+          true;
     };
   }
 }
