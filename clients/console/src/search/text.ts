@@ -11,6 +11,20 @@ export const fold = (text: string) =>
 
 export const contains = (text: string, part: string) => fold(text).includes(fold(part));
 
+const STROKED: Record<string, string> = { ø: 'o', ł: 'l', đ: 'd', ħ: 'h' };
+
+/** Also drops the accents of Latin letters, as the server's `$containsWords` does. */
+export const plain = (text: string) =>
+  fold(text)
+    .normalize('NFD')
+    .replace(/[øłđħ]/g, (letter) => STROKED[letter]!)
+    .replace(/([a-z])\p{M}+/gu, '$1');
+
+export const wordsOf = (text: string) => plain(text).split(/\s+/).filter(Boolean);
+
+export const containsWords = (text: string, search: string) =>
+  wordsOf(search).every((word) => plain(text).includes(word));
+
 /** How many characters are kept before and after a match. */
 const BEFORE = 24;
 const AFTER = 200;

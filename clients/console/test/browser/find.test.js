@@ -125,6 +125,20 @@ test('should find values, business IDs, errors and tasks in any case, but no mas
   }
 });
 
+test('should find notes, words in another order, and names without their accents', async () => {
+  await skep.broker.api('POST', `process-instances/${keys['EXP-2003']}/notes`, { text: 'Ticket 4711 is pending' });
+  const page = await open('#/operations');
+  await button(page, 'Search').click();
+
+  for (const text of ['muller', 'MULLER ada'])
+    assert.deepEqual(await resultsFor(page, text), ['customer.name: Ada MÜLLER EXP-2001 · Expense report Variable']);
+  assert.deepEqual(await resultsFor(page, 'closed ledger'), ['The Ledger is CLOSED expense Incident']);
+  assert.match((await resultsFor(page, 'pending ticket'))[0], /^Ticket 4711 is pending .* Note$/);
+  await screenshots(page, 'find-note');
+  await field(page).press('Enter');
+  await until(() => hashOf(page) === `#/instance/${keys['EXP-2003']}`);
+});
+
 test('should show what is found while a source is slow, and never take a failure for no results', async () => {
   const page = await open('#/operations');
   let answer;

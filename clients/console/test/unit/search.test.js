@@ -26,3 +26,9 @@ test('should leave room for other kinds of results', () => {
 
   assert.deepEqual(titles(capped(all)), [...Array(MOST).fill('a'), 'b']);
 });
+
+test('should match words in any order and without accents', () => {
+  assert.equal(matching([{ kind: 'Process', title: 'Bestellung prüfen', href: '' }], 'prufen bestell').length, 1);
+  const variable = { name: 'customer', value: '{"city":"Bern","name":"Ada Müller"}' };
+  assert.equal(matchIn(variable, 'muller ada'), 'customer.name: Ada Müller');
+});

@@ -77,6 +77,18 @@ export const incidents: Kind<api.Incident> = {
   }),
 };
 
+export const notes: Kind<api.Note> = {
+  page: 'instance',
+  entity: 'notes',
+  keyField: 'noteKey',
+  resultOf: (one, text) => ({
+    kind: 'Note',
+    title: excerpt(one.text, text),
+    detail: joined(one.author, one.processInstanceKey),
+    href: linkToElement(one),
+  }),
+};
+
 const jobs: Kind<api.Job> = {
   page: 'instance',
   entity: 'jobs',

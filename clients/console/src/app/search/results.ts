@@ -1,7 +1,7 @@
 // What the global search lists, and how it matches names.
 import { isLongNumber, parse } from '../../api/json';
 import type { Strings } from '../../i18n/en';
-import { contains, excerpt } from '../../search/text';
+import { contains, containsWords, excerpt, plain } from '../../search/text';
 
 export interface Result {
   /** Such as `Instance`. */
@@ -39,10 +39,10 @@ export const MOST = 6;
 
 /** The results whose title or detail contains every word: equal ones first, then those that start with the text. */
 export function matching(results: Result[], text: string) {
-  const wanted = text.toLowerCase();
+  const wanted = plain(text);
   const words = wanted.split(/\s+/);
   function rank({ title, detail = '' }: Result) {
-    const names = [title.toLowerCase(), detail.toLowerCase()];
+    const names = [plain(title), plain(detail)];
     if (names.includes(wanted)) return 1;
     if (names.some((name) => name.startsWith(wanted))) return 2;
     return words.every((word) => names.some((name) => name.includes(word))) ? 3 : 0;
@@ -58,19 +58,19 @@ export function capped(results: Result[]) {
 
 /** Where a variable contains a text, such as `customer.name: Ada Lovelace`. Items count from 1, as in FEEL. */
 export function matchIn({ name, value: json }: { name: string; value: string }, text: string) {
-  function find(value: unknown, path: string): string | undefined {
+  function find(value: unknown, path: string, holds: typeof contains): string | undefined {
     if (typeof value !== 'object' || value === null || isLongNumber(value)) {
       const shown = typeof value === 'string' ? value : JSON.stringify(value);
-      return contains(shown, text) ? `${path}: ${excerpt(shown, text)}` : undefined;
+      return holds(shown, text) ? `${path}: ${excerpt(shown, text)}` : undefined;
     }
     for (const [key, member] of Object.entries(value)) {
-      const found = find(member, Array.isArray(value) ? `${path}[${Number(key) + 1}]` : `${path}.${key}`);
+      const found = find(member, Array.isArray(value) ? `${path}[${Number(key) + 1}]` : `${path}.${key}`, holds);
       if (found) return found;
     }
   }
   const asJson = () => `${name}: ${excerpt(json, text)}`;
   try {
-    return find(parse(json), name) ?? asJson();
+    return find(parse(json), name, contains) ?? find(parse(json), name, containsWords) ?? asJson();
   } catch {
     // A long value is truncated.
     return asJson();

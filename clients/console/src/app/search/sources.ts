@@ -5,7 +5,7 @@ import { lookUp, t } from '../../i18n/strings';
 import { taskFilter } from '../../pages/tasks/filter';
 import { findEntries, hasLines, mayBeList, MOST_ENTRIES } from '../../search/entries';
 import { isKey } from '../../search/grammar';
-import { contains } from '../../search/text';
+import { contains, wordsOf } from '../../search/text';
 import { to } from '../address';
 import { mayOpen, places } from '../entrance';
 import {
@@ -17,6 +17,7 @@ import {
   joined,
   type Kind,
   KINDS,
+  notes,
   processes,
   processResult,
   tasks,
@@ -27,6 +28,8 @@ const MOST_DEFINITIONS = 5000;
 const JOB_TYPE_MINUTES = 24 * 60;
 /** Of each source that searches a text. */
 const MOST_MATCHES = 4;
+/** The server's limit for `$containsWords`. */
+const MOST_WORDS = 20;
 /** Of the instances in a pasted list. */
 const MOST_LISTED = 50;
 
@@ -36,6 +39,8 @@ const ENDED = { $in: ['COMPLETED', 'TERMINATED'] };
 interface Matches<T> {
   kind: Kind<T>;
   filter: object;
+  /** Is searched if `filter` finds nothing: the same for the text's words, in any order and without accents. */
+  loose?: object;
   /** The date by which the newest come first. */
   newest?: string;
   /** The list that has all matches. */
@@ -44,25 +49,34 @@ interface Matches<T> {
 }
 
 function source<T>(name: Source['name'], text: string, matches: Matches<T>, after?: Source): Source {
-  const { kind, filter, newest, all, resultOf = async (one) => kind.resultOf(one, text) } = matches;
+  const { kind, filter, loose, newest, all, resultOf = async (one) => kind.resultOf(one, text) } = matches;
   async function read(signal: AbortSignal): Promise<Answer> {
     const sort = newest ? [{ field: newest, order: 'DESC' as const }] : [];
-    const { items, page } = await find(kind, { filter, sort, limit: MOST_MATCHES, signal });
+    const ask = (by: object) => find(kind, { filter: by, sort, limit: MOST_MATCHES, signal });
+    const exact = await ask(filter);
+    const { items, page } = exact.items.length || !loose ? exact : await ask(loose);
     const results = await Promise.all(items.map((one) => resultOf(one, signal)));
     if (page.totalItems <= items.length) return { results };
-    return all ? { results: [...results, all] } : { results, isCut: true };
+    // The lists match the text as a whole, so they would be empty for its words.
+    return all && exact.items.length ? { results: [...results, all] } : { results, isCut: true };
   }
   return { name, read, after };
 }
 
 const list = (title: string, href: string): Result => ({ kind: 'List', title, href });
 
+/** Whether a search for the words of a text can find more than the text itself. */
+const mayBeLoose = (text: string) => /\p{L}|\S\s+\S/u.test(text) && wordsOf(text).length <= MOST_WORDS;
+
 /** Shows the variable by which an instance was found, and leads to its scope. */
 async function variableResult(instance: api.ProcessInstance, text: string, signal: AbortSignal): Promise<Result> {
   const { processInstanceKey } = instance;
-  const filter = { processInstanceKey, value: { $containsIgnoreCase: text } };
+  const first = async (value: object, whole: boolean) =>
+    (await search<api.Variable>('variables', { filter: { processInstanceKey, value }, limit: 1, signal, whole }))
+      .items[0];
   const read = async (whole: boolean) =>
-    (await search<api.Variable>('variables', { filter, limit: 1, signal, whole })).items[0];
+    (await first({ $containsIgnoreCase: text }, whole)) ??
+    (mayBeLoose(text) ? await first({ $containsWords: text }, whole) : undefined);
   let variable = await read(false);
   if (variable?.isTruncated && !contains(variable.value, text)) variable = await read(true);
   const own = instances.resultOf(instance, text);
@@ -76,23 +90,29 @@ async function variableResult(instance: api.ProcessInstance, text: string, signa
 /** The searches that read many items. What has ended is most of the history, so it comes last. */
 function textSources(text: string): Source[] {
   const part = { $containsIgnoreCase: text };
+  const words = { $containsWords: text };
+  const ifLoose = (filter: object) => (mayBeLoose(text) ? filter : undefined);
+  const by = (field: string, rest: object = {}) => ({
+    filter: { ...rest, [field]: part },
+    loose: ifLoose({ ...rest, [field]: words }),
+  });
   const { showAll } = t.globalSearch;
   const ids = (state: object) => ({
     kind: instances,
-    filter: { state, businessId: part },
+    ...by('businessId', { state }),
     newest: 'startDate',
     all: list(showAll.businessIds, to('instances', { part: text })),
   });
   const values = (state: object): Matches<api.ProcessInstance> => ({
     kind: instances,
-    filter: { state, variableValue: part },
+    ...by('variableValue', { state }),
     newest: 'startDate',
     all: list(showAll.variables, to('instances', { value: text })),
     resultOf: (one, signal) => variableResult(one, text, signal),
   });
   const errors = (state: unknown) => ({
     kind: incidents,
-    filter: { state, errorMessage: part },
+    ...by('errorMessage', { state }),
     newest: 'creationTime',
   });
   // The views of the inbox that have each task once.
@@ -100,9 +120,11 @@ function textSources(text: string): Source[] {
     .filter(([who]) => !['me', '', 'mine'].includes(who))
     .reduce<Source[]>((earlier, [who, view]) => {
       const filter = taskFilter(new URLSearchParams({ who, text }), '');
+      const loose = ifLoose({ ...filter, $or: ['name', 'summary', 'businessId'].map((field) => ({ [field]: words })) });
       const all = list(showAll.tasks(view), to('tasks', { who, text }));
       const name = who === 'done' || who === 'canceled' ? 'endedTasks' : 'tasks';
-      return [...earlier, source(name, text, { kind: tasks, filter, newest: 'creationDate', all }, earlier.at(-1))];
+      const matches = { kind: tasks, filter, loose, newest: 'creationDate', all };
+      return [...earlier, source(name, text, matches, earlier.at(-1))];
     }, []);
   const byId = source('businessIds', text, ids(RUNNING));
   const byValue = source('variables', text, values(RUNNING));
@@ -115,6 +137,7 @@ function textSources(text: string): Source[] {
     ...taskSources.filter(({ name }) => name === 'tasks'),
     byError,
     byValue,
+    source('notes', text, { kind: notes, ...by('text'), newest: 'creationTime' }, byError),
     source('endedBusinessIds', text, ids(ENDED), byId),
     source('endedVariables', text, values(ENDED), byValue),
     ...taskSources.filter(({ name }) => name !== 'tasks'),
