@@ -3,7 +3,7 @@ import { to } from '../../app/address';
 import { mayOpen } from '../../app/entrance';
 import type { Columns } from '../../ui/csv';
 import { Empty, Loading } from '../../ui/Empty';
-import { count, counted } from '../../ui/format';
+import { count } from '../../ui/format';
 import { SaveButton } from '../../ui/SaveButton';
 import { DEFAULT_TENANT } from '../../ui/TenantChoice';
 
@@ -71,7 +71,7 @@ function Meter({ one, most }: { one: ProcessStatistics; most: number }) {
         {one.hasMultipleVersions && <span class="quiet">several versions</span>}
         {stopped > 0 && (
           <a class="state stopped" href={to('instances', { process, tenant, state: 'active', incident: 'yes' })}>
-            {counted(stopped, 'incident')}
+            {count(stopped)} with an incident
           </a>
         )}
         <span class="number">{count(runningIn(one))}</span>
