@@ -82,7 +82,7 @@ final class AuthenticationCheck {
       ignore(UNPROTECTED, "Authentication is required by skep.access.*");
     } else if (configuration.of(AUTHORIZATIONS, false)) {
       problems.add(
-          "Expected a protected API, because %s is true, but %s allows unauthenticated access. Set one of them to false"
+          "%s is true, which needs a protected API, but %s allows unauthenticated access. Set one of them to false"
               .formatted(named(AUTHORIZATIONS), named(UNPROTECTED)));
     }
   }
@@ -118,7 +118,7 @@ final class AuthenticationCheck {
         method().equals("basic") || !configuration.entries(InitialKeys.USERS).isEmpty();
     if (!method().equals("none") && (meansPasswords || !meansTokens)) return;
     problems.add(
-        "Expected %s to be basic or oidc, or else %s or %s, because %s requires authentication, but there is none. %s"
+        "Set %s to basic or oidc, or else set %s or %s, because %s requires authentication. %s"
             .formatted(
                 METHOD.name(), AccessKeys.USERS.name(), AccessKeys.ISSUER.name(), demand, OPEN));
   }
@@ -131,7 +131,7 @@ final class AuthenticationCheck {
     List<ProviderConfiguration> providers = ProviderConfiguration.all(configuration);
     if (providers.isEmpty()) {
       problems.add(
-          "Expected %s or %s, because %s requires tokens, but there is none. %s"
+          "Set %s or %s, because %s requires tokens. %s"
               .formatted(ISSUER.name(), AccessKeys.ISSUER.name(), demand, OPEN));
     } else if (!providers.getFirst().isPlain()) {
       below(OIDC)
@@ -140,9 +140,7 @@ final class AuthenticationCheck {
     for (ProviderConfiguration provider : providers) {
       if (provider.isPlain()) plain(provider);
       else if (!provider.hasAddress())
-        problems.add(
-            "Expected %s or %s, but there is neither"
-                .formatted(provider.name(ISSUER), provider.name(KEYS)));
+        problems.add("Set %s or %s".formatted(provider.name(ISSUER), provider.name(KEYS)));
     }
   }
 

@@ -137,7 +137,7 @@ final class Binder {
         boolean isNewName = Paths.isSprings(path) || Paths.isSprings(taken.path());
         if (key.guards() && isNewName && source.equals(ofTaken)) {
           problems.add(
-              "Expected %s and %s to have the same value, because they are names of one key, but they differ (%s; %s). Remove one"
+              "%s and %s are names of one key, but their values differ (%s; %s). Remove one"
                   .formatted(taken.name(), other.name(), taken.origin(), other.origin()));
         } else {
           warnings.add(
@@ -175,7 +175,7 @@ final class Binder {
       return placeholders.fill(value);
     } catch (IllegalArgumentException e) {
       String problem =
-          "Expected a value for %s, but %s (%s)"
+          "Cannot read the value of %s: %s (%s)"
               .formatted(setting.name(), e.getMessage(), setting.origin());
       if (!problems.contains(problem)) problems.add(problem);
       return value;
@@ -243,7 +243,7 @@ final class Binder {
         return new Value<>(key, key.type().parser().apply(text), setting.origin());
       } catch (IllegalArgumentException e) {
         problems.add(
-            "Expected %s to be %s, but it is '%s' (%s)"
+            "%s must be %s, but it is '%s' (%s)"
                     .formatted(
                         key.name(),
                         key.type().accepts(),
@@ -253,7 +253,7 @@ final class Binder {
       }
     } catch (IllegalArgumentException e) {
       problems.add(
-          "Expected a value for %s, but %s (%s)"
+          "Cannot read the value of %s: %s (%s)"
               .formatted(key.name(), e.getMessage(), setting.origin()));
     }
     return new Value<>(key, null, setting.origin());

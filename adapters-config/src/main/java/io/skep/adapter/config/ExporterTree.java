@@ -59,7 +59,7 @@ public final class ExporterTree {
       for (Setting setting : source) {
         if (prefixes.contains(setting.path() + ".") && !setting.value().isEmpty()) {
           problems.add(
-              "Expected exporters below %s, but it has a value of its own (%s)"
+              "Put exporters below %s, which cannot have a value of its own (%s)"
                   .formatted(setting.name(), setting.origin()));
         }
       }
@@ -135,14 +135,14 @@ public final class ExporterTree {
             put(arguments, entry.names.subList(2, entry.names.size()), scalar(value));
           else
             problems.add(
-                "Expected className, jarPath or args of exporter '%s', but there is %s (%s)"
+                "Exporter '%s' takes className, jarPath and args, but not %s (%s)"
                     .formatted(id, entry.setting.name(), entry.setting.origin()));
         }
       }
     }
     if (className.isEmpty()) {
       problems.add(
-          "Expected zeebe.broker.exporters.%s.className to name the exporter's class, but it is not set (%s)"
+          "Set zeebe.broker.exporters.%s.className to the exporter's class (%s)"
               .formatted(id, first.setting.origin()));
       return;
     }

@@ -24,7 +24,7 @@ public final class FreePorts {
         }
       }
     } catch (IOException e) {
-      throw new UncheckedIOException("Expected a free port, but there is none", e);
+      throw new UncheckedIOException("Cannot find a free port", e);
     }
   }
 }

@@ -100,7 +100,7 @@ final class NameCheck {
     if (mustBeOurs && SpringSettings.has(setting.name())) return;
     if (mustBeOurs || looksOurs(setting) || (looksGuarding(setting) && !isOff(setting))) {
       problems.add(
-          "Expected a key that exists, but there is no %s (%s). The closest match is %s"
+          "Unknown key %s (%s). The closest match is %s"
               .formatted(setting.name(), setting.origin(), nearest(setting)));
     } else if (EnvironmentSource.isKey(setting.path())) {
       warn(setting, "Skep has no such key");
@@ -163,7 +163,7 @@ final class NameCheck {
             && !setting.path().endsWith("key")
             && !Key.isSecret(setting.name());
     problems.add(
-        "Expected %s not to be set%s, because it is not supported: %s (%s)"
+        "%s must not be set%s, because it is not supported: %s (%s)"
             .formatted(
                 setting.name(),
                 isShown ? " to '" + setting.value() + "'" : "",
@@ -183,7 +183,7 @@ final class NameCheck {
   }
 
   private static String misplaced(Setting setting, String parent) {
-    return "Expected '%s' to be nested under '%s', but it is at the top level (%s). Its full name is %s.%s"
+    return "'%s' must be nested under '%s', but it is at the top level (%s). Its full name is %s.%s"
         .formatted(setting.name(), parent, setting.origin(), parent, setting.name());
   }
 

@@ -40,7 +40,7 @@ record ParameterTree(BiFunction<String, Setting, String> fill, List<String> prob
       return query.isBlank() ? Map.of() : key.type().parser().apply(query);
     } catch (IllegalArgumentException _) {
       problems.add(
-          "Expected %s to be %s, but it is neither (%s)"
+          "%s must be %s, but it is neither (%s)"
               .formatted(setting.name(), key.type().accepts(), setting.origin()));
       return Map.of();
     }
@@ -50,7 +50,7 @@ record ParameterTree(BiFunction<String, Setting, String> fill, List<String> prob
     String below = setting.path().substring(path.length() + 1);
     if (below.matches("(.*\\.)?\\d+")) {
       problems.add(
-          "Expected a name with one value, but %s is an item of a list (%s). Set a single value"
+          "%s is an item of a list (%s). Set a single value"
               .formatted(setting.name(), setting.origin()));
       return Map.of();
     }

@@ -34,19 +34,19 @@ final class ValueChecks {
   private void broker() {
     int clusterSize = configuration.of(BrokerKeys.CLUSTER_SIZE);
     if (configuration.of(BrokerKeys.REPLICATION_FACTOR) > clusterSize) {
-      wrong(BrokerKeys.REPLICATION_FACTOR, "to be at most", BrokerKeys.CLUSTER_SIZE);
+      wrong(BrokerKeys.REPLICATION_FACTOR, "must be at most", BrokerKeys.CLUSTER_SIZE);
     }
     problems.addAll(ZoneKeys.problems(configuration));
     if (configuration.of(BrokerKeys.NODE_ID) >= clusterSize) {
-      wrong(BrokerKeys.NODE_ID, "to be less than", BrokerKeys.CLUSTER_SIZE);
+      wrong(BrokerKeys.NODE_ID, "must be less than", BrokerKeys.CLUSTER_SIZE);
     }
     if (configuration.of(BrokerKeys.LOG_SEGMENT_SIZE)
         <= configuration.of(NetworkKeys.MAX_MESSAGE_SIZE)) {
-      wrong(BrokerKeys.LOG_SEGMENT_SIZE, "to be more than", NetworkKeys.MAX_MESSAGE_SIZE);
+      wrong(BrokerKeys.LOG_SEGMENT_SIZE, "must be more than", NetworkKeys.MAX_MESSAGE_SIZE);
     }
     if (configuration.of(BrokerKeys.DISK_REPLICATION)
         >= configuration.of(BrokerKeys.DISK_PROCESSING)) {
-      wrong(BrokerKeys.DISK_REPLICATION, "to be less than", BrokerKeys.DISK_PROCESSING);
+      wrong(BrokerKeys.DISK_REPLICATION, "must be less than", BrokerKeys.DISK_PROCESSING);
     }
     if (problems.isEmpty()) distribution();
     problems.addAll(BackupKeys.problems(configuration));
@@ -63,7 +63,7 @@ final class ValueChecks {
     for (Listener port : ports) {
       if (port.port != 0 && port.port + 10 * offset > 65535) {
         problems.add(
-            "Expected %s plus ten times %s to be at most 65535, but they are %d and %d (%s; %s)"
+            "%s plus ten times %s must be at most 65535, but they are %d and %d (%s; %s)"
                 .formatted(
                     port.key.name(),
                     NetworkKeys.PORT_OFFSET.name(),
@@ -100,7 +100,7 @@ final class ValueChecks {
             listener(GatewayKeys.MONITORING_HOST, keys.host, GatewayKeys.MONITORING_PORT)));
     if (configuration.of(GatewayKeys.CONTACT_POINTS).isEmpty()) {
       problems.add(
-          "Expected %s to list at least one broker, but it is empty (%s)"
+          "%s must list at least one broker, but it is empty (%s)"
               .formatted(
                   GatewayKeys.CONTACT_POINTS.name(),
                   configuration.source(GatewayKeys.CONTACT_POINTS)));
@@ -109,7 +109,7 @@ final class ValueChecks {
 
   private <T> void wrong(Key<T> key, String relation, Key<T> other) {
     problems.add(
-        "Expected %s %s %s, but they are %s and %s (%s; %s)"
+        "%s %s %s, but they are %s and %s (%s; %s)"
             .formatted(
                 key.name(),
                 relation,
@@ -142,7 +142,7 @@ final class ValueChecks {
         Listener two = listeners.get(i);
         if (one.clashesWith(two)) {
           problems.add(
-              "Expected %s and %s to be different ports, but both are %d (%s; %s)"
+              "%s and %s must be different ports, but both are %d (%s; %s)"
                   .formatted(
                       one.key.name(),
                       two.key.name(),

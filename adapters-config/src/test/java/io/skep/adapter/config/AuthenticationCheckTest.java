@@ -166,7 +166,7 @@ class AuthenticationCheckTest {
   @ParameterizedTest
   @CsvSource({
     "method=oidc, skep.access.users=users, skep.access.oidc.issuer",
-    "oidc.issuer-uri=https://a.example.com, skep.access.oidc.issuer=, method to be basic or oidc",
+    "oidc.issuer-uri=https://a.example.com, skep.access.oidc.issuer=, method to basic or oidc",
     "providers.oidc.b.audiences=b, camunda.security.authentication.method=oidc, providers.oidc.b.issuer-uri",
     "unprotected-api=false, camunda.security.authentication.method=none, skep.access.users",
     "unprotected-api=true, camunda.security.authorizations.enabled=true, a protected API",
@@ -225,7 +225,7 @@ class AuthenticationCheckTest {
             .problem(Role.BROKER);
 
     // then
-    assertTrue(problem.contains("camunda.api.grpc.ssl.enabled to have the same value"), problem);
+    assertTrue(problem.contains("camunda.api.grpc.ssl.enabled are names of one key"), problem);
   }
 
   private static AccessSettings access(Configuration configuration) {

@@ -111,8 +111,7 @@ class ExporterTreeTest {
         given.argument("zeebe.broker.exporters.kafka.jarPath=/x.jar").problem(Role.BROKER);
 
     // then
-    assertTrue(
-        problem.startsWith("Expected zeebe.broker.exporters.kafka.className to name"), problem);
+    assertTrue(problem.startsWith("Set zeebe.broker.exporters.kafka.className to the"), problem);
   }
 
   @Test
@@ -126,7 +125,7 @@ class ExporterTreeTest {
     // then
     assertTrue(
         problem.startsWith(
-            "Expected className, jarPath or args of exporter 'kafka', but there is zeebe.broker.exporters.kafka.jarpaht"),
+            "Exporter 'kafka' takes className, jarPath and args, but not zeebe.broker.exporters.kafka.jarpaht"),
         problem);
   }
 }

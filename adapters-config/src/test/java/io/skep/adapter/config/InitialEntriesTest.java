@@ -174,7 +174,7 @@ class InitialEntriesTest {
         "authorizations[0].permissions=READ | a permission on PROCESS_DEFINITION",
         "authorizations[0].owner-type=TEAM | one of USER,",
         "authorizations[0].resource-property-name=assignee | either a resourceId or",
-        "authorizations[0].permission-types=READ | permission-types not to be set",
+        "authorizations[0].permission-types=READ | permission-types must not be set",
       })
   void shouldRefuseAnEntryThatMakesNoSense(String setting, String said) {
     // when

@@ -74,7 +74,7 @@ class SavedFilesTest {
 
     // then
     assertEquals(
-        "Expected UTF-8 in config/skep.yaml:7, but there is the byte 0xFC: it seems to be saved in"
+        "Invalid UTF-8 in config/skep.yaml:7, at the byte 0xFC: it seems to be saved in"
             + " another encoding. Save it as UTF-8, or if it is from Windows: iconv -f WINDOWS-1252"
             + " -t UTF-8 config/skep.yaml > utf-8.yaml",
         problem);
@@ -86,9 +86,7 @@ class SavedFilesTest {
     String problem = given.yaml(TEXT.replace("bücher", "b\u0007cher")).problem(Role.BROKER);
 
     // then
-    assertEquals(
-        "Expected text in config/skep.yaml:7, but there is the control character U+0007. Remove it",
-        problem);
+    assertEquals("config/skep.yaml:7 has the control character U+0007. Remove it", problem);
   }
 
   @ParameterizedTest
@@ -178,6 +176,6 @@ class SavedFilesTest {
     String problem = given.file(FILE, text.toString().getBytes(UTF_8)).problem(Role.BROKER);
 
     // then
-    assertTrue(problem.startsWith("Expected at most 200000 values"), problem);
+    assertTrue(problem.startsWith("The limit is 200000 values"), problem);
   }
 }

@@ -92,7 +92,7 @@ class SeedPageTest {
     String problem = given.problem(Role.BROKER);
 
     // then
-    assertTrue(problem.startsWith("Expected YAML in config/skep.yaml:5, but: "), problem);
+    assertTrue(problem.startsWith("Invalid YAML in config/skep.yaml:5: "), problem);
     assertTrue(problem.contains("A colon"), problem);
   }
 
@@ -170,7 +170,7 @@ class SeedPageTest {
 
     // then
     assertEquals(
-        "Expected zeebe.broker.network.commandApi.port and zeebe.broker.network.internalApi.port to"
+        "zeebe.broker.network.commandApi.port and zeebe.broker.network.internalApi.port must"
             + " be different ports, but both are 26501 (environment variable"
             + " ZEEBE_BROKER_NETWORK_COMMANDAPI_PORT; environment variable"
             + " ZEEBE_BROKER_NETWORK_INTERNALAPI_PORT)",

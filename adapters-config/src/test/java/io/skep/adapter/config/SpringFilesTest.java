@@ -79,7 +79,7 @@ class SpringFilesTest {
     // then
     assertEquals(1, warnings.size());
     assertTrue(
-        warnings.getFirst().startsWith("Expected application.yaml or application.yml in"),
+        warnings.getFirst().startsWith("Found no application.yaml or application.yml in"),
         warnings::toString);
   }
 
@@ -89,7 +89,7 @@ class SpringFilesTest {
     String problem = given.variable("SPRING_CONFIG_LOCATION", "there/").problem(Role.BROKER);
 
     // then
-    assertTrue(problem.startsWith("Expected a directory with configuration files at "), problem);
+    assertTrue(problem.startsWith("There is no directory with configuration files at "), problem);
   }
 
   @Test

@@ -38,8 +38,7 @@ class UnknownKeysTest {
 
     // then
     assertEquals(
-        "Expected a key that exists, but there is no %s (config/skep.yaml:2). The closest match is %s"
-            .formatted(key, nearest),
+        "Unknown key %s (config/skep.yaml:2). The closest match is %s".formatted(key, nearest),
         problem);
   }
 
@@ -57,7 +56,7 @@ class UnknownKeysTest {
 
     // then
     assertEquals(
-        "Expected '%s' to be nested under '%s', but it is at the top level (config/skep.yaml:1). Its full name is %s.%s"
+        "'%s' must be nested under '%s', but it is at the top level (config/skep.yaml:1). Its full name is %s.%s"
             .formatted(key, parent, parent, key),
         problem);
   }
@@ -71,7 +70,7 @@ class UnknownKeysTest {
             .problem(Role.BROKER);
 
     // then
-    assertTrue(problem.contains("'broker.network.host' to be nested under 'zeebe'"), problem);
+    assertTrue(problem.contains("'broker.network.host' must be nested under 'zeebe'"), problem);
     assertTrue(problem.contains("(config/skep.yaml:3)"), problem);
   }
 
@@ -93,7 +92,7 @@ class UnknownKeysTest {
 
     // then
     assertEquals(
-        "Expected a key that exists, but there is no %s (environment variable %s). The closest match is %s"
+        "Unknown key %s (environment variable %s). The closest match is %s"
             .formatted(variable, variable, nearest),
         problem);
   }
@@ -128,7 +127,7 @@ class UnknownKeysTest {
     String problem = given.argument("port=3").problem(Role.BROKER);
 
     // then
-    assertTrue(problem.startsWith("Expected a key that exists, but there is no port ("), problem);
+    assertTrue(problem.startsWith("Unknown key port ("), problem);
   }
 
   @ParameterizedTest
@@ -215,8 +214,7 @@ class UnknownKeysTest {
     // then
     assertTrue(
         problem.startsWith(
-            "Expected %s not to be set to '%s', because it is not supported: "
-                .formatted(key, value)),
+            "%s must not be set to '%s', because it is not supported: ".formatted(key, value)),
         problem);
   }
 

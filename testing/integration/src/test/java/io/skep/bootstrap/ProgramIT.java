@@ -262,7 +262,7 @@ class ProgramIT {
       // then
       assertEquals(1, broker.exitCode());
       assertEquals(
-          "Expected a key that exists, but there is no zeebe.broker.netwrk.host"
+          "Unknown key zeebe.broker.netwrk.host"
               + " (config/skep.yaml:4). The closest match is zeebe.broker.network.host",
           broker.output());
     }

@@ -221,12 +221,12 @@ public final class BackupKeys {
   public static List<String> problems(Configuration configuration) {
     if (kind(configuration) == Kind.NONE && !plan(configuration).cycle().isEmpty())
       return List.of(
-          "Expected %s to be set, because %s schedules backups (%s)"
+          "%s must be set, because %s schedules backups (%s)"
               .formatted(STORE.name(), SCHEDULE.name(), configuration.source(SCHEDULE)));
     String endpoint = configuration.of(ENDPOINT);
     if (kind(configuration) == Kind.S3 && endpoint != null && !isHttpAddress(endpoint))
       return List.of(
-          "Expected %s to be an address such as https://minio:9000, but it is '%s' (%s)"
+          "%s must be an address such as https://minio:9000, but it is '%s' (%s)"
               .formatted(ENDPOINT.name(), endpoint, configuration.source(ENDPOINT)));
     Key<?> needed =
         switch (kind(configuration)) {
@@ -236,7 +236,7 @@ public final class BackupKeys {
         };
     if (needed == null || configuration.of(needed) != null) return List.of();
     return List.of(
-        "Expected %s to be set, because %s is %s (%s)"
+        "%s must be set, because %s is %s (%s)"
             .formatted(
                 needed.name(), STORE.name(), configuration.of(STORE), configuration.source(STORE)));
   }

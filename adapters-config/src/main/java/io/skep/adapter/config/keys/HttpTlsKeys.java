@@ -120,7 +120,7 @@ public final class HttpTlsKeys {
               CredentialFiles.keyStore(store, password, name, ofKey.isEmpty() ? password : ofKey));
     }
     throw new IllegalArgumentException(
-        "Expected either %s and %s, or %s, for TLS, but %s"
+        "TLS needs either %s and %s, or %s, but %s"
             .formatted(
                 certificate.name(),
                 privateKey.name(),

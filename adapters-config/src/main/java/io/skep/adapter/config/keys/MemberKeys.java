@@ -72,7 +72,8 @@ public final class MemberKeys {
 
   private static List<String> read(Path file) {
     String expected =
-        "Expected a secret in '%s', which %s names, but".formatted(file, SECRET_FILE.name());
+        "The file '%s', which %s names, must have a secret, but"
+            .formatted(file, SECRET_FILE.name());
     try {
       List<String> secrets =
           TextFile.read(file, file).lines().map(String::strip).filter(s -> !s.isEmpty()).toList();

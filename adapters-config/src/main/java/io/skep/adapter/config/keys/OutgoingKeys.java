@@ -131,7 +131,7 @@ public final class OutgoingKeys {
   private static ConfigurationException needs(
       Configuration configuration, Key<?> key, Key<?>... oneOf) {
     return new ConfigurationException(
-        "Expected %s together with %s (%s), which has no effect alone"
+        "Set %s together with %s (%s), which has no effect alone"
             .formatted(
                 String.join(" or ", List.of(oneOf).stream().map(Key::name).toList()),
                 key.name(),
@@ -152,7 +152,7 @@ public final class OutgoingKeys {
       server = ProxyUrl.parse(url);
     } catch (IllegalArgumentException e) {
       throw new ConfigurationException(
-          "Expected %s to be %s, but %s".formatted(origin, ProxyUrl.SYNTAX, e.getMessage()));
+          "%s must be %s, but %s".formatted(origin, ProxyUrl.SYNTAX, e.getMessage()));
     }
     if (!configuration.isSet(USER)) return server;
     return new Server(
@@ -166,8 +166,7 @@ public final class OutgoingKeys {
       return NoProxy.parse(own + "," + variables.getOrDefault(variable, ""));
     } catch (IllegalArgumentException e) {
       throw new ConfigurationException(
-          "Expected %s to be %s, but it has '%s'"
-              .formatted(variable, NoProxy.SYNTAX, e.getMessage()));
+          "%s must be %s, but it has '%s'".formatted(variable, NoProxy.SYNTAX, e.getMessage()));
     }
   }
 

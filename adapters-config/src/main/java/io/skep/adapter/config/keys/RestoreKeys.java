@@ -88,12 +88,12 @@ public final class RestoreKeys {
                       && !key.equals(SKIP_DAMAGED_HISTORY))
           .map(
               key ->
-                  "Expected %s to be RESTORE, because %s is set (%s). Otherwise the cluster would start empty"
+                  "%s must be RESTORE, because %s is set (%s). Otherwise the cluster would start empty"
                       .formatted(MODE.name(), key.name(), configuration.source(key)))
           .toList();
     if (configuration.of(BackupKeys.STORE).equals("NONE") || configuration.of(BrokerKeys.IN_MEMORY))
       return List.of(
-          "Expected %s to be set and the data to be on disk, because %s is %s (%s)"
+          "%s must be set and the data must be on disk, because %s is %s (%s)"
               .formatted(BackupKeys.STORE.name(), MODE.name(), mode, configuration.source(MODE)));
     return List.of();
   }

@@ -91,7 +91,7 @@ public final class SecurityKeys {
       return new Credentials(() -> CredentialFiles.pem(chain, key));
     }
     throw new IllegalArgumentException(
-        "Expected either %s and %s, or %s, because %s is true, but %s"
+        "Set either %s and %s, or %s, because %s is true, but %s"
             .formatted(
                 certificateChain.name(),
                 privateKey.name(),

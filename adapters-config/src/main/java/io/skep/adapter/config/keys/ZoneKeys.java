@@ -43,9 +43,9 @@ public final class ZoneKeys {
       if (configuration.isSet(key) == isZoned) continue;
       return List.of(
           isZoned
-              ? "Expected %s for the scheme ZONE_AWARE, but it is not set (%s)"
+              ? "Set %s for the scheme ZONE_AWARE (%s)"
                   .formatted(key.name(), configuration.source(PartitioningKeys.SCHEME))
-              : "Expected camunda.cluster.partitioning.scheme to be ZONE_AWARE, because %s is set, but it is %s (%s)"
+              : "camunda.cluster.partitioning.scheme must be ZONE_AWARE, because %s is set, but it is %s (%s)"
                   .formatted(
                       key.name(),
                       configuration.of(PartitioningKeys.SCHEME),
@@ -97,7 +97,7 @@ public final class ZoneKeys {
   }
 
   private static String mismatch(Configuration configuration, Key<?> key, String expected) {
-    return "Expected %s to be %s, but it is %s (%s; %s)"
+    return "%s must be %s, but it is %s (%s; %s)"
         .formatted(
             key.name(),
             expected,

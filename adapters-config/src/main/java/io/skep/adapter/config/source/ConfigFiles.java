@@ -71,7 +71,7 @@ record ConfigFiles(List<Path> files, List<Path> profileFolders, List<String> war
       } else if (!optional || Files.exists(path)) {
         if (location.endsWith("/")) {
           throw new ConfigurationException(
-              "Expected a directory with configuration files at %s, as set by the Spring settings, but there is none"
+              "There is no directory with configuration files at %s, as set by the Spring settings"
                   .formatted(path));
         }
         files.add(path);
@@ -86,7 +86,7 @@ record ConfigFiles(List<Path> files, List<Path> profileFolders, List<String> war
     files.addAll(found);
     if (found.isEmpty()) {
       warnings.add(
-          "Expected %s in %s, as set by the Spring settings, but there is none: nothing is read from there"
+          "Found no %s in %s, as set by the Spring settings, so nothing is read from there"
               .formatted(
                   String.join(
                       " or ",

@@ -51,7 +51,7 @@ record Document(List<Setting> settings) {
     boolean all = text.contains("&");
     if (text.contains("(") || (all && text.contains("|"))) {
       throw new ConfigurationException(
-          "Expected profiles such as `broker & !dev` or `broker | gateway`, but %s is '%s' (%s)"
+          "%s must name profiles such as `broker & !dev` or `broker | gateway`, but it is '%s' (%s)"
               .formatted(condition.name(), text, condition.origin()));
     }
     Stream<String> names = Stream.of(text.split("[&|]")).map(Blanks::strip);

@@ -23,7 +23,7 @@ final class PropertiesSource {
       properties.load(new StringReader(TextFile.read(path, shown)));
     } catch (IOException | IllegalArgumentException e) {
       throw new ConfigurationException(
-          "Expected to read the configuration file %s, but: %s".formatted(shown, e));
+          "Cannot read the configuration file %s: %s".formatted(shown, e));
     }
     var settings = new ArrayList<Setting>();
     for (String name : new TreeSet<>(properties.stringPropertyNames())) {

@@ -37,10 +37,10 @@ public record ServiceDirectory(Path note, Path directory) {
       String text = Blanks.strip(TextFile.read(note, note));
       if (text.lines().count() != 1)
         throw new ConfigurationException(
-            "Expected one line with a directory in %s, but it holds '%s'".formatted(note, text));
+            "%s must have one line with a directory, but it holds '%s'".formatted(note, text));
       return new ServiceDirectory(note, note.resolveSibling(FilePaths.of(text)));
     } catch (IOException e) {
-      throw new ConfigurationException("Expected to read %s, but: %s".formatted(note, e));
+      throw new ConfigurationException("Cannot read %s: %s".formatted(note, e));
     }
   }
 

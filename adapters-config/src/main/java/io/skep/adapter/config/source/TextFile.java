@@ -19,7 +19,7 @@ public final class TextFile {
       return SavedText.decodeDocument(Files.readAllBytes(path));
     } catch (SavedText.Undecodable e) {
       throw new ConfigurationException(
-          ("Expected %s in %s:%d, but there is the byte 0x%02X: it seems to be saved in another encoding."
+          ("Invalid %s in %s:%d, at the byte 0x%02X: it seems to be saved in another encoding."
                   + " Save it as UTF-8, or if it is from Windows: iconv -f WINDOWS-1252 -t UTF-8 %s > utf-8.yaml")
               .formatted(e.charset(), shown, e.line(), e.found(), shown));
     }

@@ -46,11 +46,10 @@ final class YamlSource {
     try {
       return new YamlSource(file).documents(TextFile.read(path, file));
     } catch (NoSuchFileException e) {
-      throw new ConfigurationException(
-          "Expected a configuration file at %s, but there is none".formatted(file));
+      throw new ConfigurationException("There is no configuration file at %s".formatted(file));
     } catch (IOException e) {
       throw new ConfigurationException(
-          "Expected to read the configuration file %s, but: %s".formatted(file, e));
+          "Cannot read the configuration file %s: %s".formatted(file, e));
     }
   }
 
@@ -78,7 +77,7 @@ final class YamlSource {
       for (Node root : new Compose(yaml).composeAllFromString(Blanks.inYaml(text))) {
         if (!(root instanceof MappingNode) && !isNull(root)) {
           throw new ConfigurationException(
-              "Expected keys and values such as `zeebe.broker.cluster.nodeId: 0` in %s, but there are none"
+              "Write keys and values such as `zeebe.broker.cluster.nodeId: 0` in %s"
                   .formatted(at(root)));
         }
         settings = new LinkedHashMap<>();
@@ -88,16 +87,15 @@ final class YamlSource {
     } catch (MarkedYamlEngineException e) {
       String line = e.getProblemMark().map(mark -> ":" + (mark.getLine() + 1)).orElse("");
       throw new ConfigurationException(
-          "Expected YAML in %s%s, but: %s. A colon, a space or an indentation may be missing"
+          "Invalid YAML in %s%s: %s. A colon, a space or an indentation may be missing"
               .formatted(file, line, e.getProblem()));
     } catch (ReaderException e) {
       long line = text.codePoints().limit(e.getPosition()).filter(c -> c == '\n').count() + 1;
       throw new ConfigurationException(
-          "Expected text in %s:%d, but there is the control character U+%04X. Remove it"
+          "%s:%d has the control character U+%04X. Remove it"
               .formatted(file, line, e.getCodePoint()));
     } catch (YamlEngineException e) {
-      throw new ConfigurationException(
-          "Expected YAML in %s, but: %s".formatted(file, e.getMessage()));
+      throw new ConfigurationException("Invalid YAML in %s: %s".formatted(file, e.getMessage()));
     }
     return documents;
   }
@@ -105,11 +103,11 @@ final class YamlSource {
   private void walk(Node node, String name, int depth) {
     if (depth > MAX_DEPTH) {
       throw new ConfigurationException(
-          "Expected at most %d levels of keys, but %s has more".formatted(MAX_DEPTH, at(node)));
+          "The limit is %d levels of keys, but %s has more".formatted(MAX_DEPTH, at(node)));
     }
     if (++values > MAX_VALUES) {
       throw new ConfigurationException(
-          "Expected at most %d values, but %s has more".formatted(MAX_VALUES, file));
+          "The limit is %d values, but %s has more".formatted(MAX_VALUES, file));
     }
     switch (node) {
       case MappingNode mapping -> {
@@ -127,14 +125,13 @@ final class YamlSource {
         // `key:` with nothing behind it, as when all that belongs to it is commented out.
         if (!isNull(scalar)) put(name, scalar.getValue(), node);
       }
-      default -> throw new ConfigurationException("Expected plain YAML at " + at(node));
+      default -> throw new ConfigurationException("Use plain YAML at " + at(node));
     }
   }
 
   private String key(Node node) {
     if (node instanceof ScalarNode scalar) return scalar.getValue();
-    throw new ConfigurationException(
-        "Expected a key at %s, but it is not a string".formatted(at(node)));
+    throw new ConfigurationException("The key at %s is not a string".formatted(at(node)));
   }
 
   private void put(String name, String value, Node node) {
@@ -142,7 +139,7 @@ final class YamlSource {
     Setting before = settings.put(setting.path(), setting);
     if (before != null) {
       throw new ConfigurationException(
-          "Expected each key once, but %s is at %s as well as at %s"
+          "The key %s is at %s as well as at %s"
               .formatted(name, before.origin(), setting.origin()));
     }
   }

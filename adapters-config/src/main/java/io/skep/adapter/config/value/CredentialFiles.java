@@ -50,7 +50,7 @@ public final class CredentialFiles {
       }
       if (!chain.isEmpty()) return chain;
       throw new IllegalArgumentException(
-          "Expected certificates in PEM in '%s', but there are none".formatted(file));
+          "There are no certificates in PEM in '%s'".formatted(file));
     } catch (IOException | GeneralSecurityException e) {
       throw unusable("certificates in PEM", file, e);
     }
@@ -72,12 +72,11 @@ public final class CredentialFiles {
       }
       if (text.contains("PRIVATE KEY-----")) {
         throw new IllegalArgumentException(
-            ("Expected a private key in PKCS #8, PKCS #1 or SEC 1 without a password in '%s',"
+            ("The private key in '%s' must be in PKCS #8, PKCS #1 or SEC 1 without a password,"
                     + " but it has another format. Convert it with: openssl pkcs8 -topk8 -nocrypt -in %s")
                 .formatted(file, file));
       }
-      throw new IllegalArgumentException(
-          "Expected a private key in PEM in '%s', but there is none".formatted(file));
+      throw new IllegalArgumentException("There is no private key in PEM in '%s'".formatted(file));
     } catch (IOException | GeneralSecurityException e) {
       throw unusable("the private key (%s) of the certificate".formatted(algorithm), file, e);
     }
@@ -100,7 +99,7 @@ public final class CredentialFiles {
         return checked(new Identity(key, chain), file, file);
       }
       throw new IllegalArgumentException(
-          "Expected a private key%s in '%s', but there is none"
+          "There is no private key%s in '%s'"
               .formatted(name.isEmpty() ? "" : " named '" + name + "'", file));
     } catch (IOException | GeneralSecurityException e) {
       throw unusable("a PKCS #12 key store that its password opens", file, e);
@@ -113,7 +112,7 @@ public final class CredentialFiles {
       certificate.checkValidity();
     } catch (GeneralSecurityException e) {
       throw new IllegalArgumentException(
-          "Expected a certificate in '%s' that is valid now, but it is valid from %s to %s"
+          "The certificate in '%s' is not valid now, but from %s to %s"
               .formatted(
                   chainFile,
                   certificate.getNotBefore().toInstant(),
@@ -122,7 +121,7 @@ public final class CredentialFiles {
     }
     if (!belongTogether(identity)) {
       throw new IllegalArgumentException(
-          "Expected the private key in '%s' to match the first certificate in '%s', but it does not"
+          "The private key in '%s' does not match the first certificate in '%s'"
               .formatted(keyFile, chainFile));
     }
     return identity;
@@ -150,7 +149,6 @@ public final class CredentialFiles {
 
   private static IllegalArgumentException unusable(String what, Path file, Exception e) {
     String why = e instanceof NoSuchFileException ? "there is no such file" : e.getMessage();
-    return new IllegalArgumentException(
-        "Expected %s in '%s', but: %s".formatted(what, file, why), e);
+    return new IllegalArgumentException("Cannot read %s in '%s': %s".formatted(what, file, why), e);
   }
 }

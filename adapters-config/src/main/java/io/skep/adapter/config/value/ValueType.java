@@ -11,7 +11,7 @@ import java.util.function.Function;
 /// A kind of value that a key takes.
 ///
 /// @param kind for the reference
-/// @param accepts what a value may be, with unit and range, to go on after "Expected"
+/// @param accepts what a value may be, with unit and range, to follow "must be"
 /// @param parser throws an [IllegalArgumentException] for what it does not accept
 /// @param show the value as the configuration would spell it
 public record ValueType<T>(

@@ -31,7 +31,8 @@ class BackupKeysTest {
   void shouldNameAnEndpointThatIsNoHttpAddress(String endpoint) {
     var refusal = assertThrows(ConfigurationException.class, given(endpoint)::broker);
 
-    assertTrue(refusal.getMessage().contains("s3.endpoint to be an address"), refusal::getMessage);
+    assertTrue(
+        refusal.getMessage().contains("s3.endpoint must be an address"), refusal::getMessage);
   }
 
   @ParameterizedTest

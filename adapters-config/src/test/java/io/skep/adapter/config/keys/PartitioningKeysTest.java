@@ -124,6 +124,6 @@ class PartitioningKeysTest {
     String problem = given.problem(Role.BROKER);
 
     // then
-    assertTrue(problem.startsWith("Expected " + FIXED + " to be a list of partitions"), problem);
+    assertTrue(problem.startsWith(FIXED + " must be a list of partitions"), problem);
   }
 }

@@ -105,6 +105,6 @@ class ServiceDirectoryTest {
     given.yaml(NOTE, "\n");
 
     // then
-    assertTrue(given.problem(Role.BROKER).startsWith("Expected one line with a directory"));
+    assertTrue(given.problem(Role.BROKER).contains("must have one line with a directory"));
   }
 }

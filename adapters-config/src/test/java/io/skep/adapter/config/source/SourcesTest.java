@@ -104,7 +104,7 @@ class SourcesTest {
     String problem = given.configFile("nowhere.yaml").problem(Role.BROKER);
 
     // then
-    assertEquals("Expected a configuration file at nowhere.yaml, but there is none", problem);
+    assertEquals("There is no configuration file at nowhere.yaml", problem);
   }
 
   @ParameterizedTest
@@ -179,7 +179,7 @@ class SourcesTest {
 
     // then
     assertEquals(
-        "Expected a value for %s, but %s (command line --%s)".formatted(NODES, reason, NODES),
+        "Cannot read the value of %s: %s (command line --%s)".formatted(NODES, reason, NODES),
         problem);
   }
 }

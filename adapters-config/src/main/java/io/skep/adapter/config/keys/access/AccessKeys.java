@@ -182,7 +182,7 @@ public final class AccessKeys {
     for (IdentityProvider provider : providers) {
       if (!issuers.add(provider.issuerName()) || !ids.add(provider.id())) {
         throw new IllegalArgumentException(
-            "Expected each identity provider to have a unique ID and issuer, but '%s' (%s) does not. To accept several audiences, list them under one provider"
+            "Each identity provider must have a unique ID and issuer, but '%s' (%s) does not. To accept several audiences, list them under one provider"
                 .formatted(provider.id(), provider.issuerName()));
       }
     }
@@ -195,7 +195,7 @@ public final class AccessKeys {
       return text.isEmpty() ? DirectorySettings.DEFAULT.idPattern() : Pattern.compile(text);
     } catch (PatternSyntaxException e) {
       throw new IllegalArgumentException(
-          "Expected %s to be a regular expression, but it is '%s': %s"
+          "%s must be a regular expression, but it is '%s': %s"
               .formatted(AuthenticationKeys.ID_PATTERN.name(), text, e.getDescription()),
           e);
     }
@@ -210,12 +210,12 @@ public final class AccessKeys {
     if (roles.isEmpty()) return null;
     if (roles.size() > 1)
       throw new IllegalArgumentException(
-          "Expected %s to be one role, but it is '%s'".formatted(READ_ROLE.name(), text));
+          "%s must be one role, but it is '%s'".formatted(READ_ROLE.name(), text));
     if (configuration.file(USERS) == null
         && !hasIssuer(configuration)
         && !AuthenticationKeys.isProtected(configuration))
       throw new IllegalArgumentException(
-          "Expected %s or %s with %s, but there is neither: no caller could have the role"
+          "Set %s or %s together with %s, or no caller could have the role"
               .formatted(USERS.name(), ISSUER.name(), READ_ROLE.name()));
     return roles.iterator().next();
   }
@@ -229,7 +229,7 @@ public final class AccessKeys {
         if (role.name().equalsIgnoreCase(name.strip())) found = roles.add(role) || found;
       if (!found)
         throw new IllegalArgumentException(
-            "Expected %s to contain only look, work, operate, administer or none, but it has '%s'"
+            "%s must contain only look, work, operate, administer or none, but it has '%s'"
                 .formatted(key.name(), name.strip()));
     }
     return roles;

@@ -149,14 +149,13 @@ public final class InitialEntries {
     Pattern ids = AccessKeys.idPattern(configuration);
     if (!isFree && !ids.matcher(identity.id()).matches()) {
       refuse(
-          "Expected an id that matches %s (%s), but it is '%s'"
+          "The ID must match %s (%s), but it is '%s'"
               .formatted(ids, AuthenticationKeys.ID_PATTERN.name(), identity.id()));
     }
     if (identities.stream()
         .anyMatch(each -> each.type() == identity.type() && each.id().equals(identity.id()))) {
       throw new IllegalArgumentException(
-          "Expected each %s once, but '%s' appears twice"
-              .formatted(identity.type().noun(), identity.id()));
+          "The %s '%s' appears twice".formatted(identity.type().noun(), identity.id()));
     }
     identities.add(identity);
   }
@@ -216,13 +215,12 @@ public final class InitialEntries {
     for (T choice : choices)
       if (Paths.ofName(name.apply(choice)).equals(Paths.ofName(text))) return choice;
     throw new IllegalArgumentException(
-        "Expected %s, one of %s, but it is '%s'"
+        "Use %s, one of %s, instead of '%s'"
             .formatted(what, String.join(", ", choices.stream().map(name).toList()), text));
   }
 
   private static IllegalArgumentException missing(Key<?> field) {
-    return new IllegalArgumentException(
-        "Expected the field %s, but it is missing".formatted(field.name()));
+    return new IllegalArgumentException("The field %s is missing".formatted(field.name()));
   }
 
   private final class Entry {

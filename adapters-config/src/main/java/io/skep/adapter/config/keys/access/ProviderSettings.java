@@ -127,7 +127,7 @@ public final class ProviderSettings {
   private static URI address(String key, String text) {
     if (text.matches("https?://[^\\s]+")) return URI.create(text);
     throw new IllegalArgumentException(
-        "Expected %s to be an address such as https://login.example.com/realms/skep, but it is '%s'"
+        "%s must be an address such as https://login.example.com/realms/skep, but it is '%s'"
             .formatted(key, text));
   }
 }

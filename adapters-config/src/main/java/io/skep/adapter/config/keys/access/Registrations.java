@@ -72,12 +72,12 @@ record Registrations(ProviderConfiguration provider) {
     String key = provider.name(SignInKeys.PARAMETERS);
     if (!name.matches("[\\w.~:-]+"))
       throw new IllegalArgumentException(
-          "Expected the names in %s to consist of letters, digits and _.~:-, but one is '%s'"
+          "The names in %s must consist of letters, digits and _.~:-, but one is '%s'"
               .formatted(key, name));
     boolean isDefault = name.equals("response_mode") && value.equals("query");
     if (RESERVED.contains(name.toLowerCase(Locale.ROOT)) && !isDefault)
       throw new IllegalArgumentException(
-          "Expected %s not to contain '%s', because Skep controls that parameter. Remove it; client-id, scope and redirect-uri have their own keys"
+          "%s must not contain '%s', because Skep controls that parameter. Remove it; client-id, scope and redirect-uri have their own keys"
               .formatted(key, name));
   }
 
@@ -107,7 +107,7 @@ record Registrations(ProviderConfiguration provider) {
     boolean postsSecret = method.equals("client_secret_post");
     if (postsSecret && secret.isBlank())
       throw new IllegalArgumentException(
-          "Expected %s, because the client's method is client_secret_post, but it is not set"
+          "Set %s, because the client's method is client_secret_post"
               .formatted(provider.name(SignInKeys.CLIENT_SECRET)));
     return new Client(
         id,
@@ -126,7 +126,7 @@ record Registrations(ProviderConfiguration provider) {
     if (text.isEmpty()) return BASE_URL + CALLBACK;
     if (parse(text.replace(BASE_URL, "http://host")) != null) return text;
     throw new IllegalArgumentException(
-        "Expected %s to be %s%s or an address such as https://skep.example.com%s, but it is '%s'"
+        "%s must be %s%s or an address such as https://skep.example.com%s, but it is '%s'"
             .formatted(provider.name(SignInKeys.REDIRECT_URI), BASE_URL, CALLBACK, CALLBACK, text));
   }
 
@@ -141,7 +141,7 @@ record Registrations(ProviderConfiguration provider) {
             address(SignInKeys.END_SESSION_URI));
     if (endpoints.isEnough() || !issuer().isEmpty()) return endpoints;
     throw new IllegalArgumentException(
-        "Expected %s, or %s and %s, because %s is set, but there is neither"
+        "Set %s, or %s and %s, because %s is set"
             .formatted(
                 provider.name(AuthenticationKeys.ISSUER),
                 provider.name(SignInKeys.AUTHORIZATION_URI),
@@ -154,7 +154,7 @@ record Registrations(ProviderConfiguration provider) {
     URI address = parse(text);
     if (address != null || text.isEmpty()) return address;
     throw new IllegalArgumentException(
-        "Expected %s to be an address such as https://login.example.com/path, but it is '%s'"
+        "%s must be an address such as https://login.example.com/path, but it is '%s'"
             .formatted(provider.name(key), text));
   }
 
@@ -176,8 +176,7 @@ record Registrations(ProviderConfiguration provider) {
     String key = provider.name(SignInKeys.KEYSTORE);
     if (!provider.isSet(SignInKeys.KEYSTORE))
       throw new IllegalArgumentException(
-          "Expected %s, because the client's method is private_key_jwt, but it is not set"
-              .formatted(key));
+          "Set %s, because the client's method is private_key_jwt".formatted(key));
     Path file = provider.configuration().located(provider.of(SignInKeys.KEYSTORE));
     String password = provider.of(SignInKeys.KEYSTORE_PASSWORD, "");
     try {
@@ -196,7 +195,7 @@ record Registrations(ProviderConfiguration provider) {
               .formatted(provider.name(SignInKeys.KEY_ALIAS), aliases));
     } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
       throw new IllegalArgumentException(
-          "Expected an RSA or EC key with its certificate in '%s', which %s names, but: %s"
+          "Cannot read an RSA or EC key with its certificate from '%s', which %s names: %s"
               .formatted(file, key, e.getMessage()),
           e);
     }
