@@ -32,7 +32,7 @@ record LoggedRuleWarnings(Provider<RuleWarnings> rules) implements DeploymentWar
         .exceptionally(
             failure -> {
               LOG.warn(
-                  "Expected to compare the model rules of deployment {}, but: {}",
+                  "Could not compare the model rules of deployment {}: {}",
                   deployed.deploymentKey(),
                   failure.getMessage());
               return List.of();

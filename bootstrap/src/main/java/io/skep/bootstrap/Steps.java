@@ -78,7 +78,7 @@ final class Steps {
       try {
         step.stop.run();
       } catch (RuntimeException e) {
-        LOG.warn("Expected {} to stop, but it failed", step.name, e);
+        LOG.warn("Could not stop {}", step.name, e);
       }
     }
   }

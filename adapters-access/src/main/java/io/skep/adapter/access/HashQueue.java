@@ -57,7 +57,7 @@ final class HashQueue {
       try {
         isRight = fits.test(task.hash(), task.password().toCharArray());
       } catch (RuntimeException e) {
-        LOG.error("Expected to hash a password, but it failed", e);
+        LOG.error("Could not hash a password", e);
       }
       lastNanos = System.nanoTime() - start;
       task.then().accept(isRight);

@@ -155,7 +155,7 @@ final class ProviderKeys implements JWKSource<SecurityContext> {
     outage = new Outage(why, before == null ? nowMs : before.sinceMs(), nowMs);
     Fetched last = fetched;
     LOG.warn(
-        "Expected the keys of the identity provider {}, but: {}. {}",
+        "Could not read the keys of the identity provider {}: {}. {}",
         issuer,
         why,
         last == null || nowMs - last.atMs() > OUTAGE_MS

@@ -44,7 +44,7 @@ final class EarlierPart {
         if (isOwn || own == null || other == null || other.id().equals(own.parent()))
           return new EarlierPart(new StoredPartition(descriptions, id, part), isOwn);
       } catch (IOException e) {
-        LOG.warn("Expected to read backup {}, but: {}. Uploading all files", id, e.getMessage());
+        LOG.warn("Could not read backup {}: {}. Uploading all files", id, e.getMessage());
         break;
       }
     }
@@ -79,8 +79,7 @@ final class EarlierPart {
       return file != null && stored.copy(file, to);
     } catch (IOException e) {
       LOG.warn(
-          "Expected the backup store to copy a file, but: {}. Uploading the file instead",
-          e.getMessage());
+          "The backup store could not copy a file: {}. Uploading the file instead", e.getMessage());
       return false;
     }
   }
@@ -97,8 +96,7 @@ final class EarlierPart {
       damages.put(file.name(), damage);
     } catch (IOException e) {
       LOG.warn(
-          "Expected to read a file of the previous backup, but: {}. Uploading it again",
-          e.getMessage());
+          "Could not read a file of the previous backup: {}. Uploading it again", e.getMessage());
     }
     files.remove(wanted.identity());
     return null;
@@ -111,7 +109,7 @@ final class EarlierPart {
       stored.record(damages);
       stored.recordInOtherBackups(damages);
     } catch (IOException e) {
-      LOG.warn("Expected to mark an earlier backup as damaged, but: {}", e.getMessage());
+      LOG.warn("Could not mark an earlier backup as damaged: {}", e.getMessage());
     }
   }
 }

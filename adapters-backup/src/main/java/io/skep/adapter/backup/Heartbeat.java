@@ -33,7 +33,7 @@ final class Heartbeat implements AutoCloseable {
         try {
           beat.tell();
         } catch (IOException | RuntimeException e) {
-          LOG.warn("Expected to write the heartbeat of a running backup, but: {}", e.toString());
+          LOG.warn("Could not write the heartbeat of a running backup: {}", e.toString());
         }
       } while (!closed.await(PERIOD_MS, TimeUnit.MILLISECONDS));
     } catch (InterruptedException e) {

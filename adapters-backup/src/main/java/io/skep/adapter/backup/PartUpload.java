@@ -193,7 +193,7 @@ final class PartUpload {
       for (String name : written) objects.discard(name);
       if (upload != null) new SharedFiles(objects).collect();
     } catch (IOException e) {
-      LOG.warn("Expected to delete the files of a failed backup, but: {}", e.getMessage());
+      LOG.warn("Could not delete the files of a failed backup: {}", e.getMessage());
     }
   }
 

@@ -68,8 +68,7 @@ public final class ConnectorWarnings implements DeploymentWarnings {
             task -> Thread.ofVirtual().name("deployment-warnings").start(task))
         .exceptionally(
             failure -> {
-              LOG.warn(
-                  "Expected to check the connectors of a deployment, but: {}", failure.toString());
+              LOG.warn("Could not check the connectors of a deployment: {}", failure.toString());
               return List.of();
             })
         .completeOnTimeout(List.of(), PATIENCE_SECONDS, SECONDS);

@@ -208,7 +208,7 @@ final class CopyFiles implements DocumentFiles {
     try {
       place.close();
     } catch (IOException e) {
-      LOG.warn("Expected to delete the documents of a broker that keeps no data", e);
+      LOG.warn("Could not delete the documents of a broker that keeps no data", e);
     }
   }
 }

@@ -152,7 +152,7 @@ final class DirectoryFiles implements DocumentDirectory {
         try {
           Files.deleteIfExists(content);
         } catch (IOException e) {
-          LOG.warn("Expected to delete '{}', but: {}", content, e.toString());
+          LOG.warn("Could not delete '{}': {}", content, e.toString());
         }
       }
     };

@@ -70,7 +70,7 @@ final class ProtocolRecordMapper {
     // A bug may hit every instance: after the first of each kind, only each doubling is logged.
     if (!failedKinds.add(record.content().getClass()) && Long.bitCount(fallbacks) != 1) return;
     LOG.error(
-        "Expected to export record {} of partition {}, a {}, but it failed. An ERROR record replaces it ({} so far)",
+        "Could not export record {} of partition {}, a {}. An ERROR record replaces it ({} so far)",
         record.position(),
         partitionId,
         record.content().getClass().getSimpleName(),

@@ -72,7 +72,7 @@ final class Statuses {
       case LimitExceededException limit ->
           Status.INVALID_ARGUMENT.withDescription(limit.getMessage()).asRuntimeException();
       default -> {
-        LOG.error("Expected to handle a request, but it failed", thrown);
+        LOG.error("Could not handle a request", thrown);
         yield Status.INTERNAL
             .withDescription("Expected to handle the request, but it failed: " + thrown)
             .withCause(thrown)

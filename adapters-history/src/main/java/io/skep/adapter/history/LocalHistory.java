@@ -407,7 +407,7 @@ public final class LocalHistory implements History, HistoryFeed, HistoryMoves {
       for (Path file : files.toList()) Files.delete(file);
       Files.delete(directory);
     } catch (IOException e) {
-      LOG.warn("Expected to delete '{}', but: {}", directory, e.getMessage());
+      LOG.warn("Could not delete '{}': {}", directory, e.getMessage());
     }
   }
 }

@@ -122,7 +122,7 @@ final class PartitionFiles {
     }
     if (damage != null && database.exists()) {
       LOG.warn(
-          "Expected the history of partition {} in '{}', but: {}. The file is moved to '{}', and can be deleted",
+          "Could not open the history of partition {} in '{}': {}. The file is moved to '{}', and can be deleted",
           partitionId,
           database,
           damage,
@@ -185,9 +185,7 @@ final class PartitionFiles {
       PartitionIndex running = index;
       if (running == null || !running.readFailed(e))
         LOG.warn(
-            "Expected to check the history segments of partition {}, but: {}",
-            partitionId,
-            e.toString());
+            "Could not check the history segments of partition {}: {}", partitionId, e.toString());
     }
   }
 
@@ -275,7 +273,7 @@ final class PartitionFiles {
     if (cause instanceof WriterWait.BusyException)
       return HistoryException.behind(cause.getMessage());
     if (cause instanceof RuntimeException && !(cause.getCause() instanceof SQLException))
-      LOG.error("Expected to {} the history of partition {}", verb, partitionId, cause);
+      LOG.error("Could not {} the history of partition {}", verb, partitionId, cause);
     return HistoryException.unavailable(
         "Expected to %s '%s', but: %s%s"
             .formatted(
@@ -306,7 +304,7 @@ final class PartitionFiles {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException | TimeoutException e) {
-      LOG.warn("Expected to close the history of partition {}, but: {}", partitionId, e.toString());
+      LOG.warn("Could not close the history of partition {}: {}", partitionId, e.toString());
     }
   }
 

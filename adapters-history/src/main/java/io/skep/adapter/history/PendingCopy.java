@@ -62,7 +62,7 @@ final class PendingCopy implements HistoryFeed.Copy {
     try {
       held.resultNow().close();
     } catch (SQLException e) {
-      LOG.warn("Expected to close a connection to the history, but: {}", e.getMessage());
+      LOG.warn("Could not close a connection to the history: {}", e.getMessage());
     }
   }
 }

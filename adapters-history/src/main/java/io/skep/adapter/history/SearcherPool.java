@@ -65,7 +65,7 @@ final class SearcherPool implements AutoCloseable {
     try {
       reader.connection.close();
     } catch (SQLException e) {
-      LOG.warn("Expected to close a connection to the history, but: {}", e.getMessage());
+      LOG.warn("Could not close a connection to the history: {}", e.getMessage());
     }
   }
 

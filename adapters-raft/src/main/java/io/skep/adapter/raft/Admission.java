@@ -132,7 +132,7 @@ final class Admission {
       if (marker.isAdmitted()) compareHistories();
       tell();
     } catch (LogException e) {
-      LOG.error("Expected to remember the data directories of other brokers", e);
+      LOG.error("Could not remember the data directories of other brokers", e);
     }
     notifyAll();
   }

@@ -108,7 +108,7 @@ final class PeerHistories implements Peers {
     if (isStopped || own == null || (other != null && other.isNewerThan(own))) return;
     if (!Recovery.supersedes(own, Recovery.idOf(other)))
       LOG.error(
-          "Expected broker {} to be in this cluster, but each side was recovered by force without the other. Both serve clients and exchange no data. Stop one side. See docs/operate/disaster-recovery.md",
+          "Broker {} is not in this cluster, because each side was recovered by force without the other. Both serve clients and exchange no data. Stop one side. See docs/operate/disaster-recovery.md",
           nodeId);
     else if (!own.brokers().contains(nodeId) && isAdmitted(nodeId))
       LOG.warn(
@@ -147,7 +147,7 @@ final class PeerHistories implements Peers {
       case CONTINUE -> {
         if (hasNews)
           LOG.error(
-              "Expected brokers {} to have the same history as this one, but the cluster was restored or bootstrapped again without one side{}. No data is exchanged with them. See 'A replica from another history' in docs/operate/disaster-recovery.md",
+              "Brokers {} have another history than this one, because the cluster was restored or bootstrapped again without one side{}. No data is exchanged with them. See 'A replica from another history' in docs/operate/disaster-recovery.md",
               foreign,
               restoreAdvice());
       }

@@ -91,7 +91,7 @@ public record RunningApi(
     try {
       server.close();
     } catch (IOException e) {
-      LOG.warn("Expected to close the internal API, but it failed", e);
+      LOG.warn("Could not close the internal API", e);
     }
   }
 
@@ -116,8 +116,7 @@ public record RunningApi(
     }
     try {
       if (!left.await(CLOSE_MS, TimeUnit.MILLISECONDS))
-        LOG.warn(
-            "Expected to close {} within {} ms, but closing is still in progress", what, CLOSE_MS);
+        LOG.warn("Closing {} is still in progress after {} ms", what, CLOSE_MS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -26,7 +26,7 @@ public interface SecretsModule {
       // It may be mounted later, and must not keep a broker from its partitions.
       if (!Files.isDirectory(directory))
         log.warn(
-            "Expected a secrets directory at %s, but there is none. Jobs that need a secret raise incidents until it exists"
+            "There is no secrets directory at %s. Jobs that need a secret raise incidents until it exists"
                 .formatted(directory));
       sources.add(new DirectorySecrets(directory, settings.isPerTenant()));
     }

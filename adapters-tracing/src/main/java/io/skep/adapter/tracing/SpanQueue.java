@@ -146,7 +146,7 @@ final class SpanQueue implements SpanSink {
       else {
         String message = failed.feedback().message();
         String detail = message.isEmpty() ? "" : ": " + message;
-        LOG.warn("Expected the OTLP receiver to accept spans, but {}{}", reason, detail);
+        LOG.warn("Could not send spans to the OTLP receiver: {}{}", reason, detail);
       }
     }
     return failed;
@@ -202,6 +202,6 @@ final class SpanQueue implements SpanSink {
     }
     target.close();
     int left = report().queued();
-    if (left > 0) LOG.warn("Expected to send all spans before shutdown, but {} are left", left);
+    if (left > 0) LOG.warn("{} spans were not sent before the shutdown", left);
   }
 }

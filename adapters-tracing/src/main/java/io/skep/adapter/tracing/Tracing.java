@@ -47,8 +47,7 @@ public final class Tracing {
         DefaultConfigProperties.create(DEFAULTS, senders).withOverrides(properties);
     try {
       if (isSwitchedOff(given)) {
-        LOG.warn(
-            "Expected to trace, but OTEL_SDK_DISABLED or OTEL_TRACES_EXPORTER disables tracing");
+        LOG.warn("OTEL_SDK_DISABLED or OTEL_TRACES_EXPORTER disables tracing");
         return SpanSink.OFF;
       }
       ConfigProperties config = given.withOverrides(overrides(settings, given));

@@ -49,7 +49,7 @@ public final class ThreadScheduler implements Scheduler {
       task.run();
     } catch (RuntimeException e) {
       // The next task must run all the same.
-      LOG.error("Expected a scheduled task to run, but it failed", e);
+      LOG.error("A scheduled task failed", e);
     }
   }
 

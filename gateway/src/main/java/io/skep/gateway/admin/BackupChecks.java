@@ -281,7 +281,7 @@ final class BackupChecks {
           check(round, backup, readsAll);
         } catch (IOException e) {
           // The backup may be archived, which must not stop the checks of the others.
-          log.warn("Expected to check backup %d, but: %s".formatted(backup.id(), reason(e)));
+          log.warn("Could not check backup %d: %s".formatted(backup.id(), reason(e)));
         }
       }
     }
@@ -302,7 +302,7 @@ final class BackupChecks {
       try {
         round.repair(List.copyOf(own.descendingMap().values()));
       } catch (IOException e) {
-        log.warn("Expected to repair the damaged backups, but: " + reason(e));
+        log.warn("Could not repair the damaged backups: " + reason(e));
       }
       long intactId = newestIntactId();
       load(ownBackups);

@@ -66,8 +66,7 @@ public final class OwnerOnly {
       }
     } catch (IOException e) {
       // For example, the files have another owner on a shared volume.
-      LOG.warn(
-          "Expected to restrict access to '{}' to its owner, but: {}", directory, e.toString());
+      LOG.warn("Could not restrict access to '{}' to its owner: {}", directory, e.toString());
     }
   }
 }

@@ -147,7 +147,7 @@ final class PendingAnswer implements Client {
     if (failure instanceof Problem problem) return problem;
     if (failure instanceof LimitExceededException)
       return Problem.invalid(String.valueOf(failure.getMessage()));
-    LOG.error("Expected to answer a request for {}, but it failed", path, failure);
+    LOG.error("Could not answer a request for {}", path, failure);
     return new Problem(
         500, "INTERNAL", "Expected to handle the request, but it failed: " + failure);
   }

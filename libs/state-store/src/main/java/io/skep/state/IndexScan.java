@@ -48,7 +48,7 @@ final class IndexScan implements AutoCloseable {
     } catch (NoSuchFileException _) {
       // Earlier releases, backups and received snapshots have none.
     } catch (IOException e) {
-      LOG.warn("Expected to read the index '{}', but {}. It is not used", path, e.getMessage());
+      LOG.warn("Could not read the index '{}': {}. It is not used", path, e.getMessage());
     }
     if (scan != null) scan.close();
     return null;

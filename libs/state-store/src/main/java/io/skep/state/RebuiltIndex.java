@@ -55,7 +55,7 @@ final class RebuiltIndex implements AutoCloseable {
 
   private void giveUp(IOException e) {
     LOG.warn(
-        "Expected to write the index '{}', but: {}. The next start will read the state file again",
+        "Could not write the index '{}': {}. The next start will read the state file again",
         path,
         e.toString());
     close();

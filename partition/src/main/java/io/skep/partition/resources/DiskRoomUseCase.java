@@ -120,8 +120,7 @@ final class DiskRoomUseCase implements DiskWatch {
     if (complained) return;
     complained = true;
     log.warn(
-        "Expected to read the free space on the disk of '%s', but: %s"
-            .formatted(disk.directory(), e));
+        "Could not read the free space on the disk of '%s': %s".formatted(disk.directory(), e));
   }
 
   @Override

@@ -165,7 +165,7 @@ public final class ClockWatch {
     String problem = clock.problem();
     if (hadProblem != problem.isEmpty()) return;
     hadProblem = !problem.isEmpty();
-    if (hadProblem) log.warn("Expected a correct clock, but " + problem);
+    if (hadProblem) log.warn("The clock is wrong: " + problem);
     else log.info("The system clock and the time of this broker agree again");
   }
 }

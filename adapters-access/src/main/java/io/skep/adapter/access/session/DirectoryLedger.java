@@ -93,7 +93,7 @@ final class DirectoryLedger {
     String failure = deliver(signOut).join();
     if (failure != null)
       LOG.warn(
-          "Expected partition 1 to record a sign-out, but: {}. {}",
+          "Partition 1 could not record a sign-out: {}. {}",
           failure,
           isKept
               ? "Other gateways apply the sign-out once it is recorded"

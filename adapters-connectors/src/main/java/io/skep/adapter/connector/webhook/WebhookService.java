@@ -223,7 +223,7 @@ final class WebhookService implements Service {
         complain(String.valueOf(unusable.getMessage()));
         return unusable.problem();
       }
-      LOG.error("Expected to answer a request to a webhook, but that has failed", failure);
+      LOG.error("Could not answer a request to a webhook", failure);
       return Problem.of(500, "Expected to handle the request, but that has failed");
     }
 

@@ -290,7 +290,7 @@ public final class RecordFiles implements AutoCloseable {
       Files.deleteIfExists(segment.file);
       segment.isDeleted = true;
     } catch (IOException e) {
-      LOG.warn("Expected to delete '{}', but: {}", segment.file, e.toString());
+      LOG.warn("Could not delete '{}': {}", segment.file, e.toString());
     }
   }
 

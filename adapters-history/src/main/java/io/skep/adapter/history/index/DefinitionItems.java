@@ -90,7 +90,9 @@ final class DefinitionItems {
     // The engine has accepted the file, so only names are lost.
     if (!description.problem().isEmpty())
       LOG.warn(
-          "Expected names of elements in '{}', but: {}", resource.name(), description.problem());
+          "Could not read the names of elements in '{}': {}",
+          resource.name(),
+          description.problem());
     String xml = XmlText.of(content);
     String bytes = DeploymentFacts.bytesUnless(xml, content);
     last =

@@ -196,7 +196,7 @@ public final class Indexer {
     // A bug may hit every instance: after the first of each kind, only each doubling is logged.
     if (!failedKinds.add(kind) && Long.bitCount(count) != 1) return;
     LOG.error(
-        "Expected to index a {}, but it failed. The history has a gap there; {} events have failed so far",
+        "Could not index a {}. The history has a gap there; {} events have failed so far",
         kind.getSimpleName(),
         count,
         cause);

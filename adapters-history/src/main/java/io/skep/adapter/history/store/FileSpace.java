@@ -40,7 +40,7 @@ public final class FileSpace {
       statement.executeUpdate("VACUUM");
     } catch (SQLException e) {
       LOG.warn(
-          "Expected to rewrite '{}', which needs space for two more copies, but: {}. The file keeps its size and still contains deleted data until the broker restarts with enough free space",
+          "Could not rewrite '{}', which needs space for two more copies: {}. The file keeps its size and still contains deleted data until the broker restarts with enough free space",
           database,
           e.getMessage());
     }

@@ -65,7 +65,7 @@ public final class AddressBook {
         }
       }
     } catch (IOException | IllegalArgumentException e) {
-      LOG.warn("Expected broker addresses in '{}', but: {}. Continuing without them", file, e);
+      LOG.warn("Could not read the broker addresses in '{}': {}. Continuing without them", file, e);
     }
     return addresses;
   }
@@ -85,7 +85,7 @@ public final class AddressBook {
       Path next = Files.write(file.resolveSibling(file.getFileName() + ".next"), lines);
       Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     } catch (IOException e) {
-      LOG.warn("Expected to write the addresses of brokers to '{}', but: {}", file, e.toString());
+      LOG.warn("Could not write the addresses of brokers to '{}': {}", file, e.toString());
     }
   }
 }

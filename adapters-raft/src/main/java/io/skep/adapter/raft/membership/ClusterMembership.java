@@ -347,9 +347,7 @@ public final class ClusterMembership implements Membership, PeerAddresses {
       else if (known != null) layouts.gone(known.nodeId());
     } catch (MalformedException e) {
       LOG.warn(
-          "Expected to decode the cluster layout from member '{}', but: {}",
-          member.id(),
-          e.getMessage());
+          "Could not decode the cluster layout from member '{}': {}", member.id(), e.getMessage());
     }
     if (self == null) layouts.forgetUnsaid();
     else if (layouts.own() != before) publisher.accept(word());
@@ -374,7 +372,7 @@ public final class ClusterMembership implements Membership, PeerAddresses {
       return ProfileCodec.claim(member.profile());
     } catch (MalformedException e) {
       LOG.warn(
-          "Expected to decode the data directory status from member '{}', but: {}",
+          "Could not decode the data directory status from member '{}': {}",
           member.id(),
           e.getMessage());
       return null;
@@ -436,7 +434,7 @@ public final class ClusterMembership implements Membership, PeerAddresses {
         || Math.max(self.nodeId(), other.nodeId())
             >= Math.min(self.clusterSize(), other.clusterSize())) return;
     LOG.error(
-        "Expected all brokers to have the same clusterSize, partitionsCount and replicationFactor, but broker {} has {}, {} and {}, and this one {}, {} and {}. Correct the misconfigured broker now",
+        "All brokers must have the same clusterSize, partitionsCount and replicationFactor, but broker {} has {}, {} and {}, and this one {}, {} and {}. Correct the misconfigured broker now",
         other.nodeId(),
         other.clusterSize(),
         other.partitionCount(),
@@ -451,8 +449,7 @@ public final class ClusterMembership implements Membership, PeerAddresses {
     try {
       return ProfileCodec.decode(member.profile());
     } catch (MalformedException e) {
-      LOG.warn(
-          "Expected to decode the profile of member '{}', but: {}", member.id(), e.getMessage());
+      LOG.warn("Could not decode the profile of member '{}': {}", member.id(), e.getMessage());
       return null;
     }
   }

@@ -78,9 +78,7 @@ public final class GossipLinks implements AutoCloseable {
     byte[] frame = GossipCodec.encode(envelope);
     if (frame.length > GossipCodec.MAX_BYTES) {
       LOG.error(
-          "Expected gossip of at most {} bytes, but it has {}",
-          GossipCodec.MAX_BYTES,
-          frame.length);
+          "Gossip is limited to {} bytes, but it has {}", GossipCodec.MAX_BYTES, frame.length);
       return;
     }
     switch (to) {

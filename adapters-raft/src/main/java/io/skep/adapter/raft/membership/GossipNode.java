@@ -164,7 +164,7 @@ public final class GossipNode {
       step.apply(nowMs()).forEach(this::handle);
       membership.tick();
     } catch (RuntimeException e) {
-      LOG.error("Expected to process gossip, but it failed", e);
+      LOG.error("Could not process gossip", e);
     }
     if (gossip == null || stopped) return;
     if (nextTick != null) nextTick.cancel(false);
@@ -193,7 +193,7 @@ public final class GossipNode {
       }
       case IdTaken(Member other) ->
           LOG.error(
-              "Expected to be the only member with id '{}', but there is another one at {}. Give each broker its own"
+              "Another member with id '{}' is at {}. Give each broker its own"
                   + " zeebe.broker.cluster.nodeId",
               other.id(),
               other.address());

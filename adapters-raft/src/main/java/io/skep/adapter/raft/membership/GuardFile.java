@@ -46,7 +46,7 @@ public final class GuardFile {
       return written;
     } catch (MalformedException e) {
       LOG.warn(
-          "Expected the cluster's guards in '{}', but the file is damaged and will be replaced: {}",
+          "The file '{}' with the cluster's guards is damaged and will be replaced: {}",
           file,
           e.getMessage());
       return StoredPolicy.NEW;
@@ -67,8 +67,7 @@ public final class GuardFile {
       write(policy);
       hasWarned = false;
     } catch (IOException e) {
-      if (!hasWarned)
-        LOG.warn("Expected to write '{}', but: {}. Check the disk", file, e.toString());
+      if (!hasWarned) LOG.warn("Could not write '{}': {}. Check the disk", file, e.toString());
       hasWarned = true;
     }
   }

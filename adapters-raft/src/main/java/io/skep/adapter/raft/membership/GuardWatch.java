@@ -121,7 +121,7 @@ public final class GuardWatch {
       else if (ProfileCodec.logicVersion(member.profile()) < FIRST_LOGIC_VERSION)
         peers.putIfAbsent(id, new Peer(id, null));
     } catch (MalformedException e) {
-      LOG.warn("Expected to decode the guards of member '{}', but: {}", id, e.getMessage());
+      LOG.warn("Could not decode the guards of member '{}': {}", id, e.getMessage());
     }
   }
 

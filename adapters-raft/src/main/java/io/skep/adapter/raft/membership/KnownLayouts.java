@@ -99,13 +99,13 @@ final class KnownLayouts {
     boolean isFirst = before == null || before.layout() == null;
     if (isFirst && word.layout() != null && isForeign(word.layout()))
       LOG.error(
-          "Expected broker {} to belong to this cluster, which was bootstrapped as {}, but its cluster was bootstrapped as {}. To add a broker, start it with an empty data directory while the others are up",
+          "Broker {} does not belong to this cluster, which was bootstrapped as {}: its cluster was bootstrapped as {}. To add a broker, start it with an empty data directory while the others are up",
           nodeId,
           founding,
           word.layout().founding());
     if (isFirst && hasOtherZones(word.layout()))
       LOG.error(
-          "Expected all brokers to be configured with the same zones, but broker {} began with {}, and this one with {}. Stop the misconfigured broker now, and start it with an empty data directory",
+          "All brokers must be configured with the same zones, but broker {} began with {}, and this one with {}. Stop the misconfigured broker now, and start it with an empty data directory",
           nodeId,
           word.layout().zones(),
           own.layout().zones());

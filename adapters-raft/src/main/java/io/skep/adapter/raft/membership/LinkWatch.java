@@ -69,7 +69,7 @@ public final class LinkWatch {
       int nodeId = broker == null ? BrokenLink.GATEWAY : broker.nodeId();
       links.heard(member.id(), nodeId, Extension.links(member.extension()));
     } catch (MalformedException e) {
-      LOG.warn("Expected to decode the links of member '{}', but: {}", member.id(), e.getMessage());
+      LOG.warn("Could not decode the links of member '{}': {}", member.id(), e.getMessage());
     }
   }
 
@@ -120,7 +120,7 @@ public final class LinkWatch {
       String name = Zones.of(topology.layout()).brokerId(broker.nodeId());
       if (isUnreachable)
         LOG.warn(
-            "Expected to reach broker {} at {}, but it does not respond although it is running. Check the network and the firewall",
+            "Broker {} at {} does not respond although it is running. Check the network and the firewall",
             name,
             broker.commandApi());
       else LOG.info("Broker {} at {} responds again", name, broker.commandApi());

@@ -86,8 +86,7 @@ public final class SharedPauses implements ProviderPauses {
     try {
       notices = Extension.pauses(member.extension());
     } catch (MalformedException e) {
-      LOG.warn(
-          "Expected to decode the pauses of member '{}', but: {}", member.id(), e.getMessage());
+      LOG.warn("Could not decode the pauses of member '{}': {}", member.id(), e.getMessage());
       return;
     }
     List<Notice> before = read.put(member.id(), notices);

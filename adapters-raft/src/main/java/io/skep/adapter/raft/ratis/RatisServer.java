@@ -284,7 +284,7 @@ public final class RatisServer implements AutoCloseable {
     try {
       server.close();
     } catch (IOException e) {
-      LOG.warn("Expected Ratis to close, but it failed", e);
+      LOG.warn("Could not close Ratis", e);
     }
   }
 

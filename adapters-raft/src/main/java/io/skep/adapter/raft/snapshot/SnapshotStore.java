@@ -120,7 +120,7 @@ public final class SnapshotStore implements StateMachineStorage {
         break;
       } catch (IOException e) {
         LOG.warn(
-            "Expected partition {}'s snapshot '{}', but {}", partitionId, file, e.getMessage());
+            "Could not use partition {}'s snapshot '{}': {}", partitionId, file, e.getMessage());
         problems.add("'%s': %s".formatted(file, e.getMessage()));
       }
     }
@@ -140,7 +140,7 @@ public final class SnapshotStore implements StateMachineStorage {
       state.close();
       if (!state.hasUsedIndex() || !(e.getCause() instanceof CorruptStateException)) throw e;
       LOG.warn(
-          "Expected to restore partition {} from its indexes, but: {}. Reading the state files instead",
+          "Could not restore partition {} from its indexes: {}. Reading the state files instead",
           partitionId,
           e.getMessage());
       state.deleteIndexes(directory.directory());

@@ -40,7 +40,7 @@ public final class CommitMark {
       var point = new CommitPoint(bytes.getLong(), bytes.getLong());
       return bytes.getInt() == checksum(bytes) ? point : CommitPoint.NONE;
     } catch (IOException e) {
-      LOG.warn("Expected to read '{}', but it failed. The replica starts without it", file, e);
+      LOG.warn("Could not read '{}'. The replica starts without it", file, e);
       return CommitPoint.NONE;
     }
   }

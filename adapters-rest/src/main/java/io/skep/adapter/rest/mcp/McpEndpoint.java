@@ -109,7 +109,7 @@ final class McpEndpoint {
     } catch (LimitExceededException e) {
       return failure(Problem.invalid(e.getMessage()));
     } catch (RuntimeException e) {
-      LOG.error("Expected to run the MCP tool {}, but it failed", tool.name(), e);
+      LOG.error("Could not run the MCP tool {}", tool.name(), e);
       return failure(new Problem(500, "INTERNAL", "Expected to run the tool, but it failed: " + e));
     }
   }

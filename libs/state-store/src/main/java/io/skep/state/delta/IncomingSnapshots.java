@@ -171,7 +171,7 @@ public final class IncomingSnapshots {
     try {
       closeDelta();
     } catch (IOException e) {
-      LOG.warn("Expected to close the files of an incoming snapshot, but it failed", e);
+      LOG.warn("Could not close the files of an incoming snapshot", e);
     } finally {
       lock.unlock();
     }

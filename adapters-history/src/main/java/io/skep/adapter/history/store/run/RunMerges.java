@@ -150,7 +150,7 @@ public final class RunMerges implements AutoCloseable {
     if (cause instanceof UncheckedSqlException damage) throw damage.failure();
     mergeAtNanos = System.nanoTime() + RETRY_NANOS;
     LOG.warn(
-        "Expected to merge files in '{}', but: {}. Retrying in a minute",
+        "Could not merge files in '{}': {}. Retrying in a minute",
         files.directory(),
         cause.toString());
   }

@@ -39,8 +39,7 @@ final class SegmentChecks {
     files.requireNoLoss();
     if (task != null && !task.result().isDone()) return;
     if (task != null && task.result().state() == Future.State.FAILED)
-      LOG.warn(
-          "Expected to check a history segment, but: {}", task.result().exceptionNow().toString());
+      LOG.warn("Could not check a history segment: {}", task.result().exceptionNow().toString());
     task = null;
     long now = nanoTime.getAsLong();
     if (now - nextNanos < 0) return;

@@ -32,7 +32,7 @@ public final class SegmentViews {
       try {
         connection.close();
       } catch (SQLException e) {
-        LOG.warn("Expected to close '{}', but: {}", file, e.getMessage());
+        LOG.warn("Could not close '{}': {}", file, e.getMessage());
       }
     }
   }

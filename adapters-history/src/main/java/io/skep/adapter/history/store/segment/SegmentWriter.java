@@ -201,9 +201,7 @@ public final class SegmentWriter implements AutoCloseable {
       throw DatabaseDamage.of(String.valueOf(cause.getMessage()));
     buildAtNanos = System.nanoTime() + RETRY_NANOS;
     LOG.warn(
-        "Expected to write a segment of '{}', but: {}. Retrying in a minute",
-        database,
-        cause.toString());
+        "Could not write a segment of '{}': {}. Retrying in a minute", database, cause.toString());
   }
 
   /// Cancels the writing of a file, after the merges of runs were cancelled.
