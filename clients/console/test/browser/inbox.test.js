@@ -105,7 +105,7 @@ test('should let an operator choose and filter users by name', async () => {
   assert.match(page.url(), /assignee=jw/);
 });
 
-test('should hide a task that a clerk postpones, until they take that back or its date comes', async () => {
+test('should hide a task only from the clerk who postpones it, until they take that back or its date comes', async () => {
   const key = await start('later', { supplier: 'Stark', amount: 800 });
   const page = await skep.open(`#/tasks?process=later&task=${key}`, { user: 'kim' });
   const dialog = page.getByRole('dialog');
@@ -126,7 +126,9 @@ test('should hide a task that a clerk postpones, until they take that back or it
   await press(dialog, 'Cancel');
 
   await postpone();
-  assert.equal((await skep.broker.api('GET', `tasks/${key}`)).assignee, 'kim');
+  assert.equal((await skep.broker.api('GET', `tasks/${key}`)).assignee, null);
+  const colleague = await skep.open('#/tasks?process=later', { user: 'jw' });
+  await row(colleague, /Stark/).waitFor();
   await expectAccessible(page);
   await screenshots(page, 'inbox-postponed-task');
   await press(page, 'End postponement');

@@ -1,4 +1,4 @@
-// Hiding a task from the inbox until its follow-up date, and taking that back.
+// Hiding a task from the user's own lists for a while, and taking that back.
 import { call } from '../../api/client';
 import type { Task } from '../../api/types';
 import { useCommand } from '../../app/command';
@@ -8,41 +8,32 @@ import { Button } from '../../ui/Button';
 import { Dialog, show } from '../../ui/Dialog';
 import { Field } from '../../ui/Field';
 import { engineNow, when } from '../../ui/format';
-import { claim } from './assignments';
 import { me } from './identity';
 import { lacksOn } from './permitted';
-import { waitsFor } from './task';
+import { isLate, waitsFor } from './task';
 import { fromField, TIME_INPUT, toField, typedTime } from './times';
 
-/** Without the permission to update tasks, users can postpone only their own. */
-const needsClaim = (task: Task) => !task.assignee && !!lacksOn(task, 'UPDATE');
+const path = (task: Task) => `tasks/${task.userTaskKey}/postponement`;
 
-function refusal(task: Task) {
-  const isOwn = task.assignee === me() && !lacksOn(task, 'COMPLETE');
-  const canBeOwn = !task.assignee && !lacksOn(task, 'CLAIM_AND_COMPLETE');
-  return (isOwn || canBeOwn ? undefined : lacksOn(task, 'UPDATE')) ?? waitsFor(task);
-}
+const isInOwnLists = (task: Task) => (!task.assignee || task.assignee === me()) && !lacksOn(task, 'COMPLETE');
 
-/** @param followUpDate empty to remove it */
-async function setFollowUp(task: Task, followUpDate: string) {
-  const key = task.userTaskKey;
-  if (!lacksOn(task, 'UPDATE')) return call('PATCH', `user-tasks/${key}`, { body: { changeset: { followUpDate } } });
-  if (needsClaim(task)) await claim(task);
-  return call('PUT', `tasks/${key}/follow-up-date`, { body: { followUpDate: followUpDate || null } });
-}
-
-export const PostponeButton = ({ task }: { task: Task }) => (
-  <Button disabled={refusal(task)} onClick={() => show(<Postpone task={task} />)}>
-    {t.postponement.postpone}
-  </Button>
-);
+export const PostponeButton = ({ task }: { task: Task }) =>
+  isInOwnLists(task) && !task.isPostponed && !isLate(task, engineNow()) ? (
+    <Button disabled={waitsFor(task)} onClick={() => show(<Postpone task={task} />)}>
+      {t.postponement.postpone}
+    </Button>
+  ) : null;
 
 function Postpone({ task }: { task: Task }) {
   const today = toField(new Date(engineNow()).toISOString()).slice(0, 10);
+  const due = task.dueDate ? Date.parse(task.dueDate) : Infinity;
+  const proposed = new Date(Math.min(Date.parse(fromField(`${today}T08:00`, 1)), due));
+  const dueText = task.dueDate && t.postponement.due(when(task.dueDate));
   function confirm(form: HTMLFormElement) {
-    const time = typedTime(String(new FormData(form).get('until')));
-    if (Date.parse(time) <= engineNow()) throw new Error(t.postponement.needsFuture);
-    return setFollowUp(task, time);
+    const until = typedTime(String(new FormData(form).get('until')));
+    if (Date.parse(until) <= engineNow()) throw new Error(t.postponement.needsFuture);
+    if (Date.parse(until) > due) throw new Error(t.postponement.needsBeforeDue);
+    return call('PUT', path(task), { body: { until } });
   }
   return (
     <Dialog
@@ -53,11 +44,10 @@ function Postpone({ task }: { task: Task }) {
     >
       <Field
         label={t.postponement.until + (zone.get() === 'utc' ? ' (UTC)' : '')}
-        hint={[t.postponement.hint, task.dueDate && t.postponement.due(when(task.dueDate))].filter(Boolean).join(' ')}
+        hint={[t.postponement.hint, dueText].filter(Boolean).join(' ')}
       >
-        <input name="until" {...TIME_INPUT} defaultValue={toField(fromField(`${today}T08:00`, 1))} required />
+        <input name="until" {...TIME_INPUT} defaultValue={toField(proposed.toISOString())} required />
       </Field>
-      {needsClaim(task) && <p>{t.postponement.claims}</p>}
     </Dialog>
   );
 }
@@ -66,14 +56,14 @@ export function PostponedNote({ task }: { task: Task }) {
   const { run, busy } = useCommand();
   return (
     <div class="task-locked">
-      <span>{t.postponement.note(when(task.followUpDate))}</span>
-      {task.implementation === 'USER_TASK' && (
+      <span>{t.postponement.mark(when(task.postponedUntil))}</span>
+      {isInOwnLists(task) && (
         <Button
-          disabled={refusal(task)}
+          disabled={waitsFor(task)}
           busy={busy}
-          onClick={() => run(t.postponement.ended, () => setFollowUp(task, ''))}
+          onClick={() => run(t.postponement.ended, () => call('DELETE', path(task)))}
         >
-          {needsClaim(task) ? t.postponement.claimAndEnd : t.postponement.end}
+          {t.postponement.end}
         </Button>
       )}
     </div>

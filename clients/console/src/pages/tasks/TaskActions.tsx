@@ -41,7 +41,7 @@ export function TaskActions({ task }: { task: Task }) {
       <Button disabled={disabled} onClick={() => show(<Assign task={task} />)}>
         {t.task.assign}
       </Button>
-      {task.implementation === 'USER_TASK' && !task.isPostponed && <PostponeButton task={task} />}
+      <PostponeButton task={task} />
       {task.implementation === 'USER_TASK' && (
         <Button disabled={disabled} onClick={() => show(<Schedule task={task} />)}>
           {t.task.schedule}

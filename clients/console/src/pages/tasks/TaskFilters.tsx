@@ -25,6 +25,7 @@ import {
   whoInLink,
   whoOf,
 } from './filter';
+import { me } from './identity';
 
 /** A long number may be the key of a task or of an instance. */
 async function meaningOf(typed: string): Promise<Query> {
@@ -41,7 +42,7 @@ async function meaningOf(typed: string): Promise<Query> {
 async function countPostponed(query: URLSearchParams, signal: AbortSignal) {
   const postponed = new URLSearchParams(query);
   postponed.set('who', 'postponed');
-  const { value: filter } = understood(() => taskFilter(postponed, ''));
+  const { value: filter } = understood(() => taskFilter(postponed, me()));
   return filter && (await search('tasks', { filter, limit: 1, signal })).page;
 }
 
@@ -76,7 +77,7 @@ export function TaskFilters({ tasks, fault, class: more }: { tasks: Task[]; faul
   for (const group of tasks.flatMap((task) => task.candidateGroups)) groups.add(group);
   const { data: postponed } = useLive(
     (signal) => countPostponed(query, signal),
-    [String(without(query, 'who', 'task', 'page', 'sort', 'columns'))],
+    [String(without(query, 'who', 'task', 'page', 'sort', 'columns')), me()],
     { concerns: about('user-tasks'), everyMs: 4000, poll: true, keep: true, quiet: true },
   );
   const total = postponed?.totalItems && ` (${count(postponed.totalItems)}${postponed.hasMoreTotalItems ? '+' : ''})`;

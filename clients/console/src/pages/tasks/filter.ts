@@ -40,8 +40,7 @@ export const showingText = (text: string) =>
 
 export const hasEnded = (query: URLSearchParams) => whoOf(query) === 'done' || whoOf(query) === 'canceled';
 
-export const standardSort = (query: URLSearchParams) =>
-  hasEnded(query) ? '-completionDate' : whoOf(query) === 'postponed' ? 'followUpDate' : '-creationDate';
+export const standardSort = (query: URLSearchParams) => (hasEnded(query) ? '-completionDate' : '-creationDate');
 
 const SEARCHES = ['text', 'business', 'instance', 'var', 'assignee', 'candidate', 'period', 'from', 'to'];
 
@@ -76,6 +75,12 @@ export function taskFilter(query: URLSearchParams, name: string) {
   if (text('tenant')) filter.tenantId = text('tenant');
   if (text('instance')) filter.processInstanceKey = keyIn(query, 'instance');
   if (text('text')) filter.$or = showingText(text('text'));
+  if (who === 'postponed' && !text('assignee')) {
+    // The server also finds the tasks that colleagues have and have postponed.
+    const owners = [{ assignee: { $exists: false } }, ...(name ? [{ assignee: name }] : [])];
+    const texts: object[] = text('text') ? showingText(text('text')) : [{}];
+    filter.$or = owners.flatMap((owner) => texts.map((one) => ({ ...owner, ...one })));
+  }
   if (text('business')) filter.businessId = businessFilter(text('business'));
   if (query.has('var')) filter.variables = query.getAll('var').map(variableFilter);
   return filter;

@@ -52,6 +52,7 @@ final class ElementRecordMapper {
           ElementEvent.TraceGiven _,
           ElementEvent.SourceNamed _,
           ElementEvent.TaskSummarized _,
+          ElementEvent.TaskPostponed _,
           ElementEvent.ProcessCalled _ ->
           null;
     };

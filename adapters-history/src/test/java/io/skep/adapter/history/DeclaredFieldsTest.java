@@ -35,6 +35,7 @@ import io.skep.domain.engine.process.job.JobResult;
 import io.skep.domain.engine.process.message.MessageCommand;
 import io.skep.domain.engine.process.usertask.UserTaskCommand.AssignUserTask;
 import io.skep.domain.engine.process.usertask.UserTaskCommand.CompleteUserTask;
+import io.skep.domain.engine.process.usertask.UserTaskCommand.PostponeTask;
 import io.skep.domain.expression.Expression;
 import io.skep.domain.expression.FakeExpression;
 import io.skep.domain.expression.ProcessReader.Document;
@@ -209,6 +210,8 @@ class DeclaredFieldsTest {
     engine.process(new FailJob(engine.activate("ship").key(), 1, 86_400_000, "no van", json("{}")));
     for (Map<String, Object> task : fixture.all(Entity.USER_TASK))
       engine.process(new AssignUserTask((long) task.get("userTaskKey"), "eve", true, ""));
+    for (Map<String, Object> task : fixture.all(Entity.USER_TASK))
+      engine.process(new PostponeTask((long) task.get("userTaskKey"), "eve", Long.MAX_VALUE));
     for (Map<String, Object> task : fixture.all(Entity.USER_TASK))
       engine.process(
           new AttributedCommand(

@@ -1667,6 +1667,29 @@ paths:
       responses:
         '204': {description: The request succeeded.}
         default: {$ref: '#/components/responses/Problem'}
+  /v2/tasks/{key}/postponement:
+    parameters:
+      - {name: key, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
+    put:
+      tags: [tasks]
+      operationId: postponeTask
+      x-extension: true
+      summary: Postpone a task for yourself
+      description: >-
+        The postponement ends at the due date at the latest, and when the assignee changes. Returns 409 if the task is overdue, or
+        assigned to another user.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/PostponeTaskRequest'}}}}
+      responses:
+        '204': {description: The request succeeded.}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      tags: [tasks]
+      operationId: endPostponement
+      x-extension: true
+      summary: End your postponement of a task
+      responses:
+        '204': {description: The request succeeded.}
+        default: {$ref: '#/components/responses/Problem'}
   /v2/tasks/{key}/follow-up-date:
     parameters:
       - {name: key, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
@@ -1674,8 +1697,10 @@ paths:
       tags: [tasks]
       operationId: setFollowUpDate
       x-extension: true
-      summary: Postpone a task, or take that back
-      description: Unless the caller may update the task, it must be assigned to the caller. Returns 409 for a job-based task.
+      summary: Set the follow-up date of a task, and postpone the task until then
+      description: >-
+        The task is postponed for its assignee, or else for the caller. Unless the caller may update the task, it must be assigned
+        to the caller. Returns 409 for a job-based task.
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/SetFollowUpDateRequest'}}}}
       responses:
         '204': {description: The request succeeded.}
@@ -6879,6 +6904,11 @@ components:
       properties:
         items: {type: array, items: {$ref: '#/components/schemas/TaskAssignee'}}
         hasMore: {type: boolean, description: Whether a longer text may find other users}
+    PostponeTaskRequest:
+      type: object
+      required: [until]
+      properties:
+        until: {type: string, format: date-time, description: A time in the future}
     SetFollowUpDateRequest:
       type: object
       required: [followUpDate]
@@ -7714,7 +7744,7 @@ components:
         $or: {type: array, items: {$ref: '#/components/schemas/UserTaskFilter'}}
     Task:
       type: object
-      required: [userTaskKey, name, state, assignee, candidateGroups, candidateUsers, priority, creationDate, completionDate, followUpDate, dueDate, externalFormReference, formKey, customHeaders, elementId, elementInstanceKey, processName, processDefinitionId, processDefinitionVersion, processDefinitionKey, processInstanceKey, rootProcessInstanceKey, tags, tenantId, implementation, businessId, completedBy, summary, summaryError, permittedActions, hasUnknownCandidates, hasUnknownAssignee, isSuspended, isPostponed, userNames]
+      required: [userTaskKey, name, state, assignee, candidateGroups, candidateUsers, priority, creationDate, completionDate, followUpDate, dueDate, externalFormReference, formKey, customHeaders, elementId, elementInstanceKey, processName, processDefinitionId, processDefinitionVersion, processDefinitionKey, processInstanceKey, rootProcessInstanceKey, tags, tenantId, implementation, businessId, completedBy, summary, summaryError, permittedActions, hasUnknownCandidates, hasUnknownAssignee, isSuspended, isPostponed, postponedUntil, userNames]
       properties:
         userTaskKey: {type: string, pattern: '^-?[0-9]+$'}
         name: {type: [string, 'null']}
@@ -7750,7 +7780,8 @@ components:
         hasUnknownCandidates: {type: boolean}
         hasUnknownAssignee: {type: boolean, description: Whether the task is open and its assignee is known not to be a user}
         isSuspended: {type: boolean, description: Whether the task is open and its process instance is suspended}
-        isPostponed: {type: boolean, description: Whether the task is open and its follow-up date is in the future}
+        isPostponed: {type: boolean, description: 'Whether the task is postponed by its assignee or, if it is unassigned, by the caller'}
+        postponedUntil: {type: [string, 'null'], format: date-time, description: When the postponement ends; null if the task is not postponed}
         userNames: {type: object, additionalProperties: {type: string}, description: 'The display names of its assignee, candidate users and completer, by username'}
     TaskPage:
       type: object

@@ -176,6 +176,8 @@ public final class EngineSurvey {
       events.accept(new ElementEvent.SourceNamed(key, instance.source(), instance.sourceId()));
     if (!instance.taskSummary().equals(TaskSummary.NONE))
       events.accept(new ElementEvent.TaskSummarized(key, instance.taskSummary()));
+    if (!instance.taskPostponements().isEmpty())
+      events.accept(new ElementEvent.TaskPostponed(instance.place(), instance.taskPostponements()));
     if (instance.startedBy() != null)
       events.accept(new ElementEvent.StarterNamed(key, instance.startedBy()));
     if (instance.scopeKey() == 0 && instance.isSuspended())

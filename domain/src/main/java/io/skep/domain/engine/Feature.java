@@ -589,6 +589,9 @@ public enum Feature {
   /// that masks can follow input mappings.
   MAPPED_SOURCES(18),
 
+  /// A user postpones a task for themselves, without changing its follow-up date.
+  PERSONAL_POSTPONEMENTS(18),
+
   /// A tenant in the directory can have a UUID as its ID.
   UUID_TENANTS(18),
 

@@ -68,6 +68,7 @@ public record Changed(Entity entity, long processInstanceKey, @Nullable String t
           new Changed(Entity.VARIABLE, variable.processInstanceKey(), null);
       case IncidentEvent incident -> in(Entity.INCIDENT, incident.place());
       case UserTaskEvent task -> in(Entity.USER_TASK, task.place());
+      case ElementEvent.TaskPostponed task -> in(Entity.USER_TASK, task.place());
       case ProcessSubscriptionEvent message -> in(Entity.MESSAGE_SUBSCRIPTION, message.place());
       case DecisionEvaluated(var result, _, Place place) ->
           place == null

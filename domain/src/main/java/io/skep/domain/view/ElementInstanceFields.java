@@ -53,5 +53,8 @@ public final class ElementInstanceFields {
   public static final TypedField<List<String>> TASK_SUMMARY_VARIABLES =
       FIELDS.texts("taskSummaryVariables");
 
+  /// See [TaskFields#POSTPONEMENTS].
+  public static final TypedField<String> TASK_POSTPONEMENTS = FIELDS.json("taskPostponements");
+
   private ElementInstanceFields() {}
 }

@@ -86,6 +86,10 @@ public final class TaskFields {
   /// The names of the variables from which [#SUMMARY] was evaluated. Masks apply to it by these.
   public static final TypedField<List<String>> SUMMARY_VARIABLES = FIELDS.texts("summaryVariables");
 
+  /// Until when users have postponed the task, also if that time has passed. See
+  /// [io.skep.domain.engine.process.usertask.TaskPostponements].
+  public static final TypedField<String> POSTPONEMENTS = FIELDS.json("postponements");
+
   private TaskFields() {}
 
   /// The keys of the scopes whose variables a list of tasks is filtered by and shows, the innermost

@@ -93,7 +93,8 @@ record ValueFields(List<Field> erasing, List<Field> reported, Reason reason) {
                   TaskFields.COMPLETED_BY,
                   TaskFields.CUSTOM_HEADERS);
       case ELEMENT_INSTANCE ->
-          erasing(ElementInstanceFields.TASK_SUMMARY, ElementInstanceFields.TASK_SUMMARY_ERROR);
+          erasing(ElementInstanceFields.TASK_SUMMARY, ElementInstanceFields.TASK_SUMMARY_ERROR)
+              .andUsers(ElementInstanceFields.TASK_POSTPONEMENTS);
       case TASK_ENTRY -> erasing(TaskEntryFields.VARIABLES).andUsers(TaskEntryFields.USERNAME);
       // An import repeats the instance's other items, with the names of users. Like cluster
       // variables, it does not select the instance.

@@ -7,7 +7,7 @@ import io.skep.port.in.query.Inbox;
 import io.skep.port.in.query.StartableProcesses;
 import io.skep.port.in.query.Tasks;
 import io.skep.port.in.query.Worklist;
-import io.skep.port.in.task.FollowUps;
+import io.skep.port.in.task.Postponements;
 
 /// Binds the ports for user tasks.
 @Module
@@ -19,7 +19,7 @@ public interface TasksModule {
   Inbox inbox(InboxUseCase useCase);
 
   @Binds
-  FollowUps followUps(FollowUpsUseCase useCase);
+  Postponements postponements(PostponementsUseCase useCase);
 
   @Binds
   StartableProcesses startableProcesses(StartableProcessesUseCase useCase);

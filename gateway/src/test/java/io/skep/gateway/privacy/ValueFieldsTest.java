@@ -29,6 +29,7 @@ class ValueFieldsTest {
           "tasks.tags",
           "tasks.summary",
           "tasks.summaryError",
+          "tasks.postponements",
           // Names from the model.
           "tasks.summaryVariables",
           "variables.sourceNames",

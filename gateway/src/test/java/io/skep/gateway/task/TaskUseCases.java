@@ -7,7 +7,7 @@ import io.skep.port.in.query.Inbox;
 import io.skep.port.in.query.InstanceTrees;
 import io.skep.port.in.query.Queries;
 import io.skep.port.in.query.Tasks;
-import io.skep.port.in.task.FollowUps;
+import io.skep.port.in.task.Postponements;
 import io.skep.port.out.SimulatedTime;
 
 /// Creates the package-private use cases of user tasks for tests in other packages.
@@ -19,8 +19,9 @@ public final class TaskUseCases {
   }
 
   /// With a clock that is not controlled, and stands at the start of a [SimulatedTime].
-  public static FollowUps followUps(Queries queries) {
-    return new FollowUpsUseCase(queries, AdminUseCases.uncontrolledClock(), new SimulatedTime());
+  public static Postponements postponements(Queries queries) {
+    return new PostponementsUseCase(
+        queries, (_, _, _, _) -> {}, AdminUseCases.uncontrolledClock(), new SimulatedTime());
   }
 
   public static Inbox inbox(Queries queries, InstanceTrees trees) {

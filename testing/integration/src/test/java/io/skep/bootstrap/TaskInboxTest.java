@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The summaries, user names and follow-up dates of tasks, for clerks with the role `task-worker`.
+/// The summaries, user names and postponements of tasks, for clerks with the role `task-worker`.
 @Tag("slow")
 @Tag("access")
 class TaskInboxTest {
@@ -263,8 +263,86 @@ class TaskInboxTest {
     assertEquals(0, search("kim", "later", "'isPostponed':" + !is).size());
   }
 
+  private static String inDays(int days) {
+    long nowMs = broker.send("root", "GET /v2/clock", "").json().get("timestamp").asLong();
+    return Instant.ofEpochMilli(nowMs).plus(Duration.ofDays(days)).toString();
+  }
+
+  private static int postpone(String user, JsonNode task, int days) {
+    String body = "{'until':'%s'}".formatted(inDays(days));
+    return broker.send(user, "PUT " + path(task) + "/postponement", body).status();
+  }
+
+  /// Also checks that the task's properties and both values of the filter agree.
+  private static boolean isPostponed(String user, JsonNode task) {
+    JsonNode now = broker.send(user, "GET " + path(task), "").json();
+    boolean is = now.get("isPostponed").asBoolean();
+    String process = now.get("processDefinitionId").asText();
+    assertEquals(!is, now.get("postponedUntil").isNull());
+    assertEquals(1, search(user, process, "'isPostponed':" + is).size());
+    assertEquals(0, search(user, process, "'isPostponed':" + !is).size());
+    return is;
+  }
+
+  private static String userTaskPath(JsonNode task) {
+    return "/v2/user-tasks/" + task.get("userTaskKey").asText();
+  }
+
   @Test
-  void shouldRefuseToPostponeAJobBasedTask() {
+  void shouldNotHideATaskUntilTheFollowUpDateOfItsModel() {
+    deploy("begin", NATIVE + "<zeebe:taskSchedule followUpDate='2100-01-01T00:00:00Z'/>", "Begin");
+
+    assertFalse(isPostponed("kim", start("begin", "{}")));
+  }
+
+  @Test
+  void shouldPostponeATaskOfEitherKindOnlyForTheCallerAndUntilAHandover() {
+    for (String kind : List.of(NATIVE, "")) {
+      // given
+      String process = "personal" + kind.length();
+      deploy(process, kind, "Personal");
+      JsonNode task = start(process, "{}");
+      String assignment = "POST " + userTaskPath(task) + "/assignment";
+      assertEquals(400, postpone("kim", task, -1));
+
+      // when
+      assertEquals(204, postpone("kim", task, 9));
+
+      // then
+      assertTrue(isPostponed("kim", task));
+      assertFalse(isPostponed("lea", task));
+      assertTrue(broker.send("kim", "GET " + path(task), "").json().get("assignee").isNull());
+      assertEquals(204, broker.send("kim", "DELETE " + path(task) + "/postponement", "").status());
+      assertFalse(isPostponed("kim", task));
+      run(assignment, "{'assignee':'kim'}");
+      assertEquals(409, postpone("lea", task, 9));
+      assertEquals(204, postpone("kim", task, 9));
+      assertTrue(isPostponed("lea", task));
+      run(assignment, "{'assignee':'lea'}");
+      assertFalse(isPostponed("lea", task));
+    }
+  }
+
+  @Test
+  void shouldEndAPostponementAtTheDueDate() {
+    // given
+    deploy("due", NATIVE, "Due");
+    JsonNode task = start("due", "{}");
+    assertEquals(204, postpone("kim", task, 9));
+    run("PATCH " + userTaskPath(task), "{'changeset':{'dueDate':'%s'}}".formatted(inDays(1)));
+    JsonNode postponed = broker.send("kim", "GET " + path(task), "").json();
+    assertEquals(postponed.get("dueDate"), postponed.get("postponedUntil"));
+
+    // when
+    run("POST /v2/clock/advance", "{'duration':%d}".formatted(Duration.ofDays(1).toMillis()));
+
+    // then
+    assertFalse(isPostponed("kim", task));
+    assertEquals(409, postpone("kim", task, 9));
+  }
+
+  @Test
+  void shouldRefuseAFollowUpDateForAJobBasedTask() {
     deploy("fixed", "", "Fixed");
 
     Answer answer =

@@ -53,6 +53,12 @@ final class Instances {
               .set(ElementInstanceFields.TASK_SUMMARY, text.isEmpty() ? null : text)
               .set(ElementInstanceFields.TASK_SUMMARY_ERROR, error.isEmpty() ? null : error)
               .set(ElementInstanceFields.TASK_SUMMARY_VARIABLES, variables);
+      case ElementEvent.TaskPostponed(Place place, var postponements) ->
+          batch
+              .change(Entity.ELEMENT_INSTANCE, place.key())
+              .set(
+                  ElementInstanceFields.TASK_POSTPONEMENTS,
+                  postponements.isEmpty() ? null : postponements.toString());
       case ElementEvent.InstanceResumed(Place place) ->
           become(place, ProcessInstanceState.ACTIVE).clear(ProcessInstanceFields.SUSPENDED_DATE);
       case ElementEvent.ProcessCalled call -> {

@@ -282,6 +282,7 @@ final class ItemFields {
     addOfElement(TaskFields.SUMMARY, ElementInstanceFields.TASK_SUMMARY);
     addOfElement(TaskFields.SUMMARY_ERROR, ElementInstanceFields.TASK_SUMMARY_ERROR);
     addOfElement(TaskFields.SUMMARY_VARIABLES, ElementInstanceFields.TASK_SUMMARY_VARIABLES);
+    addOfElement(TaskFields.POSTPONEMENTS, ElementInstanceFields.TASK_POSTPONEMENTS);
     addOfCompletion(TaskFields.COMPLETED_BY, TaskEntryFields.USERNAME);
     addOfCompletion(TaskFields.COMPLETION_VARIABLES, TaskEntryFields.VARIABLES);
     addOfCompletion(TaskFields.COMPLETION_NUMBER, TaskEntryFields.EVENT_NUMBER);

@@ -98,6 +98,7 @@ public final class FieldSource {
           TaskFields.SUMMARY,
           TaskFields.SUMMARY_ERROR,
           TaskFields.SUMMARY_VARIABLES,
+          TaskFields.POSTPONEMENTS,
           TaskFields.COMPLETED_BY,
           TaskFields.COMPLETION_VARIABLES,
           TaskFields.COMPLETION_NUMBER,

@@ -38,7 +38,8 @@ final class RowFields {
           TaskFields.FLOW_SCOPE_KEY, ElementInstanceFields.ELEMENT_INSTANCE_SCOPE_KEY,
           TaskFields.SUMMARY, ElementInstanceFields.TASK_SUMMARY,
           TaskFields.SUMMARY_ERROR, ElementInstanceFields.TASK_SUMMARY_ERROR,
-          TaskFields.SUMMARY_VARIABLES, ElementInstanceFields.TASK_SUMMARY_VARIABLES);
+          TaskFields.SUMMARY_VARIABLES, ElementInstanceFields.TASK_SUMMARY_VARIABLES,
+          TaskFields.POSTPONEMENTS, ElementInstanceFields.TASK_POSTPONEMENTS);
 
   private static final Map<Field, String> COMPUTED = computed();
 

@@ -21,7 +21,7 @@ import io.skep.port.in.CommandGateway;
 import io.skep.port.in.access.Operation;
 import io.skep.port.in.query.Inbox;
 import io.skep.port.in.query.Tasks;
-import io.skep.port.in.task.FollowUps;
+import io.skep.port.in.task.Postponements;
 import io.skep.port.out.Reply;
 import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
@@ -39,12 +39,12 @@ public final class TaskRoutes implements RouteTable.Source {
 
   private final Inbox inbox;
   private final Tasks tasks;
-  private final FollowUps followUps;
+  private final Postponements postponements;
   private final CommandGateway commands;
 
   @Inject
-  TaskRoutes(Inbox inbox, Tasks tasks, FollowUps followUps, CommandGateway commands) {
-    this.followUps = followUps;
+  TaskRoutes(Inbox inbox, Tasks tasks, Postponements postponements, CommandGateway commands) {
+    this.postponements = postponements;
     this.inbox = inbox;
     this.tasks = tasks;
     this.commands = commands;
@@ -63,7 +63,9 @@ public final class TaskRoutes implements RouteTable.Source {
         .get("/v2/task-processes", ReadCall.of(this::processes))
         .requiring(Operation.COMPLETE_TASK)
         .post(TASK + "/completion", ReadCall.of(this::complete))
-        .put(TASK + "/follow-up-date", ReadCall.of(this::postpone));
+        .put(TASK + "/postponement", ReadCall.of(this::postpone))
+        .delete(TASK + "/postponement", ReadCall.of(this::endPostponement))
+        .put(TASK + "/follow-up-date", ReadCall.of(this::setFollowUpDate));
   }
 
   private CompletionStage<Response> form(Request request) {
@@ -187,13 +189,32 @@ public final class TaskRoutes implements RouteTable.Source {
 
   private CompletionStage<Response> postpone(Request request) {
     JsonBody body = request.body();
+    if (!body.has("until")) throw body.missing("until");
+    long untilMs = body.time("until", 0);
+    body.refuseRest();
+    return postponements
+        .postpone(request.tenants(), request.caller().name(), request.key("key"), untilMs)
+        .thenCompose(this::send);
+  }
+
+  private CompletionStage<Response> endPostponement(Request request) {
+    return send(postponements.end(request.tenants(), request.caller().name(), request.key("key")));
+  }
+
+  private CompletionStage<Response> setFollowUpDate(Request request) {
+    JsonBody body = request.body();
     if (!body.names().contains("followUpDate")) throw body.missing("followUpDate");
     String date = body.text("followUpDate", "");
     body.refuseRest();
-    return followUps
-        .change(request.tenants(), request.caller().name(), request.key("key"), date)
-        .thenApply(request.caller()::attribute)
-        .thenCompose(this::send);
+    return postponements
+        .setFollowUpDate(request.tenants(), request.caller().name(), request.key("key"), date)
+        .thenCompose(all -> sendInTurn(all.stream().map(request.caller()::attribute).toList()));
+  }
+
+  private CompletionStage<Response> sendInTurn(List<Command> all) {
+    CompletionStage<Response> sent = send(all.getFirst());
+    for (Command next : all.subList(1, all.size())) sent = sent.thenCompose(_ -> send(next));
+    return sent;
   }
 
   private static Tasks.MemberUpdate member(JsonBody update) {

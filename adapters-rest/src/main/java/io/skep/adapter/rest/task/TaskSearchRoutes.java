@@ -14,6 +14,7 @@ import io.skep.domain.view.Entity;
 import io.skep.domain.view.TaskFields;
 import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Hit;
+import io.skep.http.IsoTime;
 import io.skep.http.JsonWriter;
 import io.skep.http.Problem;
 import io.skep.http.Response;
@@ -21,7 +22,7 @@ import io.skep.port.in.access.Operation;
 import io.skep.port.in.directory.UserNames;
 import io.skep.port.in.query.Inbox;
 import io.skep.port.in.query.Queries;
-import io.skep.port.in.task.FollowUps;
+import io.skep.port.in.task.Postponements;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Map;
@@ -41,12 +42,12 @@ public final class TaskSearchRoutes implements RouteTable.Source {
 
   private final Queries queries;
   private final Inbox inbox;
-  private final FollowUps followUps;
+  private final Postponements postponements;
   private final UserNames userNames;
 
   @Inject
-  public TaskSearchRoutes(Queries queries, Inbox inbox, FollowUps followUps, UserNames userNames) {
-    this.followUps = followUps;
+  public TaskSearchRoutes(Queries queries, Inbox inbox, Postponements postponements, UserNames userNames) {
+    this.postponements = postponements;
     this.userNames = userNames;
     this.queries = queries;
     this.inbox = inbox;
@@ -82,7 +83,7 @@ public final class TaskSearchRoutes implements RouteTable.Source {
               inbox.withUnknownAssignee(request.tenants(), hasUnknownAssignee),
               TaskSearchRoutes::and);
     if (isPostponed != null)
-      narrowed = narrowed.thenCombine(followUps.postponed(isPostponed), TaskSearchRoutes::and);
+      narrowed = narrowed.thenCombine(postponements.postponed(request.caller().name(), isPostponed), TaskSearchRoutes::and);
     return narrowed.thenCompose(all -> page(request, all));
   }
 
@@ -143,16 +144,18 @@ public final class TaskSearchRoutes implements RouteTable.Source {
     return inbox
         .suspendedAmong(request.tenants(), tasks)
         .thenCombine(
-            followUps.postponedAmong(tasks),
+            postponements.endsAmong(request.caller().name(), tasks),
             (suspended, postponed) ->
                 ItemWriter.of(Entity.TASK, withDetails)
                     .and(
                         (task, out) -> {
+                          Long untilMs = postponed.get(task.id());
                           out.texts("permittedActions", permittedActions(request, task))
                               .bool("hasUnknownCandidates", inbox.hasUnknownCandidates(task))
                               .bool(HAS_UNKNOWN_ASSIGNEE, hasUnknownAssignee.test(task))
                               .bool("isSuspended", suspended.contains(task.id()))
-                              .bool(IS_POSTPONED, postponed.contains(task.id()))
+                              .bool(IS_POSTPONED, untilMs != null)
+                              .text("postponedUntil", untilMs == null ? null : IsoTime.of(untilMs))
                               .open("userNames");
                           usersOf(task)
                               .filter(names::containsKey)

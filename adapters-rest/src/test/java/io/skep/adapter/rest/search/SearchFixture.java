@@ -72,7 +72,7 @@ public final class SearchFixture {
             new TaskSearchRoutes(
                 cluster.queries,
                 cluster.inbox,
-                TaskUseCases.followUps(cluster.queries),
+                TaskUseCases.postponements(cluster.queries),
                 UserNameUseCases.withoutAuthentication()),
             new DefinitionRoutes(
                 cluster.queries,

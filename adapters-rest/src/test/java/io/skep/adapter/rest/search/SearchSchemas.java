@@ -112,7 +112,10 @@ final class SearchSchemas {
           "isSuspended: {type: boolean, description: Whether the task is open and its process instance is suspended}");
       required.add("isPostponed");
       properties.add(
-          "isPostponed: {type: boolean, description: Whether the task is open and its follow-up date is in the future}");
+          "isPostponed: {type: boolean, description: 'Whether the task is postponed by its assignee or, if it is unassigned, by the caller'}");
+      required.add("postponedUntil");
+      properties.add(
+          "postponedUntil: {type: [string, 'null'], format: date-time, description: When the postponement ends; null if the task is not postponed}");
       required.add("userNames");
       properties.add(
           "userNames: {type: object, additionalProperties: {type: string}, description: 'The display names of its assignee, candidate users and completer, by username'}");

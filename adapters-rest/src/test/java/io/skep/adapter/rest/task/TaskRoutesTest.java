@@ -42,7 +42,7 @@ class TaskRoutesTest {
     new TaskRoutes(
             api.cluster.inbox,
             api.cluster.tasks,
-            TaskUseCases.followUps(api.cluster.queries),
+            TaskUseCases.postponements(api.cluster.queries),
             commands)
         .addTo(api.table);
     task(TASK, "USER_TASK", SUB_PROCESS);

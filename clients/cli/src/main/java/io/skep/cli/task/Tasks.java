@@ -72,9 +72,7 @@ public final class Tasks implements Runnable {
       description = "Show only tasks whose summary contains this text, in any case")
   private @Nullable String summary;
 
-  @Option(
-      names = "--postponed",
-      description = "Show only tasks whose follow-up date is in the future")
+  @Option(names = "--postponed", description = "Show only tasks postponed by you or their assignee")
   private boolean postponed;
 
   @Option(names = "--completed", description = "List completed tasks instead, latest first")

@@ -11,6 +11,7 @@ import io.skep.domain.engine.kernel.permission.Permissions;
 import io.skep.domain.engine.process.evaluation.EvaluationCommand.EvaluateExpression;
 import io.skep.domain.engine.process.usertask.UserTaskCommand;
 import io.skep.domain.engine.process.usertask.UserTaskCommand.CompleteUserTask;
+import io.skep.domain.engine.process.usertask.UserTaskCommand.PostponeTask;
 import io.skep.domain.engine.process.usertask.UserTaskCommand.SaveTaskDraft;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -57,7 +58,9 @@ public record PermittedCommand(Command command, Permissions permissions) impleme
     boolean isAllowed =
         own instanceof UserTaskCommand
             ? isOnAll(
-                own instanceof CompleteUserTask || own instanceof SaveTaskDraft
+                own instanceof CompleteUserTask
+                        || own instanceof SaveTaskDraft
+                        || own instanceof PostponeTask
                     ? TaskAction.COMPLETE
                     : TaskAction.UPDATE,
                 grants)

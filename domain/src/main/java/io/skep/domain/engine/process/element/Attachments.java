@@ -122,6 +122,9 @@ final class Attachments implements Cloneable {
   /// The summary of a user task, as stored; `null` if it has none.
   byte[] taskSummary;
 
+  /// The postponements of a user task; `null` if it has none.
+  JsonObject taskPostponements;
+
   /// What the guards of rollouts have counted of a process instance, as an immutable list.
   List<RolloutMark> rolloutMarks = List.of();
 

@@ -184,6 +184,16 @@ public sealed interface ElementEvent extends Event {
   /// @param key of the task's element instance
   record TaskSummarized(long key, TaskSummary summary) implements ElementEvent {}
 
+  /// A user task has these postponements from now on. It makes no record.
+  ///
+  /// @param postponements see [io.skep.domain.engine.process.usertask.TaskPostponements]
+  record TaskPostponed(Place place, JsonObject postponements) implements ElementEvent {
+    @Override
+    public long key() {
+      return place.key();
+    }
+  }
+
   /// A multi-instance body or an ad-hoc sub-process was imported with this progress.
   record LoopImported(long key, Iterations progress) implements Internal {}
 

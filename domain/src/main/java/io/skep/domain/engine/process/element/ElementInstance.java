@@ -88,6 +88,9 @@ public final class ElementInstance extends Row implements Stored {
     if (kept != null && attachments.keptVariables == null) attach().keptVariables = kept;
     byte[] notes = fields.bytes(124, Note.toBytes(attachments.notes));
     if (notes != null && attachments.notes.isEmpty()) attach().notes = Note.listOf(notes);
+    JsonObject postponed = fields.object(129, attachments.taskPostponements);
+    if (postponed != null && attachments.taskPostponements == null)
+      attach().taskPostponements = postponed;
     byte[] summary = fields.bytes(130, attachments.taskSummary);
     if (summary != null && attachments.taskSummary == null) attach().taskSummary = summary;
     long rolloutId = fields.laterNumber(131, attachments.rolloutId);
@@ -135,6 +138,13 @@ public final class ElementInstance extends Row implements Stored {
     return attachments.taskSummary == null
         ? TaskSummary.NONE
         : TaskSummary.of(attachments.taskSummary);
+  }
+
+  /// See [io.skep.domain.engine.process.usertask.TaskPostponements]; empty for other elements.
+  public JsonObject taskPostponements() {
+    return attachments.taskPostponements == null
+        ? JsonObject.empty()
+        : attachments.taskPostponements;
   }
 
   /// It goes on by another definition.

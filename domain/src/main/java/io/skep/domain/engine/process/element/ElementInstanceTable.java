@@ -228,6 +228,9 @@ public final class ElementInstanceTable implements IndexedTable {
         root.source = source;
         root.sourceId = id;
       }
+      case ElementEvent.TaskPostponed(Place place, JsonObject postponements) ->
+          rows.edit(place.key()).attach().taskPostponements =
+              postponements.isEmpty() ? null : postponements;
       case ElementEvent.TaskSummarized(long key, TaskSummary summary) ->
           rows.edit(key).attach().taskSummary =
               summary.equals(TaskSummary.NONE) ? null : summary.toBytes();

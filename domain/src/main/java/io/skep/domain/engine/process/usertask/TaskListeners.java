@@ -235,6 +235,8 @@ public final class TaskListeners {
 
   private static void finish(long key, UserTaskTransition step, Turn turn) {
     UserTask task = turn.state().userTasks().get(key);
+    if (!task.details().assignee().equals(step.to().assignee()))
+      TaskPostponements.endAll(task, turn);
     turn.append(event(task, done(step.event()), step));
     if (step.setting() != null)
       key =

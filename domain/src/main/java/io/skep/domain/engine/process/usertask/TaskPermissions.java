@@ -9,6 +9,7 @@ import io.skep.domain.engine.process.element.task.UserJobTask;
 import io.skep.domain.engine.process.job.Job;
 import io.skep.domain.engine.process.usertask.UserTaskCommand.AssignUserTask;
 import io.skep.domain.engine.process.usertask.UserTaskCommand.CompleteUserTask;
+import io.skep.domain.engine.process.usertask.UserTaskCommand.PostponeTask;
 import io.skep.domain.engine.process.usertask.UserTaskCommand.SaveTaskDraft;
 import io.skep.domain.engine.process.usertask.UserTaskCommand.UpdateUserTask;
 import org.jspecify.annotations.NullMarked;
@@ -52,7 +53,7 @@ public final class TaskPermissions {
       PermissionGate gate, UserTaskCommand command, String processId, UserTaskDetails task) {
     TaskAction action =
         switch (command) {
-          case CompleteUserTask _, SaveTaskDraft _ -> TaskAction.COMPLETE;
+          case CompleteUserTask _, SaveTaskDraft _, PostponeTask _ -> TaskAction.COMPLETE;
           case UpdateUserTask _ -> TaskAction.UPDATE;
           case AssignUserTask assign ->
               isClaim(assign, gate.permissions().username(), task)

@@ -15,7 +15,8 @@ import io.skep.domain.json.JsonObject;
 import io.skep.domain.limit.Footprint;
 import java.util.List;
 
-/// The commands with which clients assign, update and complete user tasks, and save their drafts.
+/// The commands with which clients assign, update, postpone and complete user tasks, and save their
+/// drafts.
 public sealed interface UserTaskCommand extends Command {
   long userTaskKey();
 
@@ -103,6 +104,31 @@ public sealed interface UserTaskCommand extends Command {
             .variables((c, f) -> new SaveTaskDraft(c.userTaskKey, f.filter(c.variables)))
             .sizeNotCounted()
             .needing(Feature.TASK_DRAFTS_AND_JOB_ASSIGNEES);
+
+    @Override
+    public String action() {
+      return "";
+    }
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
+  /// Postpones a task for one user, or ends that user's postponement. Also applies to the job of a
+  /// job-based user task. It changes no attribute, and does not appear in the record stream.
+  ///
+  /// @param username must be the assignee if there is one; empty without authentication
+  /// @param untilMs epoch milliseconds; a time that has passed ends the postponement
+  record PostponeTask(long userTaskKey, String username, long untilMs) implements UserTaskCommand {
+    private static final CommandKind KIND =
+        CommandKind.toKey(null, null, PostponeTask::userTaskKey)
+            .permission(TaskAction.COMPLETE.permits(), TaskPermissions::check)
+            .notAudited()
+            .refusedWhileSuspended(SuspensionGate::elementOfTask)
+            .sizeNotCounted()
+            .needing(Feature.PERSONAL_POSTPONEMENTS);
 
     @Override
     public String action() {

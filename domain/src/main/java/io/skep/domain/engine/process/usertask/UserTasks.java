@@ -21,6 +21,7 @@ import io.skep.domain.engine.process.message.CatchUps;
 import io.skep.domain.engine.process.queue.StepGate;
 import io.skep.domain.engine.process.usertask.TaskListenerCommand.ContinueTask;
 import io.skep.domain.engine.process.usertask.UserTaskCommand.*;
+import io.skep.domain.engine.process.usertask.UserTaskCommand.PostponeTask;
 import io.skep.domain.engine.process.usertask.UserTaskCommand.SaveTaskDraft;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.problem.ProblemCode;
@@ -55,6 +56,8 @@ public final class UserTasks {
           case UpdateUserTask update -> update(task, update, turn);
           case CompleteUserTask complete -> complete(task, complete, turn);
           case SaveTaskDraft save -> TaskDrafts.save(task, save.variables(), turn);
+          case PostponeTask postpone ->
+              TaskPostponements.postpone(task, task.details().assignee(), postpone, turn);
         };
     if (isDone) turn.answer(new Answer.Done(task.key()));
   }
@@ -62,7 +65,8 @@ public final class UserTasks {
   /// The job of the job-based user task that a command refers to; `null` if there is none, or if
   /// such jobs do not support the command.
   public static @Nullable Job jobOf(UserTaskCommand command, Turn turn) {
-    if (!(command instanceof AssignUserTask || command instanceof SaveTaskDraft)
+    if (command instanceof UpdateUserTask
+        || command instanceof CompleteUserTask
         || !turn.has(Feature.TASK_DRAFTS_AND_JOB_ASSIGNEES)) return null;
     return visibleTask(command.userTaskKey(), turn) instanceof Job job ? job : null;
   }
@@ -77,18 +81,23 @@ public final class UserTasks {
   }
 
   private static void changeJob(Job job, UserTaskCommand command, Turn turn) {
+    String assignee = UserJobTask.peopleOf(job.origin().headers()).assignee();
     boolean isDone =
-        command instanceof SaveTaskDraft save
-            ? TaskDrafts.save(job, save.variables(), turn)
-            : assign(job, (AssignUserTask) command, turn);
+        switch (command) {
+          case AssignUserTask assign -> assign(job, assignee, assign, turn);
+          case SaveTaskDraft save -> TaskDrafts.save(job, save.variables(), turn);
+          case PostponeTask postpone -> TaskPostponements.postpone(job, assignee, postpone, turn);
+          case UpdateUserTask _, CompleteUserTask _ ->
+              throw new IllegalArgumentException("Expected a command that applies to a job");
+        };
     if (isDone) turn.answer(new Answer.Done(job.key()));
   }
 
   /// The assignee is a header of the job, where workers, searches and permissions read it.
-  private static boolean assign(Job job, AssignUserTask command, Turn turn) {
-    JsonObject headers = job.origin().headers();
-    if (refusesClaim(command, UserJobTask.peopleOf(headers).assignee(), turn)) return false;
-    JsonObject assigned = UserJobTask.withAssignee(headers, command.assignee());
+  private static boolean assign(Job job, String before, AssignUserTask command, Turn turn) {
+    if (refusesClaim(command, before, turn)) return false;
+    if (!before.equals(command.assignee())) TaskPostponements.endAll(job, turn);
+    JsonObject assigned = UserJobTask.withAssignee(job.origin().headers(), command.assignee());
     turn.append(new JobAssigned(job.origin().withHeaders(assigned)));
     return true;
   }

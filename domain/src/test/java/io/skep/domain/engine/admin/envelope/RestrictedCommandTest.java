@@ -63,6 +63,7 @@ import io.skep.domain.engine.process.timer.TimerCommand.FireTimer;
 import io.skep.domain.engine.process.timer.TimerCommand.RescheduleTimer;
 import io.skep.domain.engine.process.usertask.UserTaskCommand.AssignUserTask;
 import io.skep.domain.engine.process.usertask.UserTaskCommand.CompleteUserTask;
+import io.skep.domain.engine.process.usertask.UserTaskCommand.PostponeTask;
 import io.skep.domain.engine.process.usertask.UserTaskCommand.SaveTaskDraft;
 import io.skep.domain.engine.process.usertask.UserTaskCommand.UpdateUserTask;
 import io.skep.domain.engine.process.variable.VariableCommand.SetVariables;
@@ -172,6 +173,7 @@ class RestrictedCommandTest {
         new ResolveIncident(incident),
         new AssignUserTask(task, "ada", true, ""),
         new UpdateUserTask(task, json("{\"priority\":7}"), ""),
+        new PostponeTask(task, "ada", Long.MAX_VALUE),
         new SaveTaskDraft(task, json("{\"n\":1}")),
         new CompleteUserTask(task, json("{}"), ""),
         new ActivateActivities(adHoc, List.of(new Activity("tell", json("{}"))), false),

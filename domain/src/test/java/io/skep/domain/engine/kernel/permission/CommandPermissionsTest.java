@@ -400,6 +400,8 @@ class CommandPermissionsTest {
     // TaskPermissionsTest has these; the rule of the next is that of the other listener commands.
     known.addAll(List.of("AssignUserTask", "UpdateUserTask", "CompleteUserTask", "SaveTaskDraft"));
     known.add("UpdateGlobalListener");
+    // TaskPostponementsTest has this one.
+    known.add("PostponeTask");
     // NotesTest has these.
     known.addAll(List.of("AddTaskNote", "DeleteTaskNote"));
     // It needs two: see ImportsTest.
