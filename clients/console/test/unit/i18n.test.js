@@ -21,6 +21,11 @@ test('should write relative times in the language of the page', () => {
   assert.deepEqual(both(), ['in 3 hours', '2 days ago']);
 });
 
+test('should not call anything “freigeben”, which means to approve', () => {
+  const source = readFileSync(new URL('../../src/i18n/de.ts', import.meta.url), 'utf8');
+  assert.doesNotMatch(source, /frei(zu|ge)?geben/i);
+});
+
 test('should translate only messages that form-js has, with their placeholders', () => {
   const library = readFileSync(new URL('../../node_modules/@bpmn-io/form-js-viewer/dist/index.es.js', import.meta.url));
   const placeholders = (text) => text.match(/{\w+}/g)?.sort();
