@@ -63,6 +63,8 @@ export const draftOf = <T>(user: string, subject: string) => read<T>(prefix(user
 
 export const hasDraft = (user: string, subject: string) => text(prefix(user) + subject) !== null;
 
+export const hasAnyDraft = (user: string) => names(prefix(user)).some((name) => read(name));
+
 /** Gives whether it outlasts the tab. */
 export function saveDraft(user: string, subject: string, content: unknown) {
   const name = prefix(user) + subject;

@@ -1,7 +1,7 @@
-// Signing out deletes the editor's drafts, so it asks first if there are any.
+// Signing out deletes the user's drafts, so it asks first if there are any.
 import { t } from '../i18n/strings';
 import { Dialog, show } from '../ui/Dialog';
-import { withFileDrafts } from './drafts';
+import { hasAnyDraft, withFileDrafts } from './drafts';
 import { signOut } from './session';
 import { store } from './store';
 import { user } from './user';
@@ -13,10 +13,12 @@ export async function askAndSignOut() {
   const reading = withFileDrafts<{ name: string }[]>(user().name ?? '', 'readonly', (table) => table.getAll());
   const stored = await reading.catch(() => []);
   const names = [...new Set([...stored.map((one) => one.name), ...openDrafts.get()])];
-  if (!names.length) return signOut();
+  const hasInput = hasAnyDraft(user().name ?? '');
+  if (!names.length && !hasInput) return signOut();
   show(
     <Dialog title={t.shell.signOut} confirm={t.signIn.deleteDrafts} danger onConfirm={signOut}>
-      <p class="user-text">{t.signIn.draftsLeft(names.join(', '))}</p>
+      {hasInput && <p>{t.signIn.inputLeft}</p>}
+      {names.length > 0 && <p class="user-text">{t.signIn.draftsLeft(names.join(', '))}</p>}
     </Dialog>,
   );
 }

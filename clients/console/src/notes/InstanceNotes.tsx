@@ -6,18 +6,20 @@ import { t } from '../i18n/strings';
 import { Button } from '../ui/Button';
 import { Dialog, show } from '../ui/Dialog';
 import { Section } from '../ui/Page';
+import { useNoteDraft } from './draft';
 import { type NoteChanges, Notes } from './Notes';
 import { useNotes } from './reading';
 
-function changesOf(instanceKey: string, processId: string, addPath?: string): NoteChanges {
+function useChanges(instanceKey: string, processId: string, addPath?: string): NoteChanges {
   const path = `process-instances/${instanceKey}/notes`;
-  return { addPath: addPath ?? path, deletePath: path, refusal: lacks(REPAIR_INSTANCE, processId) };
+  return { draft: useNoteDraft(addPath ?? path), deletePath: path, refusal: lacks(REPAIR_INSTANCE, processId) };
 }
 
 /** @param nameOf gives the name of an element */
 export function InstanceNotes({ instance, nameOf }: { instance: ProcessInstance; nameOf: (id: string) => string }) {
   const { processInstanceKey, processDefinitionId, endDate } = instance;
   const all = useNotes(processInstanceKey, 'notes', { processInstanceKey });
+  const changes = useChanges(processInstanceKey, processDefinitionId);
   // The head of a canceled instance shows the reason.
   const notes = all?.filter((note) => !endDate || note.type !== 'CANCELLATION');
   if (!notes) return null;
@@ -29,12 +31,7 @@ export function InstanceNotes({ instance, nameOf }: { instance: ProcessInstance;
 
   return (
     <Section title={t.notes.title(notes.length)} card>
-      <Notes
-        key={processInstanceKey}
-        notes={notes}
-        changes={changesOf(processInstanceKey, processDefinitionId)}
-        subject={subject}
-      />
+      <Notes key={processInstanceKey} notes={notes} changes={changes} subject={subject} />
     </Section>
   );
 }
@@ -58,7 +55,7 @@ export function IncidentNotes({ incident }: { incident: IncidentKeys }) {
 
 function IncidentNotesDialog({ incident, known }: { incident: IncidentKeys; known: Note[] }) {
   const { incidentKey, processInstanceKey, processDefinitionId } = incident;
-  const changes = changesOf(processInstanceKey, processDefinitionId, `incidents/${incidentKey}/notes`);
+  const changes = useChanges(processInstanceKey, processDefinitionId, `incidents/${incidentKey}/notes`);
   const notes = useIncidentNotes(incident) ?? known;
   return (
     <Dialog title="Notes on this incident">

@@ -1,26 +1,26 @@
 // A list of notes, with the controls that add and delete them.
 import './notes.css';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { call, post } from '../api/client';
+import { call } from '../api/client';
 import type { Note } from '../api/types';
 import { useCommand } from '../app/command';
 import { t } from '../i18n/strings';
 import { Button } from '../ui/Button';
 import { Dialog } from '../ui/Dialog';
+import { DiscardQuestion } from '../ui/Discard';
 import { Field } from '../ui/Field';
 import { Time } from '../ui/Time';
 import { UserName } from '../ui/UserName';
+import type { NoteDraft } from './draft';
 import { MOST_CHARACTERS } from './reading';
 
-/** Where and by whom notes are changed. The paths are below `/v2/`. */
+/** How notes are added and deleted. */
 export interface NoteChanges {
-  addPath: string;
-  /** A note's key is appended to it. */
+  draft: NoteDraft;
+  /** Below `/v2/`. A note's key is appended to it. */
   deletePath: string;
   /** Why the user may not change notes. */
   refusal: string | undefined;
-  /** Without authentication, the name that the user has entered. */
-  author?: string;
   mayDelete?: (note: Note) => boolean;
 }
 
@@ -78,12 +78,13 @@ export function Notes({ notes, changes, subject }: NotesProps) {
   );
 }
 
-function NewNote({ changes: { addPath, refusal, author } }: { changes: NoteChanges }) {
-  const [text, setText] = useState<string>();
+function NewNote({ changes: { draft, refusal } }: { changes: NoteChanges }) {
+  const { text, setText } = draft;
+  const [isAsking, setAsking] = useState(false);
   const { run, busy } = useCommand();
   const area = useRef<HTMLDivElement>(null);
-  const wasWriting = useRef(false);
   const isWriting = text !== undefined;
+  const wasWriting = useRef(isWriting);
 
   useLayoutEffect(() => {
     // The control that had the focus is gone.
@@ -91,12 +92,8 @@ function NewNote({ changes: { addPath, refusal, author } }: { changes: NoteChang
     wasWriting.current = isWriting;
   }, [isWriting]);
 
-  const save = () =>
-    run('', async () => {
-      if (!text?.trim()) throw new Error(t.notes.enterText);
-      await post(addPath, { text, author });
-      setText(undefined);
-    });
+  const save = () => run('', draft.save);
+  const discard = () => setText(undefined);
 
   function saveOnShortcut(event: KeyboardEvent) {
     if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey)) return;
@@ -125,7 +122,7 @@ function NewNote({ changes: { addPath, refusal, author } }: { changes: NoteChang
             <Button kind="primary" busy={busy} onClick={save}>
               {t.notes.save}
             </Button>
-            <Button kind="plain" onClick={() => setText(undefined)}>
+            <Button kind="plain" onClick={() => (text.trim() ? setAsking(true) : discard())}>
               {t.notes.discard}
             </Button>
           </>
@@ -135,6 +132,7 @@ function NewNote({ changes: { addPath, refusal, author } }: { changes: NoteChang
           </Button>
         )}
       </div>
+      {isAsking && <DiscardQuestion onDiscard={discard} onClose={() => setAsking(false)} />}
     </div>
   );
 }

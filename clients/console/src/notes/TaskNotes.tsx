@@ -1,7 +1,7 @@
 // The notes of a task. The section is open if there are any.
 import type { Task } from '../api/types';
-import { user } from '../app/user';
 import { t } from '../i18n/strings';
+import type { NoteDraft } from './draft';
 import { type NoteChanges, Notes } from './Notes';
 import { useNotes } from './reading';
 
@@ -10,21 +10,23 @@ interface TaskNotesProps {
   /** The user's name; empty if a user without an account has not entered one. */
   author: string;
   mayWork: boolean;
+  draft: NoteDraft;
 }
 
-export function TaskNotes({ task, author, mayWork }: TaskNotesProps) {
-  const path = `tasks/${task.userTaskKey}/notes`;
+export const notesPath = (task: Task) => `tasks/${task.userTaskKey}/notes`;
+
+export function TaskNotes({ task, author, mayWork, draft }: TaskNotesProps) {
+  const path = notesPath(task);
   const notes = useNotes(task.processInstanceKey, path);
   if (!notes || (task.completionDate && !notes.length)) return null;
   const changes: NoteChanges = {
-    addPath: path,
+    draft,
     deletePath: path,
     refusal: mayWork ? undefined : t.notes.mayNotAdd,
-    author: user().name === null ? author : undefined,
     mayDelete: (note) => (note.author ?? '') === author,
   };
   return (
-    <details class="notes-of-task" open={notes.length > 0}>
+    <details class="notes-of-task" open={notes.length > 0 || draft.text !== undefined}>
       <summary>{t.notes.title(notes.length)}</summary>
       <Notes notes={notes} changes={task.completionDate ? undefined : changes} />
     </details>

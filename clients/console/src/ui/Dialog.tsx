@@ -21,6 +21,8 @@ export interface DialogProps extends Marked {
   children?: ComponentChildren;
   /** Not required for one that is drawn by `show`. */
   onClose?: () => void;
+  /** Called in place of closing when the user declines or presses Escape, to ask them first. */
+  onDecline?: () => void;
   /** The label of the button that confirms. Without it there is only Close. */
   confirm?: string;
   /** The label of the button that declines, where “Cancel” would suggest that it undoes something. */
@@ -39,6 +41,7 @@ export function Dialog({
   title,
   children,
   onClose,
+  onDecline,
   confirm,
   decline,
   onConfirm,
@@ -77,6 +80,13 @@ export function Dialog({
     leave();
   }
 
+  function interceptEscape(event: Event) {
+    // A file input also fires `cancel`.
+    if (!onDecline || event.target !== event.currentTarget) return;
+    event.preventDefault();
+    onDecline();
+  }
+
   function submit(event: SubmitEvent) {
     event.preventDefault();
     if (event.target !== event.currentTarget || !confirm || disabled) return;
@@ -93,6 +103,7 @@ export function Dialog({
       ref={element}
       class={wide ? 'wide' : ''}
       aria-labelledby={id}
+      onCancel={interceptEscape}
       onClose={() => open.get().includes(id) && cancel()}
     >
       <form onSubmit={submit}>
@@ -110,7 +121,7 @@ export function Dialog({
         )}
         <div class="actions">
           {confirm ? (
-            <Button kind="plain" onClick={cancel}>
+            <Button kind="plain" onClick={onDecline ?? cancel}>
               {/* Two buttons that both start with “Cancel” would be easy to confuse. */}
               {decline ?? (confirm.startsWith(t.common.cancel) ? t.common.close : t.common.cancel)}
             </Button>

@@ -149,3 +149,66 @@ test('should hide a task only from the clerk who postpones it, until they take t
   await row(page, /Stark/).waitFor();
   await view('Postponed').waitFor();
 });
+
+async function writeNote(page, text) {
+  await page.locator('.notes-of-task summary').click();
+  await press(page, 'Add note');
+  await page.getByLabel('New note').fill(text);
+}
+
+test('should keep an unsaved note, and offer to save it before the task is completed', async () => {
+  const key = await start('invoice', { supplier: 'Wayne', amount: 12 });
+  const page = await skep.open(`#/tasks?task=${key}`, { user: 'kim' });
+  const dialog = page.getByRole('dialog');
+  await writeNote(page, 'Do not pay');
+
+  await page.reload();
+  await press(page, 'Discard note');
+  await press(dialog, 'Keep');
+  await press(page, 'Complete task');
+  await dialog.getByText('Do not pay').waitFor();
+  await screenshots(page, 'inbox-unsaved-note');
+  await press(dialog, 'Save note and complete');
+
+  await until(async () => (await skep.broker.api('GET', `tasks/${key}`)).state === 'COMPLETED');
+  const { items } = await skep.broker.api('POST', `tasks/${key}/notes/search`, {});
+  assert.deepEqual(
+    items.map((note) => note.text),
+    ['Do not pay'],
+  );
+});
+
+test('should still show the input in a task that a colleague has completed', async () => {
+  const key = await start('invoice', { supplier: 'Oscorp', amount: 12 });
+  const page = await skep.open(`#/tasks?task=${key}`, { user: 'kim' });
+  const kept = page.locator('.task-unsubmitted');
+  await page.getByLabel('amount').fill('4711');
+  await writeNote(page, 'Call them first');
+
+  await skep.broker.api('POST', `tasks/${key}/completion`, {});
+
+  await kept.getByText('Call them first').waitFor();
+  await page.reload();
+  await kept.getByText('4711').waitFor();
+  await expectAccessible(page);
+  await screenshots(page, 'inbox-unsubmitted');
+  await press(kept, 'Discard draft');
+  await press(page.getByRole('dialog'), 'Discard');
+  await kept.waitFor({ state: 'detached' });
+});
+
+test('should ask before it closes a start dialog with input', async () => {
+  const page = await skep.open('#/tasks', { user: 'admin' });
+  const question = page.getByRole('dialog', { name: 'Discard your input?' });
+  await press(page, 'Start a process');
+  await page.getByRole('button', { name: 'Start Invoice' }).first().click();
+  await page.getByRole('dialog').getByLabel('Business ID').fill('R-17');
+
+  await page.keyboard.press('Escape');
+  await press(question, 'Keep');
+  assert.equal(await page.getByRole('dialog').getByLabel('Business ID').inputValue(), 'R-17');
+  await press(page, 'Cancel');
+  await press(question, 'Discard');
+
+  await until(async () => !(await page.getByRole('dialog').count()));
+});

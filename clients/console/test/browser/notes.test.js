@@ -53,6 +53,7 @@ test('should keep the notes of an instance and its incident, and show why it was
   await press(card, 'Add note');
   await card.getByLabel('New note').fill('Not worth saving');
   await press(card, 'Discard note');
+  await press(dialog, 'Discard');
   await press(card, 'Add note');
   await card.getByLabel('New note').fill('Wrong instance');
   await press(card, 'Save note');

@@ -554,6 +554,7 @@ describe('with accounts', () => {
     await until(async () => (await drafts(page)).length === 1);
     assert.equal(await page.getByRole('alert').count(), 0);
     await button(page, 'Sign out').click();
+    await confirm(page, 'Delete and sign out');
     await page.getByLabel('Password').waitFor();
     assert.deepEqual(await drafts(page), []);
   });

@@ -9,7 +9,8 @@ import { type FormHandle, FormView } from '../../form/FormView';
 import { chooseVersion, targetOf } from '../../form/start-version';
 import { t } from '../../i18n/strings';
 import { Button } from '../../ui/Button';
-import { Dialog, show } from '../../ui/Dialog';
+import { close, Dialog, show } from '../../ui/Dialog';
+import { DiscardQuestion } from '../../ui/Discard';
 import { Empty, Loading } from '../../ui/Empty';
 import { Field } from '../../ui/Field';
 import { Table } from '../../ui/Table';
@@ -80,6 +81,8 @@ function StartForm({ process, onStarted }: { process: StartableProcess; onStarte
   const editor = useRef<VariablesHandle>(null);
   const around = useRef<HTMLDivElement>(null);
   const [businessId, setBusinessId] = useState('');
+  const [hasEntered, setEntered] = useState(false);
+  const [isAsking, setAsking] = useState(false);
   const name = titleOf(process);
 
   async function start() {
@@ -96,6 +99,7 @@ function StartForm({ process, onStarted }: { process: StartableProcess; onStarte
   }
 
   return (
+    <>
     <Dialog
       title={t.start.named(name)}
       confirm={t.start.confirm}
@@ -103,6 +107,7 @@ function StartForm({ process, onStarted }: { process: StartableProcess; onStarte
       disabled={!version}
       wide
       onConfirm={start}
+      onDecline={hasEntered || businessId ? () => setAsking(true) : undefined}
     >
       {!version && <Unread error={error} />}
       {form && (
@@ -110,6 +115,7 @@ function StartForm({ process, onStarted }: { process: StartableProcess; onStarte
           <FormView
             schema={form.schema}
             handle={filled}
+            onChange={() => setEntered(true)}
             onSubmit={() => around.current?.closest('form')?.requestSubmit()}
           />
         </div>
@@ -117,12 +123,14 @@ function StartForm({ process, onStarted }: { process: StartableProcess; onStarte
       {version && !form && (
         <>
           <p>{t.start.noForm}</p>
-          <VariablesEditor handle={editor} />
+          <VariablesEditor handle={editor} onChange={() => setEntered(true)} />
         </>
       )}
       <Field label={t.field.businessId} hint={t.start.businessIdHint}>
         <input value={businessId} onInput={(event) => setBusinessId(event.currentTarget.value)} />
       </Field>
     </Dialog>
+    {isAsking && <DiscardQuestion onDiscard={close} onClose={() => setAsking(false)} />}
+    </>
   );
 }

@@ -3,7 +3,6 @@ import { type ComponentChildren, Fragment } from 'preact';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import type { Task } from '../../api/types';
 import { changed, to, useAddress } from '../../app/address';
-import { removeDraft } from '../../app/drafts';
 import { mayOpen } from '../../app/entrance';
 import { useNow } from '../../app/live';
 import { READ_INSTANCE } from '../../app/needs';
@@ -11,7 +10,8 @@ import { goesByRoles, may, user } from '../../app/user';
 import { TaskEntries } from '../../audit/TaskEntries';
 import { keepFilesWith } from '../../form/files';
 import { t } from '../../i18n/strings';
-import { TaskNotes } from '../../notes/TaskNotes';
+import { useNoteDraft } from '../../notes/draft';
+import { notesPath, TaskNotes } from '../../notes/TaskNotes';
 import { Loading } from '../../ui/Empty';
 import type { StateKind } from '../../ui/State';
 import { Time } from '../../ui/Time';
@@ -23,9 +23,10 @@ import { Outcome } from './Outcome';
 import { PostponedNote } from './Postponement';
 import { hasSummary, Summary } from './Summary';
 import { lacksOn } from './permitted';
-import { draftSubject, dueIn, isLate, isOpen, nameOf, placeOf } from './task';
+import { dueIn, isLate, isOpen, nameOf, placeOf } from './task';
 import { TaskActions } from './TaskActions';
 import { TaskDiagram } from './TaskDiagram';
+import { Unsubmitted } from './Unsubmitted';
 import { Work } from './Work';
 
 const STATE_KINDS: Partial<Record<Task['state'], StateKind>> = {
@@ -40,13 +41,13 @@ export function TaskView({ task, next }: { task: Task; next?: string }) {
   const { data: contents, error } = useContents(task);
   const heading = useRef<HTMLHeadingElement>(null);
   const hasEnded = !!task.completionDate;
+  const note = useNoteDraft(notesPath(task), me());
   useUserNames();
   useLayoutEffect(() => (goesByRoles() ? undefined : keepFilesWith(task.userTaskKey)), [task.userTaskKey]);
   useEffect(() => {
     // The link that led here, or the button that ended the task, may be gone.
     heading.current?.focus({ preventScroll: true });
     window.scrollTo(0, 0);
-    if (hasEnded) removeDraft(me(), draftSubject(task));
   }, [hasEnded]);
 
   return (
@@ -81,12 +82,13 @@ export function TaskView({ task, next }: { task: Task; next?: string }) {
       {task.hasUnknownCandidates && <p class="problem">{t.task.unknownCandidates}</p>}
       {task.hasUnknownAssignee && <p class="problem">{t.task.unknownAssignee}</p>}
       {contents?.documentation && <Documentation text={contents.documentation} />}
+      {hasEnded && <Unsubmitted task={task} note={note} />}
+      <TaskNotes task={task} author={me()} mayWork={!lacksOn(task, 'COMPLETE')} draft={note} />
       {!contents && !error && <Loading />}
-      {contents && isOpen(task) && <Work task={task} contents={contents} />}
+      {contents && isOpen(task) && <Work task={task} contents={contents} note={note} />}
       {contents && !isOpen(task) && contents.isCompleted === (task.state === 'COMPLETED') && (
         <Outcome contents={contents} />
       )}
-      <TaskNotes key={`notes-${task.userTaskKey}`} task={task} author={me()} mayWork={!lacksOn(task, 'COMPLETE')} />
       <TaskDiagram task={task} />
       {user().name !== null && <TaskEntries key={task.userTaskKey} taskKey={task.userTaskKey} />}
     </section>

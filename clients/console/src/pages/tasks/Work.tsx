@@ -10,8 +10,10 @@ import { usesVariable } from '../../form/references';
 import { readSchema } from '../../form/schema';
 import type { Variables } from '../../form/values';
 import { t } from '../../i18n/strings';
+import type { NoteDraft } from '../../notes/draft';
 import { Button } from '../../ui/Button';
-import { Dialog, show } from '../../ui/Dialog';
+import { Dialog } from '../../ui/Dialog';
+import { DiscardQuestion } from '../../ui/Discard';
 import { Time } from '../../ui/Time';
 import { displayName } from '../../ui/UserName';
 import { withoutTypeVariables } from '../../variables/type-variables';
@@ -26,7 +28,7 @@ import { lacksOn } from './permitted';
 import { draftSubject, nameOf, waitsFor } from './task';
 
 /** Of a form, or of the editor. */
-interface Typed {
+export interface Typed {
   form?: Variables;
   edits?: Edits;
 }
@@ -64,7 +66,7 @@ function useShown(latest: Seen, inputs: unknown[]) {
   return { shown: held.shown, updates, update };
 }
 
-export function Work({ task, contents }: { task: Task; contents: Contents }) {
+export function Work({ task, contents, note }: { task: Task; contents: Contents; note: NoteDraft }) {
   const { schema } = contents;
   const { draft, isKept, round, save, discard } = useDraft(task);
   const { run, busy } = useCommand();
@@ -84,6 +86,8 @@ export function Work({ task, contents }: { task: Task; contents: Contents }) {
   const { shown, updates, update } = useShown(contents, [round, schema, !refusal, t]);
   const { variables, masks, carried } = shown;
   const [changes, setChanges] = useState<Change[]>([]);
+  const [question, setQuestion] = useState<'discard' | 'note'>();
+  const closeQuestion = () => setQuestion(undefined);
 
   async function readEntries() {
     if (schema) return form.current?.submit();
@@ -119,7 +123,13 @@ export function Work({ task, contents }: { task: Task; contents: Contents }) {
     removeDraft(me(), draftSubject(task));
     notify(t.task.completed(nameOf(task)));
   }
-  const complete = () => disabled || named(() => run('', send));
+  const submit = () => named(() => run('', send));
+  const complete = () => disabled || (note.text?.trim() ? setQuestion('note') : submit());
+  async function saveNoteAndSubmit() {
+    await note.save();
+    // The completion has its own notices and moves the focus, so it starts once the dialog is gone.
+    setTimeout(submit);
+  }
 
   return (
     <div class="task-work">
@@ -160,7 +170,7 @@ export function Work({ task, contents }: { task: Task; contents: Contents }) {
         </Button>
         {draft && (
           <>
-            <Button kind="plain" onClick={() => show(<Discard then={discard} />)}>
+            <Button kind="plain" onClick={() => setQuestion('discard')}>
               {t.task.discardDraft}
             </Button>
             {isKept ? (
@@ -176,6 +186,17 @@ export function Work({ task, contents }: { task: Task; contents: Contents }) {
       {isJob && <p class="hint">{t.task.jobBased}</p>}
       {(schema || refusal) && (
         <VariableList title={t.task.variables} variables={refusal ? contents.variables : variables} isOpen={!schema} />
+      )}
+      {question === 'discard' && <DiscardQuestion onDiscard={discard} onClose={closeQuestion} />}
+      {question === 'note' && (
+        <Dialog
+          title={t.task.unsavedNoteQuestion}
+          confirm={t.task.saveNoteAndComplete}
+          onConfirm={saveNoteAndSubmit}
+          onClose={closeQuestion}
+        >
+          <p class="user-text">{note.text}</p>
+        </Dialog>
       )}
       {changes.length > 0 && (
         <ChangedValues changes={changes} busy={busy} onConfirm={() => void complete()} onClose={() => setChanges([])} />
@@ -200,9 +221,3 @@ function MissingForm({ task: { externalFormReference: reference, formKey } }: { 
     </p>
   );
 }
-
-const Discard = ({ then }: { then: () => void }) => (
-  <Dialog title={t.task.discardQuestion} confirm={t.task.discard} danger onConfirm={then}>
-    <p>{t.task.discardWarning}</p>
-  </Dialog>
-);
