@@ -418,6 +418,8 @@ export const de: Strings = {
     delete: 'Notiz löschen',
     deleteQuestion: 'Diese Notiz löschen?',
     deleted: 'Notiz gelöscht',
+    audience: 'Die Notiz können alle lesen, die eine Aufgabe dieses Vorgangs sehen.',
+    ofOtherTask: 'Aus einer anderen Aufgabe',
     mayNotAdd: 'Notizen können Sie nur zu Aufgaben hinzufügen, die Sie abschließen dürfen.',
   },
   audit: {

@@ -411,6 +411,8 @@ export const en = {
     delete: 'Delete note',
     deleteQuestion: 'Delete this note?',
     deleted: 'Note deleted',
+    audience: 'Everyone who can see a task of this instance can read the note.',
+    ofOtherTask: 'From another task',
     mayNotAdd: 'You can add notes only to tasks that you may complete.',
   },
   audit: {

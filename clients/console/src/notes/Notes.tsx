@@ -21,6 +21,8 @@ export interface NoteChanges {
   deletePath: string;
   /** Why the user may not change notes. */
   refusal: string | undefined;
+  /** Shown below the field for a new note. */
+  hint?: string;
   mayDelete?: (note: Note) => boolean;
 }
 
@@ -78,7 +80,7 @@ export function Notes({ notes, changes, subject }: NotesProps) {
   );
 }
 
-function NewNote({ changes: { draft, refusal } }: { changes: NoteChanges }) {
+function NewNote({ changes: { draft, refusal, hint } }: { changes: NoteChanges }) {
   const { text, setText } = draft;
   const [isAsking, setAsking] = useState(false);
   const { run, busy } = useCommand();
@@ -105,7 +107,7 @@ function NewNote({ changes: { draft, refusal } }: { changes: NoteChanges }) {
   return (
     <div class="notes" ref={area}>
       {isWriting && (
-        <Field label={t.notes.text}>
+        <Field label={t.notes.text} hint={hint}>
           <textarea
             rows={3}
             maxLength={MOST_CHARACTERS}

@@ -1,5 +1,5 @@
-// The notes of a task. The section is open if there are any.
-import type { Task } from '../api/types';
+// The notes of a task, and of the other tasks of its instance. The section is open if there are any.
+import type { Note, Task } from '../api/types';
 import { t } from '../i18n/strings';
 import type { NoteDraft } from './draft';
 import { type NoteChanges, Notes } from './Notes';
@@ -17,18 +17,20 @@ export const notesPath = (task: Task) => `tasks/${task.userTaskKey}/notes`;
 
 export function TaskNotes({ task, author, mayWork, draft }: TaskNotesProps) {
   const path = notesPath(task);
-  const notes = useNotes(task.processInstanceKey, path);
+  const notes = useNotes(task.processInstanceKey, path, {}, '?ofAllTasks=true');
+  const isOwn = (note: Note) => note.elementInstanceKey === task.elementInstanceKey;
   if (!notes || (task.completionDate && !notes.length)) return null;
   const changes: NoteChanges = {
     draft,
     deletePath: path,
     refusal: mayWork ? undefined : t.notes.mayNotAdd,
-    mayDelete: (note) => (note.author ?? '') === author,
+    mayDelete: (note) => isOwn(note) && (note.author ?? '') === author,
+    hint: t.notes.audience,
   };
   return (
     <details class="notes-of-task" open={notes.length > 0 || draft.text !== undefined}>
       <summary>{t.notes.title(notes.length)}</summary>
-      <Notes notes={notes} changes={task.completionDate ? undefined : changes} />
+      <Notes notes={notes} changes={task.completionDate ? undefined : changes} subject={(note) => (isOwn(note) ? '' : t.notes.ofOtherTask)} />
     </details>
   );
 }

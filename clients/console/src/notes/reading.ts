@@ -1,5 +1,5 @@
 // Reads notes, and keeps them current.
-import { search, unlessForbidden } from '../api/client';
+import { type Found, post, unlessForbidden } from '../api/client';
 import type { Note } from '../api/types';
 import { useLive } from '../app/live';
 
@@ -8,10 +8,15 @@ export const MOST_CHARACTERS = 2000;
 /** More than an instance can have. */
 const ALL = 1000;
 
-/** Oldest first. Null until they are loaded, and if the server has no notes or the user may not read them. */
-export function useNotes(instanceKey: string, source: string, filter: Record<string, string> = {}) {
+/**
+ * Oldest first. Null until they are loaded, and if the server has no notes or the user may not read them.
+ *
+ * @param source such as `notes`
+ * @param query of the request, with its question mark
+ */
+export function useNotes(instanceKey: string, source: string, filter: Record<string, string> = {}, query = '') {
   const { data } = useLive(
-    (signal) => unlessForbidden(search<Note>(source, { filter, limit: ALL, signal }), null),
+    (signal) => unlessForbidden(post<Found<Note>>(`${source}/search${query}`, { filter, page: { limit: ALL } }, signal), null),
     [source, JSON.stringify(filter)],
     {
       // The server reports a note of a task as a change of that task.

@@ -18,6 +18,11 @@ const process = (id, summary) => `<?xml version="1.0" encoding="UTF-8"?>
   </process>
 </definitions>`;
 
+const APPROVAL = `<sequenceFlow id="checked" sourceRef="check" targetRef="approve"/>
+  <userTask id="approve" name="Approve invoice"><extensionElements>
+    <zeebe:userTask/><zeebe:assignmentDefinition assignee="jw"/>
+  </extensionElements></userTask>`;
+
 const skep = useConsole({
   users: {},
   settings: ['--skep.personalData.variables=iban', '--zeebe.clock.controlled=true'],
@@ -27,6 +32,7 @@ const skep = useConsole({
       'invoice.bpmn': process('invoice', invoice),
       'later.bpmn': process('later', invoice),
       'refund.bpmn': process('refund', '=iban'),
+      'twice.bpmn': process('twice', invoice).replace('</process>', `${APPROVAL}</process>`),
     });
     await broker.api('POST', 'groups', { groupId: 'accounting', name: 'Accounting' });
     for (const [username, name] of [
@@ -211,4 +217,23 @@ test('should ask before it closes a start dialog with input', async () => {
   await press(question, 'Discard');
 
   await until(async () => !(await page.getByRole('dialog').count()));
+});
+
+test('should show an approver the notes of the earlier task above the form, but not those of operators', async () => {
+  const { api } = skep.broker;
+  const key = await start('twice', { supplier: 'Tyrell', amount: 9000 });
+  const { processInstanceKey } = await api('GET', `tasks/${key}`);
+  await api('POST', `process-instances/${processInstanceKey}/notes`, { text: 'For operators' });
+  await api('POST', `tasks/${key}/notes`, { text: 'Do not pay' });
+  await api('POST', `tasks/${key}/completion`, {});
+  const page = await skep.open('#/tasks?process=twice', { user: 'jw' });
+
+  await page.getByRole('link', { name: 'Approve invoice' }).click();
+
+  const note = page.locator('.notes li');
+  await note.getByText('From another task').waitFor();
+  assert.deepEqual(await note.locator('p').allTextContents(), ['Do not pay']);
+  const complete = await page.getByRole('button', { name: 'Complete task' }).boundingBox();
+  assert.ok((await note.boundingBox()).y < complete.y);
+  await screenshots(page, 'inbox-earlier-note');
 });

@@ -1650,7 +1650,9 @@ paths:
       operationId: searchTaskNotes
       x-extension: true
       summary: Search the notes of a task
-      description: It finds no other notes of the process instance.
+      description: It does not find the notes of the process instance and its incidents.
+      parameters:
+        - {name: ofAllTasks, in: query, description: Also find the notes of the other tasks of its process instance., schema: {type: boolean, default: false}}
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/NoteSearch'}}}}
       responses:
         '200': {description: A page of results., content: {application/json: {schema: {$ref: '#/components/schemas/NotePage'}}}}

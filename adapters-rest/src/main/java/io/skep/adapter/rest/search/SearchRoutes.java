@@ -1,6 +1,7 @@
 package io.skep.adapter.rest.search;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
@@ -159,26 +160,36 @@ public final class SearchRoutes implements RouteTable.Source {
         .thenApply(hits -> PageWriter.response(search, hits));
   }
 
-  /// A caller who may read a task may also read its notes, but no other notes of its instance. They
-  /// are found by the element instance, because a migration can give the task another key.
+  /// A caller who may read a task may also read the notes of its instance's tasks, but not those of
+  /// the instance and its incidents.
   private CompletionStage<Response> notesOfTask(Request request) {
     Search search = SearchReader.read(Entity.NOTE, ReadCall.body(request), false);
+    String ofAllTasks = requireNonNullElse(request.query("ofAllTasks"), "false");
+    if (!ofAllTasks.matches("true|false"))
+      throw Problem.invalid(
+          "Expected ofAllTasks to be true or false, but got '%s'".formatted(ofAllTasks));
     return queries
         .one(request.tenants(), Entity.TASK, request.key("key"))
         .thenCompose(
-            task ->
-                queries.search(
-                    PermissionBypass.toPartsOf(task, request.tenants()),
-                    search.with(Condition.all(notesOf(task), search.condition()))))
+            task -> {
+              Condition wanted = notesOf(task, ofAllTasks.equals("true"));
+              return queries.search(
+                  PermissionBypass.toPartsOf(task, request.tenants()),
+                  search.with(Condition.all(wanted, search.condition())));
+            })
         .thenApply(hits -> notes(request, search, hits));
   }
 
-  private static Condition notesOf(Hit task) {
+  /// A task's own notes are found by its element instance, because a migration can give the task
+  /// another key.
+  private static Condition notesOf(Hit task, boolean ofAllTasks) {
     return Condition.all(
         NoteFields.PROCESS_INSTANCE_KEY.equalTo(
             requireNonNull(TaskFields.PROCESS_INSTANCE_KEY.of(task))),
-        NoteFields.ELEMENT_INSTANCE_KEY.equalTo(
-            requireNonNull(TaskFields.ELEMENT_INSTANCE_KEY.of(task))),
+        ofAllTasks
+            ? Condition.ALWAYS
+            : NoteFields.ELEMENT_INSTANCE_KEY.equalTo(
+                requireNonNull(TaskFields.ELEMENT_INSTANCE_KEY.of(task))),
         NoteFields.TYPE.equalTo(NoteType.USER_TASK));
   }
 
