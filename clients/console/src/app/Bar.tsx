@@ -5,6 +5,7 @@ import { Button } from '../ui/Button';
 import { Dialog, show } from '../ui/Dialog';
 import { Field } from '../ui/Field';
 import { Icon } from '../ui/Icon';
+import { ChangePassword } from './ChangePassword';
 import { ClockControl } from './ClockControl';
 import { places } from './entrance';
 import { askAndSignOut } from './leaving';
@@ -63,7 +64,7 @@ export function Bar({ isIn }: { isIn: boolean }) {
             {user().displayName}
           </span>
         )}
-        <Button kind="plain" onClick={() => show(<Settings />)}>
+        <Button kind="plain" onClick={() => show(<Settings isIn={isIn} />)}>
           {t.settings.title}
         </Button>
         {isIn && user().name !== null && (
@@ -76,7 +77,7 @@ export function Bar({ isIn }: { isIn: boolean }) {
   );
 }
 
-function Settings() {
+function Settings({ isIn }: { isIn: boolean }) {
   useStore(chosenLanguage);
   return (
     <Dialog title={t.settings.title}>
@@ -97,6 +98,11 @@ function Settings() {
         names={{ browser: t.settings.browserLanguage, ...LANGUAGE_NAMES }}
       />
       <p class="hint">{t.settings.saved}</p>
+      {isIn && user().canChangePassword && (
+        <div>
+          <Button onClick={() => show(<ChangePassword />)}>{t.password.change}</Button>
+        </div>
+      )}
     </Dialog>
   );
 }

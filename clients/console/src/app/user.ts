@@ -14,6 +14,7 @@ export interface User {
   groups: string[];
   /** Whether the identity provider has omitted the groups because there are too many. */
   groupOverage?: boolean;
+  canChangePassword?: boolean;
   tenants: string[];
   /** The parts of the console that are open to them, or `*`. */
   components: string[];
@@ -36,8 +37,8 @@ export async function userOf(me: CurrentUser): Promise<User> {
     : await unlessForbidden(searchAll<Authorization>('authentication/me/authorizations', {}, Infinity), []);
   const name = username ?? clientId ?? '';
   const displayName = me.displayName ?? name;
-  const { groupOverage } = me;
-  return { name, displayName, roles, groups, groupOverage, tenants, components: authorizedComponents, authorizations };
+  const { groupOverage, canChangePassword } = me;
+  return { name, displayName, roles, groups, groupOverage, canChangePassword, tenants, components: authorizedComponents, authorizations };
 }
 
 const INCLUDED_IN: Record<Role, string[]> = {

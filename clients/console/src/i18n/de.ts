@@ -41,6 +41,16 @@ export const de: Strings = {
     browserLanguage: 'Wie im Browser',
     saved: 'Diese Einstellungen werden in diesem Browser gespeichert.',
   },
+  password: {
+    change: 'Passwort ändern',
+    current: 'Aktuelles Passwort',
+    new: 'Neues Passwort',
+    repeated: 'Neues Passwort wiederholen',
+    hint: 'Wählen Sie ein langes. Auf Ihren anderen Geräten werden Sie abgemeldet.',
+    differs: 'Die beiden neuen Passwörter stimmen nicht überein.',
+    wrong: 'Das aktuelle Passwort ist falsch.',
+    changed: 'Passwort geändert',
+  },
   signIn: {
     title: 'Anmelden',
     continueWith: (provider) => `Weiter mit ${provider}`,

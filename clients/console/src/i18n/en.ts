@@ -45,6 +45,16 @@ export const en = {
     browserLanguage: 'Same as the browser',
     saved: 'These settings are saved in this browser.',
   },
+  password: {
+    change: 'Change password',
+    current: 'Current password',
+    new: 'New password',
+    repeated: 'Repeat the new password',
+    hint: 'Use a long one. You are signed out on your other devices.',
+    differs: 'The two new passwords differ.',
+    wrong: 'The current password is incorrect.',
+    changed: 'Password changed',
+  },
   signIn: {
     title: 'Sign in',
     continueWith: (provider: string) => `Continue with ${provider}`,

@@ -237,3 +237,33 @@ test('should show an approver the notes of the earlier task above the form, but 
   assert.ok((await note.boundingBox()).y < complete.y);
   await screenshots(page, 'inbox-earlier-note');
 });
+
+test('should let a clerk change their own password, and stay signed in', async () => {
+  await skep.broker.api('POST', 'users', { username: 'pat', password: PASSWORD });
+  await skep.broker.api('PUT', 'roles/task-worker/users/pat');
+  const page = await skep.open('#/tasks', { user: 'pat' });
+  const dialog = page.getByRole('dialog');
+  async function change(current, repeated) {
+    await dialog.getByLabel('Current password').fill(current);
+    await dialog.getByLabel('New password', { exact: true }).fill('a new one');
+    await dialog.getByLabel('Repeat the new password').fill(repeated);
+    await press(dialog, 'Change password');
+  }
+  await page.getByText('Nothing to do').waitFor();
+  await press(page, 'Settings');
+  await press(dialog, 'Change password');
+
+  await change(PASSWORD, 'a new on');
+  await dialog.getByText('The two new passwords differ.').waitFor();
+  await change('a guess', 'a new one');
+  await dialog.getByText('The current password is incorrect.').waitFor();
+  await expectAccessible(page);
+  await screenshots(page, 'inbox-password');
+  await change(PASSWORD, 'a new one');
+
+  await page.getByText('Password changed').waitFor();
+  await page.reload();
+  await page.getByText('Nothing to do').waitFor();
+  const headers = { authorization: `Basic ${btoa('pat:a new one')}` };
+  assert.equal((await fetch(`${skep.broker.url}v2/authentication/me`, { headers })).status, 200);
+});

@@ -84,8 +84,17 @@ final class UserRoutes implements RouteTable.Source {
             .open("c8Links")
             .close()
             .bool("canLogout", hasSession)
+            .bool("canChangePassword", isStoredUser(caller))
             .bool("groupOverage", access.groupOverage(caller).isPresent())
             .close());
+  }
+
+  /// Neither an identity provider nor the users file keeps this caller's password.
+  private boolean isStoredUser(Caller caller) {
+    List<Caller> ofFile = access.callers();
+    return authentication(caller).equals("password")
+        && ofFile != null
+        && ofFile.stream().noneMatch(user -> user.name().equals(caller.name()));
   }
 
   private static String authentication(Caller caller) {

@@ -258,6 +258,17 @@ paths:
       responses:
         '200': {description: The result of the request., content: {application/json: {schema: {$ref: '#/components/schemas/CurrentUser'}}}}
         default: {$ref: '#/components/responses/Problem'}
+  /v2/authentication/me/password:
+    put:
+      tags: [directory]
+      operationId: changeOwnPassword
+      x-extension: true
+      summary: Change your own password
+      description: This ends your sessions. Returns 403 if the current password is wrong, and 409 unless you are a stored user with a password.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/ChangePasswordRequest'}}}}
+      responses:
+        '204': {description: The request succeeded.}
+        default: {$ref: '#/components/responses/Problem'}
   /v2/authentication/me/authorizations/search:
     post:
       tags: [directory]
@@ -4583,7 +4594,7 @@ components:
         businessId: {type: [string, 'null']}
     CurrentUser:
       type: object
-      required: [username, displayName, email, clientId, authentication, authorizedComponents, mappingRules, tenants, groups, roles, salesPlanType, c8Links, canLogout, groupOverage]
+      required: [username, displayName, email, clientId, authentication, authorizedComponents, mappingRules, tenants, groups, roles, salesPlanType, c8Links, canLogout, canChangePassword, groupOverage]
       properties:
         username: {type: string}
         displayName: {type: [string, 'null']}
@@ -4598,7 +4609,14 @@ components:
         salesPlanType: {type: [string, 'null']}
         c8Links: {type: object, additionalProperties: true}
         canLogout: {type: boolean}
+        canChangePassword: {type: boolean, description: Whether the caller is a stored user with a password., x-extension: true}
         groupOverage: {type: boolean, description: 'Whether the identity provider has omitted the groups from the token because there are too many, so that their permissions do not apply.', x-extension: true}
+    ChangePasswordRequest:
+      type: object
+      required: [currentPassword, newPassword]
+      properties:
+        currentPassword: {type: string}
+        newPassword: {type: string, description: 1 to 1024 characters}
     CurrentUserTenant:
       type: object
       required: [tenantId, name, description]

@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNullElse;
 import io.skep.domain.access.ClaimPath;
 import io.skep.domain.access.OwnerType;
 import io.skep.domain.access.Reach;
+import io.skep.domain.access.caller.Principal;
 import io.skep.domain.directory.Authorization;
 import io.skep.domain.directory.Directory;
 import io.skep.domain.directory.Identity;
@@ -101,6 +102,29 @@ final class DirectoryChangesUseCase implements DirectoryChanges {
                   calls
                       .read(directory -> changed(directory, username, name, email))
                       .thenCompose(user -> updateUser(asker, user, hash)));
+        });
+  }
+
+  @Override
+  public CompletionStage<?> changeOwnPassword(
+      Asker asker, String currentPassword, String newPassword) {
+    return guarded(
+        () -> {
+          Principal self = asker.caller().principal();
+          if (self == null || !self.hasPassword())
+            throw new DirectoryException(
+                Reason.INVALID_STATE,
+                "Expected a user who has signed in with a password, but the caller has none that Skep manages");
+          String username = self.name();
+          checkNotInFile(username, "change", Reason.INVALID_STATE);
+          return guard
+              .checkPassword(username, currentPassword)
+              .thenCompose(_ -> hash(newPassword))
+              .thenCompose(
+                  hash ->
+                      calls
+                          .read(directory -> changed(directory, username, null, null))
+                          .thenCompose(user -> updateUser(asker, user, hash)));
         });
   }
 

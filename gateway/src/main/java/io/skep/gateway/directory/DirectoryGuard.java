@@ -1,8 +1,11 @@
 package io.skep.gateway.directory;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.skep.domain.access.Permit;
 import io.skep.domain.access.Reach;
 import io.skep.domain.access.ResourceType;
+import io.skep.domain.access.caller.Caller;
 import io.skep.port.in.Access;
 import io.skep.port.in.access.Operation;
 import io.skep.port.in.access.Refusal;
@@ -11,6 +14,7 @@ import io.skep.port.in.directory.DirectoryException;
 import io.skep.port.in.directory.DirectoryException.Reason;
 import io.skep.port.in.directory.DirectorySettings;
 import jakarta.inject.Inject;
+import java.util.Base64;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -49,6 +53,36 @@ final class DirectoryGuard {
             .formatted(asker.caller().name(), operation.permits().getFirst(), id);
     access.refused(new Refusal(asker.caller(), operation, asker.call(), reason));
     throw new DirectoryException(Reason.FORBIDDEN, reason);
+  }
+
+  /// Checks a password as a sign-in does, so that the same throttling applies. The stage fails with
+  /// a [DirectoryException] if it is wrong, or cannot be checked now.
+  CompletionStage<Caller> checkPassword(String username, String password) {
+    var checked = new CompletableFuture<Caller>();
+    byte[] credentials = (username + ":" + password).getBytes(UTF_8);
+    access.identify(
+        "Basic " + Base64.getEncoder().encodeToString(credentials),
+        new Access.Listener() {
+          @Override
+          public void identified(Caller caller) {
+            checked.complete(caller);
+          }
+
+          @Override
+          public void unknown(String reason) {
+            checked.completeExceptionally(
+                new DirectoryException(
+                    Reason.FORBIDDEN,
+                    "Expected the current password of '%s', but it is wrong".formatted(username)));
+          }
+
+          @Override
+          public void undecided(String reason) {
+            checked.completeExceptionally(
+                new DirectoryException(Reason.RESOURCE_EXHAUSTED, reason));
+          }
+        });
+    return checked;
   }
 
   /// Runs a call, and converts a [DirectoryException] from its checks into a failed stage.

@@ -74,8 +74,9 @@ class AuditEntriesTest {
     if (provider != null) provider.close();
   }
 
+  /// The callers here have tokens, so [OwnPasswordTest] observes the change of a password.
   static Stream<Row> rows() {
-    return Row.all().stream().filter(Row::failsInTable);
+    return Row.all().stream().filter(row -> row.failsInTable() && !row.call().endsWith("/password"));
   }
 
   @ParameterizedTest(name = "{0}")

@@ -47,7 +47,17 @@ public final class IdentityRoutes implements RouteTable.Source {
             "/v2/groups/{groupId}/roles/search",
             DirectoryCall.search(
                 DirectoryItems.of(IdentityType.ROLE),
-                (request, asker) -> reads.rolesOf(asker, request.parameter("groupId"))));
+                (request, asker) -> reads.rolesOf(asker, request.parameter("groupId"))))
+        .requiring(Operation.CHANGE_OWN_PASSWORD)
+        .put("/v2/authentication/me/password", DirectoryCall.done(this::changeOwnPassword));
+  }
+
+  private CompletionStage<?> changeOwnPassword(Request request, Asker asker) {
+    JsonBody body = request.body();
+    String currentPassword = body.neededText("currentPassword");
+    String newPassword = body.neededText("newPassword");
+    body.refuseRest();
+    return changes.changeOwnPassword(asker, currentPassword, newPassword);
   }
 
   /// Such as `mapping-rules`.

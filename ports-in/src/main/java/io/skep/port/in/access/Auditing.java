@@ -53,6 +53,7 @@ public sealed interface Auditing {
           DELETE_GLOBAL_LISTENER,
           CREATE_USER,
           UPDATE_USER,
+          CHANGE_OWN_PASSWORD,
           DELETE_USER,
           CREATE_GROUP,
           UPDATE_GROUP,

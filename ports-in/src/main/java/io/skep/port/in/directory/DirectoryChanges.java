@@ -25,6 +25,11 @@ public interface DirectoryChanges {
       @Nullable String email,
       @Nullable String password);
 
+  /// Changes the caller's own password, which needs no permission, and ends the caller's sessions.
+  /// The reason of a failure is `FORBIDDEN` if the current password is wrong, and `INVALID_STATE`
+  /// unless the caller is a stored user who has signed in with a password.
+  CompletionStage<?> changeOwnPassword(Asker asker, String currentPassword, String newPassword);
+
   /// Creates an identity other than a user.
   CompletionStage<Identity> create(Asker asker, Identity identity);
 
