@@ -70,7 +70,7 @@ export default [
     // The task application, which is translated.
     files: [
       'src/pages/tasks/**/*.{ts,tsx}',
-      'src/app/{App,Bar,ChangePassword,Closed,Navigation,SignIn}.tsx',
+      'src/app/{App,Bar,ChangePassword,Closed,Navigation,NewTasks,SignIn}.tsx',
       'src/app/search/*.tsx',
       'src/search/{Choice,FilterBar,FindForm,MoreFilters,PeriodChoice,ProcessChoice,TextField}.tsx',
       'src/diagram/{DiagramFrame,ResizeHandle}.tsx',

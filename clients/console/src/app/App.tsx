@@ -8,7 +8,7 @@ import { clockOffset } from '../ui/format';
 import { go, to, useAddress } from './address';
 import { Bar } from './Bar';
 import { Closed } from './Closed';
-import { landing, requiredFor } from './entrance';
+import { landing, requiredFor, worksOnTasks } from './entrance';
 import { FollowRights } from './FollowRights';
 import { GapNotice } from './GapNotice';
 import { useLanguage } from './language';
@@ -16,6 +16,7 @@ import { followChanges, trouble } from './live';
 import { usePage } from './loading';
 import { isDrawerOpen, Navigation } from './Navigation';
 import { READ_BATCH, READ_DECISION, READ_EVALUATION, READ_INSTANCE, READ_PROCESS } from './needs';
+import { NewTasks, unseenTasks } from './NewTasks';
 import { OverageNotice } from './OverageNotice';
 import { zone } from './preferences';
 import { type Route, ROUTES } from './routes';
@@ -41,6 +42,7 @@ export function App() {
   const start = isIn && !name ? landing() : undefined;
   const isTold = isIn && WATCHED.some((need) => may(need));
   const ownTitle = useStore(title);
+  const unseen = useStore(unseenTasks).length;
   useLanguage(isIn ? name : undefined);
 
   useLayoutEffect(() => (isTold ? followChanges() : undefined), [isTold]);
@@ -51,7 +53,8 @@ export function App() {
     window.scrollTo(0, 0);
   }, [name, id, isIn]);
   useLayoutEffect(() => {
-    document.title = `${now.state === 'out' ? t.signIn.title : (ownTitle ?? (route ? lookUp(t.places, route.title) : t.shell.notFound))} · Skep`;
+    const place = ownTitle ?? (route ? lookUp(t.places, route.title) : t.shell.notFound);
+    document.title = `${unseen ? `(${unseen}) ` : ''}${now.state === 'out' ? t.signIn.title : place} · Skep`;
   });
 
   return (
@@ -70,6 +73,7 @@ export function App() {
           {isIn && user.groupOverage && <OverageNotice />}
           {isIn && may(READ_INSTANCE) && <GapNotice />}
           {isIn && user.name !== null && <FollowRights />}
+          {isIn && worksOnTasks() && <NewTasks />}
           {isIn && !start && <Page key={`${name}/${id}`} route={route} Content={page.Content} id={id} />}
         </main>
       </div>

@@ -7,10 +7,11 @@ import { Field } from '../ui/Field';
 import { Icon } from '../ui/Icon';
 import { ChangePassword } from './ChangePassword';
 import { ClockControl } from './ClockControl';
-import { places } from './entrance';
+import { places, worksOnTasks } from './entrance';
 import { askAndSignOut } from './leaving';
 import { isDrawerOpen } from './Navigation';
 import { READ_CLUSTER } from './needs';
+import { AlertChoice } from './NewTasks';
 import { chosenLanguage, theme, zone } from './preferences';
 import { GlobalSearch } from './search/GlobalSearch';
 import { type Store, useStore } from './store';
@@ -97,6 +98,7 @@ function Settings({ isIn }: { isIn: boolean }) {
         of={chosenLanguage}
         names={{ browser: t.settings.browserLanguage, ...LANGUAGE_NAMES }}
       />
+      {isIn && worksOnTasks() && <AlertChoice />}
       <p class="hint">{t.settings.saved}</p>
       {isIn && user().canChangePassword && (
         <div>

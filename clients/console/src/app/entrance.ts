@@ -18,6 +18,9 @@ const isOpen = (route: Route) => hasNeed(route) && hasPart(route);
 /** Whether a link to the page of this name leads anywhere. */
 export const mayOpen = (name: string) => isOpen(ROUTES.get(name)!);
 
+/** Whether the user has the inbox, and may complete tasks in it. */
+export const worksOnTasks = () => mayOpen('tasks') && doesTasks();
+
 /** The pages of the navigation, by their names. */
 export const places = () =>
   [...ROUTES].filter(([, route]) => !route.under && isOpen(route) && !(route.needsAccounts && user().name === null));

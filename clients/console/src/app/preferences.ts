@@ -23,3 +23,6 @@ export const sidebar = preference('skep-sidebar', ['expanded', 'collapsed']);
 
 /** Of the task application. */
 export const chosenLanguage = preference('skep-language', ['browser', 'en', 'de']);
+
+/** Whether the browser announces new tasks, if the user has also given it the permission. */
+export const taskAlerts = preference('skep-task-alerts', ['off', 'on']);

@@ -15,6 +15,8 @@ export interface LiveOptions {
   everyMs?: number;
   /** For data without change events: always polls at `everyMs`. */
   poll?: boolean;
+  /** Also reads while the tab is hidden. */
+  whileHidden?: boolean;
   /** When the inputs change, the former data stay until there are new ones. */
   keep?: boolean;
   /** The caller shows a failure, and the frame does not. */
@@ -63,9 +65,11 @@ export function startReader<T>(
   let hasChanged = false;
   let restsUntil = 0;
 
+  const isResting = () => document.hidden && !source().whileHidden;
+
   function plan(ms: number) {
     clearTimeout(timer);
-    if (!document.hidden) timer = window.setTimeout(reader.read, ms);
+    if (!isResting()) timer = window.setTimeout(reader.read, ms);
   }
 
   async function readOnce() {
@@ -96,7 +100,7 @@ export function startReader<T>(
       );
   }
 
-  const onVisibility = () => (document.hidden ? clearTimeout(timer) : void reader.read());
+  const onVisibility = () => (isResting() ? clearTimeout(timer) : void reader.read());
   const reader: Reader = {
     read: () => (latest = readOnce()),
     tell(change) {

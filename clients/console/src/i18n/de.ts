@@ -146,6 +146,13 @@ export const de: Strings = {
     showOpen: 'Alle offenen Aufgaben anzeigen',
     csvBusinessId: 'Business-ID',
   },
+  newTasks: {
+    one: (task) => `Neue Aufgabe: ${task}`,
+    many: (tasks) => `${count(tasks)} neue Aufgaben`,
+    setting: 'Bei neuen Aufgaben benachrichtigen',
+    hint: 'Der Browser zeigt eine Benachrichtigung, solange Skep in einem Tab geöffnet ist.',
+    blocked: 'Der Browser blockiert Benachrichtigungen dieser Website. Erlauben Sie sie in seinen Einstellungen.',
+  },
   identity: {
     title: 'Wer sind Sie?',
     youAre: (name) => `Sie sind ${name}`,

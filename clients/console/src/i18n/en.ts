@@ -149,6 +149,13 @@ export const en = {
     showOpen: 'Show all open tasks',
     csvBusinessId: 'Business id',
   },
+  newTasks: {
+    one: (task: string) => `New task: ${task}`,
+    many: (tasks: number) => `${count(tasks)} new tasks`,
+    setting: 'Notify me of new tasks',
+    hint: 'The browser shows a notification while Skep is open in a tab.',
+    blocked: 'The browser blocks notifications from this site. Allow them in its settings.',
+  },
   identity: {
     title: 'Who are you?',
     youAre: (name: string) => `You are ${name}`,

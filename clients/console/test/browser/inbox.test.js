@@ -267,3 +267,44 @@ test('should let a clerk change their own password, and stay signed in', async (
   const headers = { authorization: `Basic ${btoa('pat:a new one')}` };
   assert.equal((await fetch(`${skep.broker.url}v2/authentication/me`, { headers })).status, 200);
 });
+
+test('should count new tasks in the title and announce them, until the clerk looks at the inbox', async () => {
+  const page = await skep.open(null, { user: 'kim' });
+  // A headless browser always has the focus, and shows no notifications.
+  await page.addInitScript(() => {
+    Object.assign(window, { alerts: [], isAway: false });
+    document.hasFocus = () => !window.isAway;
+    window.Notification = class {
+      static permission = 'granted';
+      static requestPermission = async () => 'granted';
+      constructor(title, { body }) {
+        window.alerts.push(Object.assign(this, { text: `${title}: ${body}`, close() {} }));
+      }
+    };
+  });
+  await page.goto(`${skep.broker.url}#/tasks`);
+  await page.getByRole('link', { name: 'For me' }).waitFor();
+  await press(page, 'Settings');
+  await page.getByLabel('Notify me of new tasks').check();
+  await screenshots(page, 'inbox-settings');
+  await press(page, 'Close');
+  await page.evaluate(() => {
+    window.isAway = true;
+    Object.defineProperty(document, 'hidden', { value: true, configurable: true });
+  });
+
+  await start('invoice', { supplier: 'Cyberdyne', amount: 2, clerk: 'jw' });
+  const key = await start('invoice', { supplier: 'Soylent', amount: 1 });
+  await page.evaluate(() => document.dispatchEvent(new Event('visibilitychange')));
+
+  await until(async () => (await page.title()) === '(1) Tasks · Skep');
+  assert.deepEqual(await page.evaluate(() => window.alerts.map((one) => one.text)), [
+    'New task: Check invoice: Soylent, 1 EUR',
+  ]);
+  await page.evaluate(() => {
+    window.isAway = false;
+    window.alerts[0].onclick();
+  });
+  await until(async () => (await page.title()) === 'Tasks · Skep');
+  assert.match(page.url(), new RegExp(`task=${key}`));
+});
