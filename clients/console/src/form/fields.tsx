@@ -4,6 +4,7 @@
 /** @jsxImportSource form-js-preact */
 import * as library from '@bpmn-io/form-js-viewer';
 import type { FunctionComponent } from 'form-js-preact';
+import { withoutOverrides } from '../i18n/direction';
 import { notation } from '../i18n/notation';
 import { lookUp, t } from '../i18n/strings';
 import { documentsIn } from './files';
@@ -31,7 +32,8 @@ const markdown = new library.MarkdownRenderer();
 class Templating extends library.FeelersTemplating {
   override evaluate(...[template, context, options]: Parameters<library.FeelersTemplating['evaluate']>) {
     const sanitizer = (value: unknown) => String(value ?? '').replace(/\s*\n\s*/g, ' ');
-    return super.evaluate(template, context, { sanitizer, ...options });
+    const result = super.evaluate(template, context, { sanitizer, ...options });
+    return typeof result === 'string' ? withoutOverrides(result) : result;
   }
 }
 
@@ -63,7 +65,7 @@ function fieldsFor(hosts: string[]): Record<keyof typeof Original, FunctionCompo
       const template = isExpression ? text : markingNumbers(text);
       const source: string = library.useTemplateEvaluation(template, { debug: true, strict, sanitizer });
       const draw = (element: HTMLElement) =>
-        element.replaceChildren(textNodes(markdown.render(source), standIns, hosts));
+        element.replaceChildren(textNodes(markdown.render(withoutOverrides(source)), standIns, hosts));
       return <div class="fjs-form-field form-prose" ref={whenChanged(standIns.restore(source), draw)} />;
     },
 
@@ -71,7 +73,7 @@ function fieldsFor(hosts: string[]): Record<keyof typeof Original, FunctionCompo
       const sanitizer = (value: unknown) => library.escapeHTML(String(value ?? ''));
       const source: string = library.useTemplateEvaluation(content, { debug: true, strict, sanitizer });
       function draw(element: HTMLElement) {
-        const { nodes, sheets, hasColours } = htmlNodes(source, hosts);
+        const { nodes, sheets, hasColours } = htmlNodes(withoutOverrides(source), hosts);
         const root = element.shadowRoot ?? element.attachShadow({ mode: 'open' });
         const own = new CSSStyleSheet();
         own.replaceSync('img { max-width: 100% } .form-blocked { display: block; color: var(--quiet) }');

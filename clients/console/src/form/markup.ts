@@ -1,5 +1,6 @@
 // The Markdown and HTML of a form as nodes: nothing in them runs, nothing is lost without a word, and values stay text.
 import DOMPurify from 'dompurify';
+import { isolated } from '../i18n/direction';
 import { notation } from '../i18n/notation';
 import { t } from '../i18n/strings';
 import { blockedText, mayShowImage } from './hosts';
@@ -35,7 +36,7 @@ export class StandIns {
   restore = (text: string, isShown = false) =>
     text.replace(new RegExp(`${this.#mark}(\\d+)x`, 'g'), (_, at: string) => {
       const value = this.#values[Number(at)] ?? '';
-      if (!value.startsWith(NUMBER)) return value;
+      if (!value.startsWith(NUMBER)) return isShown ? isolated(value) : value;
       return isShown ? notation.writeNumber(value.slice(NUMBER.length), false) : value.slice(NUMBER.length);
     });
 }

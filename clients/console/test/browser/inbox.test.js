@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { deploy, expectAccessible, PASSWORD, screenshots, until, useConsole } from '../support/console.js';
+import { form } from '../support/forms.js';
 
 const DAY_MS = 86_400_000;
 
@@ -23,6 +24,14 @@ const APPROVAL = `<sequenceFlow id="checked" sourceRef="check" targetRef="approv
     <zeebe:userTask/><zeebe:assignmentDefinition assignee="jw"/>
   </extensionElements></userTask>`;
 
+const PAYMENT = form('payment', [
+  { type: 'text', text: 'An {{supplier}}: {{amount}} EUR' },
+  { type: 'number', key: 'amount', label: 'Betrag für {{supplier}} (100 %)' },
+  { type: 'select', key: 'account', label: 'Konto', values: [{ label: 'Reisen', value: 'travel' }] },
+  { type: 'select', key: 'center', label: 'Kostenstelle', searchable: true, values: [{ label: 'IT', value: 'it' }] },
+  { type: 'filepicker', key: 'receipt', label: 'Beleg' },
+]);
+
 const skep = useConsole({
   users: {},
   settings: ['--skep.personalData.variables=iban', '--zeebe.clock.controlled=true'],
@@ -32,6 +41,8 @@ const skep = useConsole({
       'invoice.bpmn': process('invoice', invoice),
       'later.bpmn': process('later', invoice),
       'refund.bpmn': process('refund', '=iban'),
+      'payment.form': PAYMENT,
+      'payment.bpmn': process('payment', invoice).replace('<zeebe:userTask/>', '$&<zeebe:formDefinition formId="payment"/>'),
       'twice.bpmn': process('twice', invoice).replace('</process>', `${APPROVAL}</process>`),
     });
     await broker.api('POST', 'groups', { groupId: 'accounting', name: 'Accounting' });
@@ -307,4 +318,15 @@ test('should count new tasks in the title and announce them, until the clerk loo
   });
   await until(async () => (await page.title()) === 'Tasks · Skep');
   assert.match(page.url(), new RegExp(`task=${key}`));
+});
+
+test('should not let a name reverse the amount after it', async () => {
+  const key = await start('payment', { supplier: 'Acme\u202e', amount: 1297.5 });
+  const page = await skep.open(`#/tasks?who=all&columns=supplier&task=${key}`, { user: 'kim' });
+
+  await page.locator('.form-prose').getByText('An Acme').waitFor();
+
+  const text = await page.locator('main').textContent();
+  assert.match(text, /Acme, 1297.5 EUR.*An Acme: 1297.5 EUR.*Betrag für Acme \(100/);
+  assert.doesNotMatch(text, /\u202e/);
 });

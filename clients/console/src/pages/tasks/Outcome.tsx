@@ -3,6 +3,7 @@ import { Documents } from '../../form/Documents';
 import { documentsIn } from '../../form/files';
 import { FormView } from '../../form/FormView';
 import type { Variables } from '../../form/values';
+import { withoutOverrides } from '../../i18n/direction';
 import { t } from '../../i18n/strings';
 import type { Contents } from './contents';
 
@@ -33,7 +34,7 @@ export function Attachments({ variables }: { variables: Variables }) {
 }
 
 export function VariableList({ title, variables, isOpen }: { title: string; variables: Variables; isOpen: boolean }) {
-  const all = Object.entries(variables).map(([name, value]) => [name, JSON.stringify(value)] as const);
+  const all = Object.entries(variables).map(([name, value]) => [name, withoutOverrides(JSON.stringify(value))] as const);
   return (
     <details class="task-variables" open={isOpen}>
       <summary>

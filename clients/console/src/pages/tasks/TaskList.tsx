@@ -3,6 +3,7 @@ import { useEffect, useRef } from 'preact/hooks';
 import { changed, useAddress } from '../../app/address';
 import { hasDraft } from '../../app/drafts';
 import { useNow } from '../../app/live';
+import { withoutOverrides } from '../../i18n/direction';
 import { t } from '../../i18n/strings';
 import { when } from '../../ui/format';
 import { Table } from '../../ui/Table';
@@ -24,6 +25,8 @@ interface Props {
   /** Without it, the rows have no checkboxes. */
   selection?: Selection;
 }
+
+const valueOf = (task: Row, name: string) => (task.shown.has(name) ? withoutOverrides(task.shown.get(name)!) : undefined);
 
 const Marks = ({ task }: { task: Row }) => (
   <>
@@ -109,8 +112,8 @@ export function TaskTable({ rows, columns, selection }: Props) {
               <td class="inbox-cell">{placeOf(task)}</td>
               {hasIds && <td class="inbox-cell">{task.businessId}</td>}
               {columns.map((name) => (
-                <td key={name} class="inbox-cell" title={task.shown.get(name)}>
-                  {task.shown.get(name) ?? <span class="quiet">–</span>}
+                <td key={name} class="inbox-cell" title={valueOf(task, name)}>
+                  {valueOf(task, name) ?? <span class="quiet">–</span>}
                 </td>
               ))}
               <td
@@ -171,7 +174,7 @@ export function TaskList({ rows, columns, selection, class: more }: Props & { cl
               .filter((name) => task.shown.has(name))
               .map((name) => (
                 <span key={name} class="inbox-line">
-                  <span class="quiet">{name}</span> {task.shown.get(name)}
+                  <span class="quiet">{name}</span> {valueOf(task, name)}
                 </span>
               ))}
             <span class="task-line">

@@ -1,5 +1,6 @@
 // What has changed in a task's variables since they were shown.
 import { isObject, isSame, valueAt, type Variables } from '../../form/values';
+import { withoutOverrides } from '../../i18n/direction';
 import { t } from '../../i18n/strings';
 
 export interface Change {
@@ -48,7 +49,7 @@ const MOST_CHARACTERS = 300;
 
 /** Both values of a change as texts. Long ones are cut so that their first difference is shown. */
 export function excerptsOf({ before, now }: Change) {
-  const [was = '', is = ''] = [before, now].map((value) => JSON.stringify(value) ?? t.changes.notSet);
+  const [was = '', is = ''] = [before, now].map((value) => withoutOverrides(JSON.stringify(value) ?? t.changes.notSet));
   let same = 0;
   while (same < was.length && was[same] === is[same]) same++;
   const isLong = Math.max(was.length, is.length) > MOST_CHARACTERS;
