@@ -6,6 +6,7 @@ import { build } from 'esbuild';
 import { markButtons, marksIn } from './buttons.js';
 import { oneFirstChunk, ownLibraries } from './chunks.js';
 import { editorSheets, elementTemplates, menuPreact, withoutInlineStyles } from './editors.js';
+import { translatedForms } from './forms.js';
 import { bundledPackages } from './packages.js';
 
 const HOME = fileURLToPath(new URL('..', import.meta.url));
@@ -35,6 +36,7 @@ const { metafile, outputFiles } = await build({
     ownLibraries,
     editorSheets(sheets),
     withoutInlineStyles,
+    translatedForms,
     menuPreact,
     elementTemplates(join(HOME, '../../packaging/element-templates')),
   ],

@@ -1,5 +1,6 @@
 // What people type to find something: a key, a business id, or a comparison of a variable such as `amount>1000`.
-import { objection } from './unquoted';
+import { t } from '../i18n/strings';
+import { type Expected, objection } from './unquoted';
 
 /** An entry of a filter's `variables`. A name with dots is a `path`, which also leads into objects. */
 export type VariableFilter = ({ name: string } | { path: string }) & { value: Record<string, unknown> };
@@ -21,9 +22,8 @@ const NUMBER = /^-?(0|[1-9]\d*)(\.\d+)?([eE][-+]?\d{1,9})?$/;
 /** `1.500` is 1500 in much of Europe. */
 const THOUSANDS = /^-?[1-9]\d{0,2}\.\d\d0$/;
 const ORDERS: Record<string, string> = { '>': '$gt', '>=': '$gte', '<': '$lt', '<=': '$lte' };
-const QUOTE_IT = ' If it is meant literally, put it in double quotes.';
 
-type Refusal = (expected: string, advice?: string) => Error;
+type Refusal = (expected: Expected, advice?: string) => Error;
 
 const trim = (text: string) => text.replace(/^[\t-\r\p{Z}]+|[\t-\r\p{Z}]+$/gu, '');
 
@@ -48,19 +48,20 @@ export const businessFilter = (text: string) => (/[*?]/.test(text) ? { $like: te
  * against `filter-corpus.jsonl`, so a change has to be made in both.
  */
 export function variableFilter(term: string): VariableFilter {
-  const refusal: Refusal = (expected, advice = '') => new Error(`Cannot read '${term}'. Use ${expected}.${advice}`);
   const [, before = '', sign = '', after = ''] = COMPARISON.exec(trim(term)) ?? [];
   const [typed, operator] = [trim(before), sign === '==' ? '=' : sign];
+  const refusal: Refusal = (expected, advice = '') =>
+    new Error(t.comparison.unreadable(term, t.comparison.expected[expected].replace('{operator}', operator)) + advice);
   if (!typed)
     throw refusal(
       'a variable as name=value, or with != > >= < <=',
-      ' In a shell, put single quotes around the whole condition.',
+      t.comparison.quoteInShell,
     );
   if (operator !== '=' && operator !== '!=' && !ORDERS[operator])
     throw refusal('a variable as name=value, or with != > >= < <=');
   const name = typed.startsWith('"') ? unquote(typed, refusal) : typed;
   if (!name || (!typed.startsWith('"') && SUSPECT_NAME.test(name)))
-    throw refusal('the name of one variable before the operator', QUOTE_IT);
+    throw refusal('the name of one variable before the operator', t.comparison.quoteIt);
   return { ...(PATH.test(name) ? { path: name } : { name }), value: comparison(operator, trim(after), refusal) };
 }
 
@@ -70,14 +71,14 @@ function comparison(operator: string, value: string, refusal: Refusal): Record<s
   const oneOf = (...meanings: string[]) =>
     order ? { [order]: meanings[0] } : { [operator === '=' ? '$in' : '$notIn']: meanings };
   function like(pattern: string) {
-    if (operator !== '=') throw refusal(`a value without * after ${operator}`, QUOTE_IT);
+    if (operator !== '=') throw refusal('a value without * after {operator}', t.comparison.quoteIt);
     return { $like: pattern };
   }
 
   if (!value) throw refusal('a value after the operator, or "" for an empty text');
   if (value === '*' && !order) return { $exists: operator === '=' };
   const [isConstant, isContainer] = [/^(true|false|null)$/.test(value), /^[[{]/.test(value)];
-  if (order && (isConstant || isContainer)) throw refusal(`a number or a text after ${operator}`);
+  if (order && (isConstant || isContainer)) throw refusal('a number or a text after {operator}');
   if (operator !== '=' && THOUSANDS.test(value))
     throw refusal('a number that cannot be read as thousands, such as 1500 or 1.5');
   // 8001 may mean the number or the text.
@@ -93,7 +94,7 @@ function comparison(operator: string, value: string, refusal: Refusal): Record<s
     return quoted === value ? oneOf(JSON.stringify(text)) : like(start + text.replace(/[\\?*]/g, '\\$&') + end);
   }
   const expected = objection(operator, value);
-  if (expected) throw refusal(expected, QUOTE_IT);
+  if (expected) throw refusal(expected, t.comparison.quoteIt);
   return value.includes('*') ? like(value.replace(/[\\?]/g, '\\$&')) : oneOf(JSON.stringify(value));
 }
 
@@ -102,7 +103,7 @@ function compact(json: string, refusal: Refusal) {
   try {
     JSON.parse(json);
   } catch {
-    throw refusal('a list or an object in valid JSON', QUOTE_IT);
+    throw refusal('a list or an object in valid JSON', t.comparison.quoteIt);
   }
   return json.replace(STRING_OR_SPACE, '$1');
 }

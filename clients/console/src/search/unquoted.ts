@@ -1,6 +1,10 @@
 // Finds unquoted values in a comparison that were probably not meant as literal text.
 // A misread value matches nothing with `=`, but everything with `!=` and an arbitrary part with `<` or `>`.
 // So the rules are stricter for those operators.
+import type { Strings } from '../i18n/en';
+
+/** What a user should have typed, in English. */
+export type Expected = keyof Strings['comparison']['expected'];
 
 const ORDER = ['>', '>=', '<', '<='];
 const UNEQUAL = ['!='];
@@ -9,7 +13,7 @@ const ANY = ['=', ...WIDE];
 const ONE_CONDITION = 'one entry per condition, with one value each';
 const DATE = 'a date or a time as it is stored, such as 2026-03-01 or 2026-03-01T12:00';
 
-const RULES: [operators: string[], suspect: RegExp, expected: string][] = [
+const RULES: [operators: string[], suspect: RegExp, expected: Expected][] = [
   [ANY, /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/iu, 'a value without line breaks or invisible characters'],
   [
     ANY,

@@ -330,3 +330,22 @@ test('should not let a name reverse the amount after it', async () => {
   assert.match(text, /Acme, 1297.5 EUR.*An Acme: 1297.5 EUR.*Betrag für Acme \(100/);
   assert.doesNotMatch(text, /\u202e/);
 });
+
+test('should explain a lost race and a wrong filter in German, and translate all of a form', async () => {
+  const key = await start('payment', { supplier: 'Müller', amount: 1290.5 });
+  const page = await skep.open(`#/tasks?task=${key}`, { user: 'kim', locale: 'de-DE' });
+  await page.getByRole('button', { name: 'Durchsuchen' }).or(page.getByText('Durchsuchen')).first().waitFor();
+  await page.getByText('Auswählen', { exact: true }).waitFor();
+  await page.locator('.form-view').getByPlaceholder('Suchen').waitFor();
+
+  await page.route('**/assignment', async (route) => {
+    await skep.broker.api('POST', `user-tasks/${key}/assignment`, { assignee: 'jw' });
+    await route.fallback();
+  });
+  await press(page, 'Übernehmen');
+  await page.getByText('Die Aufgabe wurde inzwischen Jördis Weiß zugewiesen.').waitFor();
+
+  await page.getByRole('searchbox').fill('total>1290,5');
+  await press(page, 'Suchen');
+  await page.getByText(/„total>1290,5“ ist nicht verständlich.*Punkt statt Komma/).waitFor();
+});

@@ -8,6 +8,7 @@ import { Button } from '../../ui/Button';
 import { Dialog, show } from '../../ui/Dialog';
 import { Field } from '../../ui/Field';
 import { engineNow, when } from '../../ui/format';
+import { unlessOvertaken } from './assignments';
 import { me } from './identity';
 import { lacksOn } from './permitted';
 import { isLate, waitsFor } from './task';
@@ -33,7 +34,7 @@ function Postpone({ task }: { task: Task }) {
     const until = typedTime(String(new FormData(form).get('until')));
     if (Date.parse(until) <= engineNow()) throw new Error(t.postponement.needsFuture);
     if (Date.parse(until) > due) throw new Error(t.postponement.needsBeforeDue);
-    return call('PUT', path(task), { body: { until } });
+    return unlessOvertaken(task, call('PUT', path(task), { body: { until } }));
   }
   return (
     <Dialog

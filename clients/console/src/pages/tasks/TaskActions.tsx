@@ -10,7 +10,7 @@ import { Field } from '../../ui/Field';
 import { numberInput, parseNumber } from '../../ui/number';
 import { displayName } from '../../ui/UserName';
 import { AssignDialog } from './AssignDialog';
-import { assign, claim, unassign } from './assignments';
+import { assign, claim, unassign, unlessOvertaken } from './assignments';
 import { me, named } from './identity';
 import { lacksOn } from './permitted';
 import { PostponeButton } from './Postponement';
@@ -24,7 +24,7 @@ export function TaskActions({ task }: { task: Task }) {
   function take() {
     if (task.assignee === me()) return;
     if (task.assignee) show(<TakeOver task={task} />);
-    else void run(t.task.claimed, () => claim(task));
+    else void run(t.task.claimed, () => unlessOvertaken(task, claim(task)));
   }
   return (
     <div class="actions">
@@ -34,7 +34,7 @@ export function TaskActions({ task }: { task: Task }) {
         </Button>
       )}
       {task.assignee && (
-        <Button disabled={disabled} busy={busy} onClick={() => run(t.field.unassigned, () => unassign(task))}>
+        <Button disabled={disabled} busy={busy} onClick={() => run(t.field.unassigned, () => unlessOvertaken(task, unassign(task)))}>
           {task.assignee === me() ? t.task.unassign : t.task.unassignUser(displayName(task.assignee))}
         </Button>
       )}
@@ -56,7 +56,7 @@ const TakeOver = ({ task }: { task: Task }) => (
     title={t.task.claimQuestion}
     confirm={t.task.assignToMe}
     done={t.task.claimed}
-    onConfirm={() => claim(task, true)}
+    onConfirm={() => unlessOvertaken(task, claim(task, true))}
   >
     <p class="user-text">{t.task.claimWarning(nameOf(task), displayName(task.assignee!))}</p>
   </Dialog>

@@ -18,7 +18,7 @@ import { Time } from '../../ui/Time';
 import { displayName } from '../../ui/UserName';
 import { withoutTypeVariables } from '../../variables/type-variables';
 import { type Edits, VariablesEditor, type VariablesHandle } from '../../variables/VariablesEditor';
-import { claim } from './assignments';
+import { claim, unlessOvertaken } from './assignments';
 import { ChangedValues } from './ChangedValues';
 import { type Change, changesOf, rebased } from './changes';
 import { type Contents, readSeen, type Seen } from './contents';
@@ -123,7 +123,7 @@ export function Work({ task, contents, note }: { task: Task; contents: Contents;
     removeDraft(me(), draftSubject(task));
     notify(t.task.completed(nameOf(task)));
   }
-  const submit = () => named(() => run('', send));
+  const submit = () => named(() => run('', () => unlessOvertaken(task, send())));
   const complete = () => disabled || (note.text?.trim() ? setQuestion('note') : submit());
   async function saveNoteAndSubmit() {
     await note.save();

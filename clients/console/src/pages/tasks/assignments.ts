@@ -31,11 +31,30 @@ export interface Failure {
   reason: string;
 }
 
+/** Null if the user can no longer read it, and undefined if the server does not answer. */
+async function readAgain({ userTaskKey }: Task) {
+  const found = await search<Task>('tasks', { filter: { userTaskKey }, limit: 1 }).catch(() => undefined);
+  return found && (withNames(found.items)[0] ?? null);
+}
+
+/** Awaits a request about a task. If a colleague was faster, it fails with a message in the user's language. */
+export async function unlessOvertaken(task: Task, request: Promise<unknown>) {
+  try {
+    await request;
+  } catch (error) {
+    const now = error instanceof Problem && [403, 404, 409].includes(error.status) ? await readAgain(task) : undefined;
+    if (now === undefined) throw error;
+    if (now === null) throw new Error(t.task.goneMeanwhile, { cause: error });
+    if (!isOpen(now)) throw new Error(t.selection.ended, { cause: error });
+    const isTaken = now.assignee && now.assignee !== task.assignee && now.assignee !== me();
+    throw isTaken ? new Error(t.task.takenMeanwhile(displayName(now.assignee!)), { cause: error }) : error;
+  }
+}
+
 /** Why the server refused, from the task as it is now. Undefined if it already has the wanted assignee. */
-async function reasonFor(error: unknown, { userTaskKey }: Task, change: Change) {
+async function reasonFor(error: unknown, before: Task, change: Change) {
   if (!(error instanceof Problem) || error.offline) return explain(error);
-  const found = await search<Task>('tasks', { filter: { userTaskKey }, limit: 1 }).catch(() => null);
-  const [task] = withNames(found?.items ?? []);
+  const task = await readAgain(before);
   if (!task) return explain(error);
   if (!isOpen(task)) return t.selection.ended;
   if (task.assignee === change.assignee) return undefined;
