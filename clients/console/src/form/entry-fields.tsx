@@ -123,6 +123,10 @@ const Adornment = ({ isBefore, children }: { isBefore?: boolean; children: Compo
 
 const useLine = (template = '') => String(library.useSingleLineTemplateEvaluation(template, { debug: true }) ?? '');
 
+/** The number pad of an iPhone has no minus sign, so a field with a negative minimum keeps the full keyboard. */
+const keyboardOf = ({ validate, decimalDigits }: Component) =>
+  Number(validate?.min) < 0 ? 'text' : decimalDigits === 0 ? 'numeric' : 'decimal';
+
 function NumberField(props: FieldProps) {
   const { field, domId } = props;
   const entry = useEntry(props);
@@ -150,7 +154,7 @@ function NumberField(props: FieldProps) {
       <div class={`fjs-input-group ${entry.state}`}>
         {prefix && <Adornment isBefore>{prefix}</Adornment>}
         <div class={`fjs-vertical-group ${entry.state}`}>
-          <input {...entry.input(0)} id={domId} onKeyDown={onKeyDown} />
+          <input {...entry.input(0)} id={domId} inputMode={keyboardOf(field)} onKeyDown={onKeyDown} />
           <div class={`fjs-number-arrow-container ${entry.state}`}>
             {arrow('up', t.formJs.Increment, 1)}
             <div class="fjs-number-arrow-separator" />

@@ -10,7 +10,7 @@ export interface Component {
   label?: string;
   description?: string;
   appearance?: { prefixAdorner?: string; suffixAdorner?: string };
-  validate?: { required?: boolean };
+  validate?: { required?: boolean; min?: number | string };
   dateLabel?: string;
   timeLabel?: string;
   conditional?: { hide?: string };

@@ -42,6 +42,8 @@ export interface FilterBarProps extends FindFormProps {
   views?: ComponentChildren;
   /** Why the page cannot use the address, see `understood`. */
   fault?: string;
+  /** On a phone, the controls that are not in use are hidden until a button shows them. */
+  isCompact?: boolean;
   class?: string;
 }
 
@@ -49,9 +51,10 @@ export function FilterBar(props: FilterBarProps) {
   const { switches, search, fields, submit, process, period, children, more, chips = {}, views } = props;
   const page = useAddress().query.get('page');
   const [isOpen, setOpen] = useState(false);
+  const [isUnfolded, setUnfolded] = useState(false);
   const fault = props.fault ?? (page && !/^[1-9]\d*$/.test(page) && t.filters.invalidPage(page));
   return (
-    <section class={`filters ${props.class ?? ''}`} aria-label={t.filters.title}>
+    <section class={`filters ${props.isCompact ? 'compact' : ''} ${props.class ?? ''}`} aria-label={t.filters.title}>
       <div class="filter-row">
         {switches && (
           <Tabs
@@ -61,8 +64,13 @@ export function FilterBar(props: FilterBarProps) {
           />
         )}
         {(search || fields) && <FindForm search={search} fields={fields} submit={submit} />}
+        {props.isCompact && (
+          <Button class="phone-only" aria-expanded={isUnfolded} onClick={() => setUnfolded(!isUnfolded)}>
+            {t.filters.title}
+          </Button>
+        )}
       </div>
-      <div class="filter-row">
+      <div class={`filter-row ${props.isCompact && !isUnfolded ? 'folded' : ''}`}>
         {process && <ProcessChoice {...process} />}
         {period && <PeriodChoice {...period} />}
         {children}

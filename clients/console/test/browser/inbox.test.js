@@ -349,3 +349,26 @@ test('should explain a lost race and a wrong filter in German, and translate all
   await press(page, 'Suchen');
   await page.getByText(/„total>1290,5“ ist nicht verständlich.*Punkt statt Komma/).waitFor();
 });
+
+test('should show a German clerk on a phone the first task and its form without scrolling', async () => {
+  await start('payment', { supplier: 'Bäckerei Krüger', amount: 84.2 });
+  const page = await skep.open('#/tasks', { user: 'kim', locale: 'de-DE', width: 390, height: 750, hasTouch: true });
+  const first = page.getByRole('link', { name: /Bäckerei Krüger/ });
+  const top = async (locator) => (await locator.boundingBox()).y;
+  assert.ok((await top(first)) < 300, `The first task is at ${await top(first)}`);
+  assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 390);
+  await expectAccessible(page);
+  await press(page, 'Filter');
+  await page.getByLabel('Sortierung').selectOption('Höchste Priorität zuerst');
+  await press(page, 'Filter');
+  await page.getByLabel('Gruppe', { exact: true }).waitFor({ state: 'hidden' });
+  assert.ok(await page.getByLabel('Sortierung').isVisible());
+
+  await first.click();
+
+  const amount = page.getByLabel('Betrag für');
+  assert.equal(await amount.getAttribute('inputmode'), 'decimal');
+  assert.ok((await top(amount)) < 750);
+  const actions = await page.locator('.task-view > .card-head').getByRole('button').allTextContents();
+  assert.deepEqual(actions, ['Übernehmen', 'Zurückstellen']);
+});

@@ -94,6 +94,7 @@ export function TaskFilters({ tasks, fault, class: more }: { tasks: Task[]; faul
   return (
     <FilterBar
       class={more}
+      isCompact
       switches={{ label: t.filters.views, all: views }}
       search={{ label: t.filters.search, placeholder: t.filters.searchExample, read: meaningOf }}
       process={{ processes: [...(processes?.items ?? []), ...ofRows] }}
