@@ -12,7 +12,8 @@ import { DASHBOARD } from '../../views/api';
 import { CopyView, EditView } from '../../views/dialogs';
 import { ViewChoice } from '../../views/fields';
 import { updateView, useViews } from '../../views/useViews';
-import { describe, TitleField, titleIn } from './PinButton';
+import { ChartScope } from './ChartScope';
+import { TitleField, titleIn } from './PinButton';
 import { PinnedChart } from './PinnedChart';
 
 const open = (view: SavedView) => go(to(DASHBOARD, { view: view.savedViewKey }));
@@ -84,7 +85,7 @@ function Charts({ view }: { view: SavedView | undefined }) {
           actions={view.canChange && <ChartActions view={view} chart={chart} at={at} command={command} />}
         >
           <a class="hint user-text" href={to('analysis', new URLSearchParams(chart.query))} title="Open in Analysis">
-            {describe(new URLSearchParams(chart.query))}
+            <ChartScope query={new URLSearchParams(chart.query)} />
           </a>
           <PinnedChart chart={chart} />
         </Section>
