@@ -28,6 +28,8 @@ export interface DiagramProps extends Marks {
   onSelect?: (elementId: string) => void;
   /** A click selects a collapsed sub-process too; its arrow still leads in. */
   selectsCollapsed?: boolean;
+  /** Grows for a tall model, up to most of the window, so that all of the model is in view. */
+  grows?: boolean;
 }
 
 const MOST_NAMED = 3;
@@ -69,6 +71,7 @@ function Drawn(props: DiagramProps & { model: Model }) {
   const [outcome, setOutcome] = useState<{ model: Model; drawing?: Drawing; failure?: string }>();
   const { drawing, failure } = outcome?.model === model ? outcome : { drawing: undefined, failure: undefined };
   const undrawn = drawing?.undrawn.map(({ id, name }) => `“${name || id}”`) ?? [];
+  const leastHeight = useMemo(() => (props.grows ? drawing?.readableHeight() : 0), [drawing]);
 
   useLayoutEffect(() => {
     let made: Drawing | undefined;
@@ -102,6 +105,7 @@ function Drawn(props: DiagramProps & { model: Model }) {
       <DiagramFrame
         container={container}
         view={drawing}
+        leastHeight={leastHeight}
         isSelectable={Boolean(onSelect)}
         isBusy={!drawing}
         hidden={Boolean(failure)}

@@ -14,12 +14,14 @@ export interface DiagramFrameProps {
   container: RefObject<HTMLDivElement | null>;
   /** Undefined until the diagram is drawn. */
   view: { zoom: (step: number) => void; fit: () => void } | undefined;
+  /** In pixels. It applies as far as the window allows, until the user chooses a height. */
+  leastHeight?: number;
   isSelectable: boolean;
   isBusy: boolean;
   hidden: boolean;
 }
 
-export function DiagramFrame({ container, view, isSelectable, isBusy, hidden }: DiagramFrameProps) {
+export function DiagramFrame({ container, view, leastHeight, isSelectable, isBusy, hidden }: DiagramFrameProps) {
   const frame = useRef<HTMLDivElement>(null);
   const [height, setHeight] = useState<number>();
   const [isFull, setFull] = useState(false);
@@ -46,7 +48,7 @@ export function DiagramFrame({ container, view, isSelectable, isBusy, hidden }: 
     <div
       ref={frame}
       class={`diagram ${isSelectable ? 'selectable' : ''}`}
-      style={height ? { height: `${height}px`, flex: 'none' } : undefined}
+      style={height ? { height: `${height}px`, flex: 'none' } : { minHeight: `min(${leastHeight ?? 0}px, 100dvh - 200px)` }}
       data-scheme={scheme}
       aria-busy={isBusy}
       hidden={hidden}

@@ -217,6 +217,13 @@ export class Drawing {
     if (!inside) this.#center(shape, this.#canvas.zoom());
   }
 
+  /** The height in pixels at which all of the plane can be read; 0 if it is too wide for that anyway. */
+  readableHeight() {
+    const { inner, outer } = this.#canvas.viewbox();
+    const needed = (side: 'width' | 'height') => Math.ceil(inner[side] * READABLE_SCALE) + 2 * MARGIN_PX + 1;
+    return needed('width') <= outer.width ? needed('height') : 0;
+  }
+
   /** The first view of a plane: all of it, or what matters in it if all would be too small to read. */
   begin() {
     this.fit();

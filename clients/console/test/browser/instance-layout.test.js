@@ -235,3 +235,22 @@ test('should draw embedded icons only, and keep the words of labels whole', asyn
   assert.equal(await page.locator('[data-element-id="pay"] image').getAttribute('href'), ICON);
   assert.deepEqual(await page.locator('[data-element-id="start_label"] tspan').allTextContents(), ['Submitted']);
 });
+
+test('should open a tall model with all of it in view', async () => {
+  const parts = [part('start', 'Start', 'startEvent', 60, 100), service('top', 'Top', 220, 100), service('low', 'Low', 220, 1100)];
+  const flows = [
+    { from: 'start', to: 'top' },
+    { from: 'top', to: 'low' },
+  ];
+  await deploy(skep.broker, { 'tall.bpmn': bpmn('tall', 'Tall', parts, flows) });
+  const { processInstanceKey } = await api('POST', 'process-instances', { processDefinitionId: 'tall' });
+
+  const page = await skep.open(`#/instance/${processInstanceKey}`);
+
+  await drawn(page);
+  await until(async () => {
+    const [frame, low] = await Promise.all(['.diagram', '[data-element-id=low]'].map((one) => page.locator(one).boundingBox()));
+    return low.y + low.height <= Math.min(frame.y + frame.height, 900);
+  });
+  await screenshots(page, 'instance-tall');
+});

@@ -106,6 +106,7 @@ function Instance({ present }: { present: Standing }) {
               selected={modification ? null : selection?.element.elementId}
               roles={modification ? rolesOf(modification) : undefined}
               selectsCollapsed={Boolean(modification)}
+              grows
               onSelect={onSelect}
             />
           </div>
