@@ -215,7 +215,7 @@ test('should show the moment of a step in every panel, and offer no command', as
   await button(page, 'Next step').click();
   await expectTexts('h1', /Running at step 8$/);
   await expectTexts('.step-notes li', /^Incident at .*, resolved/);
-  await expectTexts('.now-list .reason', /Service task, running/);
+  await expectTexts('.now-list .reason', /^Waiting for job pay, which has failed once; last error: The bank refused/);
   await page.locator('.variable-list li.changed', { hasText: /approver"linus"/ }).waitFor();
 
   await button(page, 'Back to the present').click();

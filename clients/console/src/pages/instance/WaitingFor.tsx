@@ -4,7 +4,7 @@ import type { ElementInstance, Incident, WaitReason } from '../../api/types';
 import { changed, to, useAddress } from '../../app/address';
 import { useCommand } from '../../app/command';
 import { mayOpen } from '../../app/entrance';
-import { useNow } from '../../app/live';
+import { useLive, useNow } from '../../app/live';
 import { PUBLISH_MESSAGE, REPAIR_INSTANCE, UPDATE_INSTANCE } from '../../app/needs';
 import { lacks } from '../../app/user';
 import { nameIn } from '../../diagram/model';
@@ -18,12 +18,25 @@ import { IncidentBox } from './IncidentBox';
 import { JobTries } from './JobTries';
 import { isScope, labelOf } from './lineage';
 import { sentenceOf, USER_TASK_JOB, waitsOf } from './reasons';
-import { durationOf, obstacleOf, type Standing } from './standing';
+import { durationOf, obstacleOf, readReasons, type Standing } from './standing';
 import { AtStep } from './StepSlider';
+
+/** At a step, the elements without an incident get the reasons that they had at its time. */
+function useWaits({ instance, active, waits, past }: Standing) {
+  const keys = past ? active.filter((one) => !one.hasIncident).map((one) => one.elementInstanceKey) : [];
+  const at = past?.time ?? undefined;
+  const { data = [] } = useLive(
+    async (signal) => (at ? readReasons(instance.processInstanceKey, keys, signal, at) : []),
+    [String(keys), at],
+    { concerns: () => false, quiet: true },
+  );
+  return past ? { ...waits, reasons: data } : waits;
+}
 
 /** The incidents in `shown` are in another panel already. */
 export function WaitingFor({ standing, shown }: { standing: Standing; shown: Incident[] }) {
-  const { instance, model, counts, active, items, waits, incidentCount, past } = standing;
+  const { instance, model, counts, active, items, incidentCount, past } = standing;
+  const waits = useWaits(standing);
   const address = useAddress();
   const nowMs = useNow();
   const { run, busy } = useCommand();

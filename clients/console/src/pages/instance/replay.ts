@@ -79,7 +79,7 @@ function pastAt(history: History, index: number, instanceKey: string): Past {
   return { history, index, time, elements, incidents: [...incidents.values()], variables: [...variables.values()] };
 }
 
-/** What the page shows instead of the present. The history does not say what active elements were waiting for. */
+/** What the page shows instead of the present. `WaitingFor` reads the reasons of the active elements. */
 export function standingAt(present: Standing, history: History, index: number): Standing {
   const key = present.instance.processInstanceKey;
   const past = pastAt(history, index, key);

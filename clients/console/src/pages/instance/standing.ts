@@ -177,11 +177,12 @@ async function withPlaces(key: string, incidents: Incident[], signal: AbortSigna
   });
 }
 
-async function readReasons(key: string, elementKeys: string[], signal: AbortSignal) {
+/** @param at an earlier time, at which the elements were active */
+export async function readReasons(key: string, elementKeys: string[], signal: AbortSignal, at?: string) {
   const requests: Promise<Pick<WaitReasonList, 'items'>>[] = [];
   for (let from = 0; from < elementKeys.length; from += MOST_KEYS) {
     const keys = elementKeys.slice(from, from + MOST_KEYS).join(',');
-    const path = `process-instances/${key}/wait-reasons?elementInstanceKeys=${keys}`;
+    const path = `process-instances/${key}/wait-reasons?elementInstanceKeys=${keys}${at ? `&at=${encodeURIComponent(at)}` : ''}`;
     requests.push(unlessMissing(get<WaitReasonList>(path, signal), { items: [] }));
   }
   return (await Promise.all(requests)).flatMap((one) => one.items);

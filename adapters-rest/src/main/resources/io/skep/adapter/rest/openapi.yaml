@@ -1209,6 +1209,7 @@ paths:
       summary: Get the reasons why a process instance is waiting
       parameters:
         - {name: elementInstanceKeys, in: query, description: 'Up to 100 keys, separated by commas. The key of the process instance selects the process. The default is the process and its first 100 active elements.', schema: {type: string}}
+        - {name: at, in: query, description: 'An earlier time, at which the elements in elementInstanceKeys were active. The reasons are then limited to jobs with their failures, user tasks, child instances and messages.', schema: {type: string, format: date-time}}
       responses:
         '200': {description: 'The reasons of the elements, followed by those of the process.', content: {application/json: {schema: {$ref: '#/components/schemas/WaitReasonList'}}}}
         default: {$ref: '#/components/responses/Problem'}
@@ -7288,7 +7289,7 @@ components:
         elementId: {type: string, description: 'The element that is waiting, or the process ID.'}
         eventId: {type: string, description: 'The event that the element is waiting for. If the relation is OWN, the same as elementId.'}
         relation: {type: string, enum: [OWN, ALTERNATIVE, ATTACHED], description: 'ALTERNATIVE is an event of an event-based gateway. ATTACHED is a boundary event, or the start event of an event sub-process.'}
-        code: {type: string, description: 'One of INCIDENT, JOB_NOT_ACTIVATED, JOB_ACTIVATED, JOB_TIMED_OUT, JOB_FAILED, JOB_BACKOFF, JOB_NO_RETRIES, JOB_ERROR_THROWN, JOB_PAUSED, JOB_LIMITED, USER_TASK_UNASSIGNED, USER_TASK_ASSIGNED, USER_TASK_LISTENER, USER_TASK, CHILD_INSTANCE, MESSAGE, TIMER, SIGNAL, CONDITION, AD_HOC_ACTIVATION, BUFFERED_MESSAGES, CHILD_ELEMENTS, JOINING_GATEWAY, SUSPENDED, PROCESS_PAUSED, PROCESS_HELD, SAFE_MODE. Later releases can add codes.'}
+        code: {type: string, description: 'One of INCIDENT, JOB_NOT_ACTIVATED, JOB_ACTIVATED, JOB_TIMED_OUT, JOB_FAILED, JOB_BACKOFF, JOB_NO_RETRIES, JOB_ERROR_THROWN, JOB_PAUSED, JOB_LIMITED, JOB, USER_TASK_UNASSIGNED, USER_TASK_ASSIGNED, USER_TASK_LISTENER, USER_TASK, CHILD_INSTANCE, MESSAGE, TIMER, SIGNAL, CONDITION, AD_HOC_ACTIVATION, BUFFERED_MESSAGES, CHILD_ELEMENTS, JOINING_GATEWAY, SUSPENDED, PROCESS_PAUSED, PROCESS_HELD, SAFE_MODE. Later releases can add codes.'}
         text: {type: string, description: 'Completes the sentence "It waits for". The wording can change.'}
         details: {type: array, items: {type: string}, description: 'Further facts, such as the retries of a job.'}
         time: {type: [string, 'null'], description: 'The ISO 8601 time that occurs in the text or the details, so that a client can replace it with a local time.'}

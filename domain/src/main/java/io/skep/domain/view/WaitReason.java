@@ -27,6 +27,7 @@ public record WaitReason(Code code, String text, List<String> details, @Nullable
     JOB_ERROR_THROWN,
     JOB_PAUSED,
     JOB_LIMITED,
+    JOB,
     USER_TASK_UNASSIGNED,
     USER_TASK_ASSIGNED,
     USER_TASK_LISTENER,
@@ -119,6 +120,18 @@ public record WaitReason(Code code, String text, List<String> details, @Nullable
     if (gatewayIds.isEmpty()) return JOINING_GATEWAY;
     String gateways = String.join(" or ", gatewayIds);
     return of(Code.JOINING_GATEWAY, "a branch that has not arrived at joining gateway " + gateways);
+  }
+
+  /// A job at an earlier time, of which the history knows only the failures.
+  ///
+  /// @param failures how often it had failed by then
+  /// @param error the message of the last of those failures; may be empty
+  public static WaitReason pastJob(String type, long failures, String error) {
+    if (type.equals(UserJobTask.JOB_TYPE)) return USER_TASK;
+    if (failures == 0) return of(Code.JOB, "job " + type);
+    String times = failures == 1 ? "once" : failures + " times";
+    WaitReason failed = ofJob(Code.JOB, type, "which has failed " + times);
+    return error.isEmpty() ? failed : failed.with("last error: " + error);
   }
 
   /// A job with a BPMN error that no event catches.

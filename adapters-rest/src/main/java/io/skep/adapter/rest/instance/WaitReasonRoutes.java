@@ -7,6 +7,7 @@ import io.skep.adapter.rest.search.PageWriter;
 import io.skep.adapter.rest.search.ReadCall;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.WaitReason;
+import io.skep.http.IsoTime;
 import io.skep.http.JsonWriter;
 import io.skep.http.Problem;
 import io.skep.http.Response;
@@ -15,6 +16,7 @@ import io.skep.port.in.Access;
 import io.skep.port.in.access.Operation;
 import io.skep.port.in.query.WaitReasons;
 import jakarta.inject.Inject;
+import java.time.DateTimeException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -39,10 +41,7 @@ public final class WaitReasonRoutes implements RouteTable.Source {
   }
 
   private CompletionStage<Response> read(Request request) {
-    List<Long> elements = keys(request.query("elementInstanceKeys"));
-    boolean withJobControls = gate.admit(request.caller(), Operation.READ_JOB_METRICS) != null;
-    return reasons
-        .of(request.tenants(), request.key("key"), elements, withJobControls)
+    return report(request)
         .thenApply(
             report -> {
               var out = new JsonWriter().open().openArray("items");
@@ -50,6 +49,28 @@ public final class WaitReasonRoutes implements RouteTable.Source {
               return Response.json(
                   out.closeArray().bool("isTruncated", report.isTruncated()).close());
             });
+  }
+
+  private CompletionStage<WaitReasons.Report> report(Request request) {
+    List<Long> elements = keys(request.query("elementInstanceKeys"));
+    String at = request.query("at");
+    if (at == null) {
+      boolean withJobControls = gate.admit(request.caller(), Operation.READ_JOB_METRICS) != null;
+      return reasons.of(request.tenants(), request.key("key"), elements, withJobControls);
+    }
+    if (elements.isEmpty())
+      throw Problem.invalid("Expected elementInstanceKeys together with at, but there are none");
+    return reasons.at(request.tenants(), request.key("key"), elements, timeOf(at));
+  }
+
+  private static long timeOf(String at) {
+    try {
+      return IsoTime.parse(at);
+    } catch (DateTimeException _) {
+      throw Problem.invalid(
+          "Expected at to be a date and time such as 2026-01-01T09:00:00Z, but got '%s'"
+              .formatted(at));
+    }
   }
 
   private static List<Long> keys(@Nullable String list) {

@@ -92,6 +92,20 @@ final class WaitReasonsUseCase implements WaitReasons {
     return xml == null ? null : language.get().describe(xml);
   }
 
+  @Override
+  public CompletionStage<Report> at(
+      TenantScope scope, long processInstanceKey, List<Long> elementInstanceKeys, long atMs) {
+    return CompletableFuture.supplyAsync(
+        () -> {
+          try (Share share = memory.open()) {
+            var reader = new HistoryReader(queries, scope, share);
+            long key = reader.one(Entity.PROCESS_INSTANCE, processInstanceKey).id();
+            return new PastWaits(reader, key, elementInstanceKeys, atMs).report();
+          }
+        },
+        Thread::startVirtualThread);
+  }
+
   private @Nullable WaitReason restraintOf(Hit instance) {
     var process =
         new ProcessName(

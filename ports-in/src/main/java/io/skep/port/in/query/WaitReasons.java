@@ -25,6 +25,14 @@ public interface WaitReasons {
       List<Long> elementInstanceKeys,
       boolean withJobControls);
 
+  /// The reasons that elements had at an earlier time, as far as the history keeps them: jobs, user
+  /// tasks, child instances and messages. They have no subjects. Fails as [#of] does.
+  ///
+  /// @param elementInstanceKeys at most [#MAX_ELEMENTS], which were active at that time
+  /// @param atMs epoch milliseconds
+  CompletionStage<Report> at(
+      TenantScope scope, long processInstanceKey, List<Long> elementInstanceKeys, long atMs);
+
   /// The reasons that one call found.
   ///
   /// @param isTruncated whether elements were left out
