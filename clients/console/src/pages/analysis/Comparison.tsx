@@ -18,7 +18,8 @@ const LEAST_CHANGE = 0.05;
 
 function useSide(part: 'a' | 'b', definition: ProcessDefinition) {
   const { processDefinitionKey, processDefinitionId } = definition;
-  const { data, error } = useDurations({ subject: { processDefinitionKey }, query: useAddress().query });
+  const subject = { processDefinitionKey, processDefinitionId, tenantId: definition.tenantId };
+  const { data, error } = useDurations({ subject, query: useAddress().query });
   return { part, definition, data, error, model: useModel(processDefinitionKey, processDefinitionId) };
 }
 

@@ -1,24 +1,56 @@
-import type { Durations } from '../../api/types';
+import type { Durations, HistoryLoss } from '../../api/types';
+import type { Columns } from '../../ui/csv';
+import { when } from '../../ui/format';
 import { Time } from '../../ui/Time';
 import type { Period } from './period';
 
-type Coverage = Pick<Durations, 'isIncomplete' | 'oldestEndDate'>;
+export type Coverage = Pick<Durations, 'isIncomplete' | 'losses' | 'oldestEndDate'>;
 
-export const GapNote = ({ of }: { of: Coverage }) =>
+function reason({ cause, from }: HistoryLoss, { to }: HistoryLoss) {
+  switch (cause) {
+    case 'RETENTION':
+      return `Instances that ended by ${when(to)} are beyond the retention.`;
+    case 'DELETION':
+      return `Instances that ran ${from ? `between ${when(from)} and` : 'before'} ${when(to)} were deleted.`;
+    case 'GAP':
+      return 'The history has a gap in this period.';
+    case 'UNKNOWN':
+      return 'A broker of an earlier release cannot report whether instances are missing.';
+  }
+}
+
+/** One sentence for each cause. The server sorts the losses by cause and time. */
+export const reasonsOf = ({ losses }: Coverage) =>
+  losses
+    .flatMap((first, at) => {
+      const last = losses.findLast(({ cause }) => cause === first.cause)!;
+      return losses[at - 1]?.cause === first.cause ? [] : [reason(first, last)];
+    })
+    .join(' ');
+
+export const IncompleteNote = ({ of }: { of: Coverage }) =>
   of.isIncomplete ? (
-    <p class="problem">The history has a gap in this period. Instances that ended during the gap are not counted.</p>
+    <p class="problem analysis-incomplete">
+      <strong>Incomplete period: the figures may be too low.</strong> {reasonsOf(of)}
+    </p>
   ) : null;
+
+/** The last column of a CSV file, so that the mark stays with the figures. */
+export const incompleteColumn = ({ isIncomplete }: Coverage): Columns<unknown>[number] => [
+  'isIncomplete',
+  () => isIncomplete,
+];
 
 /** Says which period is counted, and what the figures may lack. */
 export function CoverageNote({ of }: { of: (Coverage & { period: Period }) | undefined }) {
   if (!of) return null;
-  const { oldestEndDate, period } = of;
+  const { isIncomplete, oldestEndDate, period } = of;
   return (
     <>
-      <GapNote of={of} />
+      <IncompleteNote of={of} />
       <p class="hint">
-        Counted from <Time iso={period.from} />.{' '}
-        {oldestEndDate && oldestEndDate > period.from && (
+        {isIncomplete ? 'The period starts' : 'Counted from'} <Time iso={period.from} />.{' '}
+        {!isIncomplete && oldestEndDate && oldestEndDate > period.from && (
           <>
             The history has no instance that ended before <Time iso={oldestEndDate} />.
           </>

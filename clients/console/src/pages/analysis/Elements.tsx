@@ -5,6 +5,7 @@ import { type Model, nameIn } from '../../diagram/model';
 import { Section } from '../../ui/Page';
 import { SaveButton } from '../../ui/SaveButton';
 import { SortHead, Table } from '../../ui/Table';
+import { type Coverage, incompleteColumn } from './CoverageNote';
 import { COLUMNS, FigureCells } from './figures';
 
 const STANDARD = '-medianMs';
@@ -12,9 +13,10 @@ const STANDARD = '-medianMs';
 export interface ElementsProps {
   elements: ElementFigures[];
   model: Model | null | undefined;
+  coverage: Coverage;
 }
 
-export function Elements({ elements, model }: ElementsProps) {
+export function Elements({ elements, model, coverage }: ElementsProps) {
   const address = useAddress();
   const sort = address.query.get('sort') ?? STANDARD;
   const column = COLUMNS.find(([field]) => field === sort.replace('-', ''))?.[0];
@@ -33,6 +35,7 @@ export function Elements({ elements, model }: ElementsProps) {
             ['elementId', (row) => row.elementId],
             ['name', name],
             ...COLUMNS.map(([field]): [string, (row: ElementFigures) => unknown] => [field, (row) => row[field]]),
+            incompleteColumn(coverage),
           ]}
         />
       }

@@ -53,7 +53,7 @@ const Numbers = ({ buckets }: { buckets: ThroughputBucket[] }) => (
     <SaveButton<ThroughputBucket>
       entity="throughput"
       source={() => buckets}
-      columns={(['from', ...COUNTS] as const).map((name) => [name, (bucket) => bucket[name]])}
+      columns={(['from', ...COUNTS, 'isIncomplete'] as const).map((name) => [name, (bucket) => bucket[name] ?? false])}
     />
     <Table label="Instances and incidents over time">
       <thead>
@@ -70,7 +70,7 @@ const Numbers = ({ buckets }: { buckets: ThroughputBucket[] }) => (
         {buckets.toReversed().map((bucket) => (
           <tr key={bucket.from}>
             <td>
-              <Time iso={bucket.from} />
+              <Time iso={bucket.from} /> {bucket.isIncomplete && <span class="wrong">incomplete</span>}
             </td>
             {COUNTS.map((name) => (
               <td key={name} class="number">

@@ -34,13 +34,17 @@ export function ProcessFigures({ subject, shown }: { subject: Subject; shown: Pr
       <>
         <CoverageNote of={data} />
         <div class="card">
-          <Empty title="No instances are running or ended in this period">Choose a longer period.</Empty>
+          {data.isIncomplete ? (
+            <Empty title="The history has no instances for this period" />
+          ) : (
+            <Empty title="No instances are running or ended in this period">Choose a longer period.</Empty>
+          )}
         </div>
       </>
     );
   return (
     <>
-      <Summary instances={instances} />
+      <Summary instances={instances} isIncomplete={data.isIncomplete} />
       <CoverageNote of={data} />
       {shown && (
         <Section
@@ -64,7 +68,7 @@ export function ProcessFigures({ subject, shown }: { subject: Subject; shown: Pr
         </Section>
       )}
       {measure.isOfWaits && <Waiting elements={elements} model={model} />}
-      <Elements elements={elements} model={model} />
+      <Elements elements={elements} model={model} coverage={data} />
       <p class="hint">
         Durations cover instances and elements completed in the period, and may be up to 2.5% too low. p95 is the 95th
         percentile.
@@ -75,13 +79,14 @@ export function ProcessFigures({ subject, shown }: { subject: Subject; shown: Pr
   );
 }
 
-function Summary({ instances }: { instances: TimeFigures }) {
+function Summary({ instances, isIncomplete }: { instances: TimeFigures; isIncomplete: boolean }) {
+  const atLeast = (number: number) => `${isIncomplete ? '≥ ' : ''}${count(number)}`;
   const figures = [
-    [count(instances.completed), 'completed'],
+    [atLeast(instances.completed), 'completed'],
     [duration(instances.medianMs), 'median'],
     [duration(instances.p95Ms), 'p95'],
-    [count(instances.canceled), 'canceled'],
-    [count(instances.incidents), instances.incidents === 1 ? 'incident' : 'incidents'],
+    [atLeast(instances.canceled), 'canceled'],
+    [atLeast(instances.incidents), instances.incidents === 1 ? 'incident' : 'incidents'],
     [count(instances.active), 'active now'],
   ];
   return (

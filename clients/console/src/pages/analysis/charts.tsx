@@ -57,13 +57,18 @@ function TimeChart(props: { data: ThroughputData; name: Count; summary: string; 
     label: labelOf(group),
     look: LOOKS[at % LOOKS.length],
   }));
+  const shaded = buckets.filter(({ isIncomplete }) => isIncomplete).map(({ from }) => Date.parse(from));
   return (
-    <Chart
-      summary={`${summary}.${peak(buckets, name)}`}
-      times={buckets.map(({ from }) => Date.parse(from))}
-      bucketMs={bucketMs}
-      series={grouped.length ? grouped : series}
-    />
+    <>
+      <Chart
+        summary={`${summary}.${peak(buckets, name)}`}
+        times={buckets.map(({ from }) => Date.parse(from))}
+        bucketMs={bucketMs}
+        series={grouped.length ? grouped : series}
+        shaded={shaded}
+      />
+      {shaded.length > 0 && <p class="hint">Shaded intervals are incomplete.</p>}
+    </>
   );
 }
 

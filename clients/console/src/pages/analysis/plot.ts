@@ -16,6 +16,8 @@ export interface Plotted {
   times: number[];
   bucketMs: number;
   series: Series[];
+  /** Those of `times` whose buckets get a background. */
+  shaded: number[];
 }
 
 const HEIGHT = 220;
@@ -49,8 +51,20 @@ function seriesOf({ label, colour, look }: Series, place: HTMLElement): uPlot.Se
   return { label, stroke, points: { show: false }, value: (_, at) => (at === null ? '–' : count(at)), ...shape };
 }
 
+function shade(chart: uPlot, times: number[], bucketMs: number, colour: string) {
+  const { ctx, bbox } = chart;
+  const x = (ms: number) => Math.round(chart.valToPos(ms, 'x', true));
+  ctx.save();
+  ctx.fillStyle = colour;
+  for (const ms of times) {
+    const [left, right] = [x(ms - bucketMs / 2), x(ms + bucketMs / 2)];
+    ctx.fillRect(left, bbox.top, right - left, bbox.height);
+  }
+  ctx.restore();
+}
+
 /** Follows the width of its place, until what it gives is called. */
-export function plot(place: HTMLElement, { times, bucketMs, series }: Plotted, isUtc: boolean) {
+export function plot(place: HTMLElement, { times, bucketMs, series, shaded }: Plotted, isUtc: boolean) {
   const line = { stroke: resolve(place, '--line'), width: 1 };
   const axis = {
     stroke: resolve(place, '--quiet'),
@@ -71,6 +85,7 @@ export function plot(place: HTMLElement, { times, bucketMs, series }: Plotted, i
             (({ dashed: 'dashed', dotted: 'dotted', bars: 'solid' }) as const)[series[at - 1]?.look ?? 'bars'],
         },
       },
+      hooks: { drawClear: [(drawn) => shade(drawn, shaded, bucketMs, resolve(place, '--stopped-soft'))] },
       cursor: { y: false, drag: { x: false, y: false } },
       scales: {
         x: { range: (_, first, last) => [first - bucketMs / 2, last + bucketMs / 2] },

@@ -6,7 +6,7 @@ import { useModel } from '../../diagram/models';
 import { MaskedNote } from '../../search/MaskedNote';
 import { Empty, Loading } from '../../ui/Empty';
 import { flowOf, GroupChart, IncidentChart, InstanceChart, intervalOf, raisedOf } from '../analysis/charts';
-import { GapNote } from '../analysis/CoverageNote';
+import { IncompleteNote } from '../analysis/CoverageNote';
 import { heatOf, hottest, measureOf } from '../analysis/heat';
 import { useDefinitions, useDurations, useThroughput, variablesOf, type View } from '../analysis/statistics';
 
@@ -59,7 +59,7 @@ function Throughput({ view, chart }: { view: View; chart: Exclude<ChartType, 'he
   return (
     <>
       <Failure error={error} />
-      <GapNote of={data} />
+      <IncompleteNote of={data} />
       {chart !== 'groups' && (
         <p>
           {chart === 'incidents' ? raisedOf(data) : flowOf(data)}{' '}
@@ -80,7 +80,7 @@ function Heat({ view, definition }: { view: View; definition: ProcessDefinition 
   return (
     <>
       <Failure error={error} />
-      <GapNote of={data} />
+      <IncompleteNote of={data} />
       <p>{measure.name}</p>
       <Diagram
         model={model}

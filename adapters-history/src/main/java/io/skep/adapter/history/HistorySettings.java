@@ -89,6 +89,13 @@ public record HistorySettings(
     this(enabled, directory, keepFor, keepInstances, null);
   }
 
+  /// The end time up to which PostgreSQL drops instances, in epoch milliseconds. It is negative if
+  /// it drops none, and [Long#MAX_VALUE] without PostgreSQL.
+  long archiveExpiryMs(long nowMs) {
+    if (postgres == null) return Long.MAX_VALUE;
+    return postgres.keepFor() == null ? -1 : nowMs - postgres.keepFor().toMillis();
+  }
+
   /// How long ended instances are kept, locally or in PostgreSQL.
   long keepAnywhereMs() {
     if (postgres == null) return keepFor.toMillis();

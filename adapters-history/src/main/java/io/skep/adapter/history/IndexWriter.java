@@ -13,6 +13,7 @@ import io.skep.adapter.history.store.Database;
 import io.skep.adapter.history.store.DatabaseDamage;
 import io.skep.adapter.history.store.ElementDictionary;
 import io.skep.adapter.history.store.EventProperties;
+import io.skep.adapter.history.store.Losses;
 import io.skep.adapter.history.store.Progress;
 import io.skep.adapter.history.store.Row;
 import io.skep.adapter.history.store.StoredValues;
@@ -56,6 +57,7 @@ final class IndexWriter implements AutoCloseable {
 
   private final int partitionId;
   private final Connection connection;
+  private final HistorySettings settings;
   private final Batch batch = new Batch();
   private final StoreWriter store;
   private final Packer packer;
@@ -107,6 +109,7 @@ final class IndexWriter implements AutoCloseable {
       throws SQLException {
     this.partitionId = partitionId;
     this.connection = connection;
+    this.settings = settings;
     store = new StoreWriter(database, connection, batch, settings.postgres() != null);
     packer = store.packer();
     EventProperties.fillIn(connection, reader);
@@ -415,8 +418,12 @@ final class IndexWriter implements AutoCloseable {
           if (areRunsShared) Progress.ARE_RUNS_SHARED.write(connection, 1);
           if (isPurged) {
             Coverage.clear(connection);
+            new Losses(connection).clear();
             new ArchiveLedger(connection).clear();
           }
+          // A longer retention later on does not bring back what the archive has dropped.
+          if (isDropping && settings.postgres() != null)
+            new Losses(connection).expiredInArchive(settings.archiveExpiryMs(lastMs));
           for (HistoryGap gap : unindexed) Coverage.add(connection, gap);
         });
     places.written();

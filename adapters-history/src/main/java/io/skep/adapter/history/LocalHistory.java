@@ -11,8 +11,10 @@ import io.skep.domain.encoding.Stored;
 import io.skep.domain.engine.Event;
 import io.skep.domain.engine.TurnCause;
 import io.skep.domain.expression.ProcessReader;
+import io.skep.domain.protocol.PartitionQuery.ReadHistoryLosses;
 import io.skep.domain.protocol.PeerCall.CopyHistory;
 import io.skep.domain.search.HistoryGap;
+import io.skep.domain.search.HistoryLoss;
 import io.skep.domain.search.Hits;
 import io.skep.domain.search.LocalResult;
 import io.skep.domain.search.Reach;
@@ -53,6 +55,7 @@ public final class LocalHistory implements History, HistoryFeed, HistoryMoves {
   private static final Logger LOG = LoggerFactory.getLogger(LocalHistory.class);
 
   private final HistorySettings settings;
+  private final TrustedClock clock;
   private final ProcessReader reader;
   private final Map<Integer, PartitionFiles> partitions = new ConcurrentHashMap<>();
   private final Map<Integer, Database> databases = new ConcurrentHashMap<>();
@@ -67,6 +70,7 @@ public final class LocalHistory implements History, HistoryFeed, HistoryMoves {
 
   @Inject
   LocalHistory(HistorySettings settings, TrustedClock clock, ProcessReader reader) {
+    this.clock = clock;
     this.reader = reader;
     this.settings = settings;
     postgres = settings.postgres() == null ? null : new PostgresHistory(settings.postgres(), clock);
@@ -237,6 +241,19 @@ public final class LocalHistory implements History, HistoryFeed, HistoryMoves {
   public List<HistoryGap> archiveGaps(int partitionId) {
     PartitionIndex index = index(partitionId);
     return index == null || postgres == null ? List.of() : index.archiveGaps();
+  }
+
+  @Override
+  public CompletionStage<List<HistoryLoss>> losses(ReadHistoryLosses wanted, long position) {
+    if (!settings.enabled()) return notKept();
+    return withIndex(
+        wanted.partitionId(),
+        index ->
+            index.ask(
+                position,
+                threads.lane(true, Cancellation.NEVER),
+                Cancellation.NEVER,
+                files -> files.losses(wanted, settings.archiveExpiryMs(clock.nowMs()))));
   }
 
   @Override

@@ -103,6 +103,7 @@ final class StoreWriter implements AutoCloseable {
             Progress.POSITION.read(connection),
             Progress.TIME.read(connection));
     InheritedHistory.store(contents(), Math.max(0, bytesBefore - FileSpace.usedBytes(connection)));
+    retention.recordInherited(contents());
     if (!store.items().rows().isEmpty()) retention.removeMarked();
   }
 
@@ -244,7 +245,7 @@ final class StoreWriter implements AutoCloseable {
   ///
   /// @return `false` if the batch changes the live file, so that it has to be written
   boolean show(long position, long timeMs) throws SQLException {
-    if (batch.isDropping()) return false;
+    if (batch.isDropping() || !batch.adoptedLosses().isEmpty()) return false;
     seal();
     if (isWriting || batch.size() > 0 || !draining.drained().isEmpty()) return false;
     publish(snapshot(published.generation(), position, timeMs));

@@ -4964,12 +4964,13 @@ components:
         outdatedJobs: {type: array, description: 'The jobs that a migration would keep although the target defines another type. At most 100 groups, first those without a worker.', items: {$ref: '#/components/schemas/OutdatedJobs'}}
     Durations:
       type: object
-      required: [instances, versions, elements, isIncomplete, oldestEndDate]
+      required: [instances, versions, elements, isIncomplete, losses, oldestEndDate]
       properties:
         instances: {$ref: '#/components/schemas/TimeFigures'}
         versions: {type: array, description: 'Instance statistics for each version that has data, newest first.', items: {$ref: '#/components/schemas/VersionFigures'}}
         elements: {type: array, description: 'Statistics for each element that has data, sorted by ID. Each inner instance of a multi-instance activity is counted.', items: {$ref: '#/components/schemas/ElementFigures'}}
-        isIncomplete: {type: boolean, description: Whether a gap in the history overlaps the period.}
+        isIncomplete: {type: boolean, description: 'Whether the figures may be too low, because the history lacks instances that ran in the period.'}
+        losses: {type: array, description: 'Why and when instances are missing, sorted by cause and time.', items: {$ref: '#/components/schemas/HistoryLoss'}}
         oldestEndDate: {type: [string, 'null'], format: date-time, description: The earliest end date among the retained instances of all processes.}
     DurationsRequest:
       type: object
@@ -5420,6 +5421,14 @@ components:
       properties:
         from: {type: [string, 'null'], format: date-time, description: Null if the gap extends to the beginning of the history.}
         to: {type: string, format: date-time}
+    HistoryLoss:
+      type: object
+      description: A period in which instances ran that the history does not have.
+      required: [cause, from, to]
+      properties:
+        cause: {type: string, enum: [RETENTION, DELETION, GAP, UNKNOWN], description: UNKNOWN means that a broker of an earlier release cannot report what is missing.}
+        from: {type: [string, 'null'], format: date-time, description: Null if the period extends to the beginning of the history.}
+        to: {type: string, format: date-time, description: Inclusive.}
     HistoryStatus:
       type: object
       required: [isComplete, partitions]
@@ -7019,11 +7028,12 @@ components:
         elementId: {type: string, description: Terminates all instances of the element}
     Throughput:
       type: object
-      required: [bucketMs, buckets, isIncomplete, oldestEndDate]
+      required: [bucketMs, buckets, isIncomplete, losses, oldestEndDate]
       properties:
         bucketMs: {type: integer, format: int64}
         buckets: {type: array, description: 'Buckets from the start of the period, including empty ones. The last bucket ends with the period.', items: {$ref: '#/components/schemas/ThroughputBucket'}}
-        isIncomplete: {type: boolean, description: Whether a gap in the history overlaps the period.}
+        isIncomplete: {type: boolean, description: 'Whether the figures may be too low, because the history lacks instances that ran in the period.'}
+        losses: {type: array, description: 'Why and when instances are missing, sorted by cause and time.', items: {$ref: '#/components/schemas/HistoryLoss'}}
         oldestEndDate: {type: [string, 'null'], format: date-time, description: The earliest end date among the retained instances of all processes.}
         groups: {type: array, description: 'With groupBy: the 8 most frequent values, then all other values, then the instances without the variable. Groups in which nothing happened are omitted.', items: {$ref: '#/components/schemas/ThroughputGroup'}}
     ThroughputGroup:
@@ -7046,6 +7056,7 @@ components:
         completed: {type: integer, format: int64}
         canceled: {type: integer, format: int64}
         incidents: {type: integer, format: int64}
+        isIncomplete: {type: boolean, description: 'True if a loss overlaps the bucket, and otherwise omitted.'}
     ThroughputRequest:
       type: object
       required: [filter]

@@ -39,6 +39,17 @@ public sealed interface PartitionQuery extends PartitionRequest {
   /// @param isOfPeer whether another replica asks: followers answer it too, with gaps of any age
   record ReadHistoryStatus(int partitionId, boolean isOfPeer) implements PartitionQuery {}
 
+  /// Asks a leader which instances its history lacks in a period. Answered with
+  /// [QueryResult.HistoryLossesRead]. A broker that is too old for it refuses it as malformed.
+  ///
+  /// @param fromMs inclusive, in epoch milliseconds
+  /// @param toMs exclusive
+  /// @param tenantIds whose deletions count; empty for all
+  /// @param processIds whose deletions count; empty for all
+  record ReadHistoryLosses(
+      int partitionId, long fromMs, long toMs, List<String> tenantIds, List<String> processIds)
+      implements PartitionQuery {}
+
   /// Asks for a broker's status, regardless of its partitions. The caller chooses the broker.
   /// Answered with [io.skep.domain.protocol.QueryResult.BrokerReport].
   record ReadBrokerReport() implements PartitionQuery {

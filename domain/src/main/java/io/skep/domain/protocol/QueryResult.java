@@ -21,6 +21,7 @@ import io.skep.domain.engine.process.job.type.PausedProcess;
 import io.skep.domain.engine.process.queue.Hold;
 import io.skep.domain.engine.process.queue.Pause;
 import io.skep.domain.search.HistoryGap;
+import io.skep.domain.search.HistoryLoss;
 import io.skep.domain.search.HistoryState;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -71,6 +72,9 @@ public sealed interface QueryResult extends PartitionResponse {
       List<HistoryGap> gaps,
       String problem)
       implements QueryResult {}
+
+  /// The losses that overlap the requested period.
+  record HistoryLossesRead(List<HistoryLoss> losses) implements QueryResult {}
 
   /// The cluster's layout.
   ///

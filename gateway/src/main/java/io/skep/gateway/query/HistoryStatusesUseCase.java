@@ -1,8 +1,18 @@
 package io.skep.gateway.query;
 
+import io.skep.domain.access.PermissionType;
+import io.skep.domain.access.Reach;
+import io.skep.domain.access.ResourceType;
+import io.skep.domain.protocol.PartitionQuery;
+import io.skep.domain.protocol.PartitionQuery.ReadHistoryLosses;
 import io.skep.domain.protocol.PartitionQuery.ReadHistoryStatus;
+import io.skep.domain.protocol.QueryResult.HistoryLossesRead;
 import io.skep.domain.protocol.QueryResult.HistoryStatus;
+import io.skep.domain.search.HistoryLoss;
+import io.skep.domain.search.HistoryLoss.Cause;
 import io.skep.port.in.CommandGateway;
+import io.skep.port.in.TenantScope;
+import io.skep.port.in.query.HistoryLosses;
 import io.skep.port.in.query.HistoryStatuses;
 import io.skep.port.in.query.ReadingException;
 import io.skep.port.out.Membership;
@@ -12,10 +22,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
-/// Collects the history status of every partition from its leader.
-final class HistoryStatusesUseCase implements HistoryStatuses {
+/// Collects the status and the losses of every partition's history from its leader.
+final class HistoryStatusesUseCase implements HistoryStatuses, HistoryLosses {
   private static final long TIMEOUT_MS = 10_000;
 
   private final CommandGateway gateway;
@@ -29,29 +41,60 @@ final class HistoryStatusesUseCase implements HistoryStatuses {
 
   @Override
   public CompletionStage<List<HistoryStatus>> all() {
+    return askAll(id -> new ReadHistoryStatus(id, false), HistoryStatus.class)
+        .thenApply(answers -> answers.stream().flatMap(Optional::stream).toList());
+  }
+
+  @Override
+  public CompletionStage<List<HistoryLoss>> within(
+      TenantScope scope,
+      long fromMs,
+      long toMs,
+      @Nullable String tenantId,
+      @Nullable String processId) {
+    Reach readable =
+        scope.grants().reach(ResourceType.PROCESS_DEFINITION, PermissionType.READ_PROCESS_INSTANCE);
+    // The caller's figures are empty, whatever the history has.
+    if ((tenantId != null && !scope.sees(tenantId))
+        || (processId == null ? readable.isEmpty() : !readable.has(processId)))
+      return CompletableFuture.completedStage(List.of());
+    List<String> tenantIds = tenantId == null ? scope.tenantIds() : List.of(tenantId);
+    List<String> readableIds = readable.isAll() ? List.of() : List.copyOf(readable.ids());
+    List<String> processIds = processId == null ? readableIds : List.of(processId);
+    var unknown = new HistoryLossesRead(List.of(new HistoryLoss(Cause.UNKNOWN, fromMs, toMs - 1)));
+    return askAll(
+            id -> new ReadHistoryLosses(id, fromMs, toMs, tenantIds, processIds),
+            HistoryLossesRead.class)
+        .thenApply(
+            answers ->
+                HistoryLoss.joined(
+                    answers.stream()
+                        .flatMap(answer -> answer.orElse(unknown).losses().stream())
+                        .toList()));
+  }
+
+  /// The answer of a leader whose release does not support the query is empty.
+  private <T> CompletionStage<List<Optional<T>>> askAll(
+      IntFunction<PartitionQuery> query, Class<T> type) {
+    IntFunction<CompletableFuture<Optional<T>>> ask =
+        id -> gateway.ask(query.apply(id), TIMEOUT_MS).thenApply(reply -> answerOf(reply, type));
     // Once the first partition has answered, it is known how many there are.
-    CompletableFuture<Optional<HistoryStatus>> first = ask(1);
+    CompletableFuture<Optional<T>> first = ask.apply(1);
     return first.thenCompose(
         _ -> {
           var answers =
               IntStream.rangeClosed(1, membership.topology().partitionCount())
-                  .mapToObj(partitionId -> partitionId == 1 ? first : ask(partitionId))
+                  .mapToObj(partitionId -> partitionId == 1 ? first : ask.apply(partitionId))
                   .toList();
           return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
-              .thenApply(_ -> answers.stream().flatMap(each -> each.join().stream()).toList());
+              .thenApply(_ -> answers.stream().map(CompletableFuture::join).toList());
         });
   }
 
-  private CompletableFuture<Optional<HistoryStatus>> ask(int partitionId) {
-    return gateway
-        .ask(new ReadHistoryStatus(partitionId, false), TIMEOUT_MS)
-        .thenApply(HistoryStatusesUseCase::statusOf);
-  }
-
-  private static Optional<HistoryStatus> statusOf(Reply reply) {
+  private static <T> Optional<T> answerOf(Reply reply, Class<T> type) {
     return switch (reply) {
-      case Reply.Answered(HistoryStatus status) -> Optional.of(status);
-      // A broker of an earlier release does not support the request.
+      case Reply.Answered(var answer) when type.isInstance(answer) ->
+          Optional.of(type.cast(answer));
       case Reply.Refused refused when refused.reason() == Reply.Reason.MALFORMED ->
           Optional.empty();
       case Reply.Refused refused -> throw new ReadingException(refused.message(), reply);

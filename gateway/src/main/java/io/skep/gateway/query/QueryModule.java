@@ -5,6 +5,7 @@ import dagger.Module;
 import io.skep.port.in.query.ChangeWatch;
 import io.skep.port.in.query.ClusterOrigin;
 import io.skep.port.in.query.DefinitionFiles;
+import io.skep.port.in.query.HistoryLosses;
 import io.skep.port.in.query.HistoryStatuses;
 import io.skep.port.in.query.ProcessUsages;
 import io.skep.port.in.query.Queries;
@@ -26,6 +27,9 @@ public interface QueryModule {
 
   @Binds
   HistoryStatuses historyStatuses(HistoryStatusesUseCase useCase);
+
+  @Binds
+  HistoryLosses historyLosses(HistoryStatusesUseCase useCase);
 
   @Binds
   ChangeWatch changes(ChangeWatchUseCase useCase);

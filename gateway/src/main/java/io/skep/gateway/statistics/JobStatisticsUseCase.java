@@ -12,7 +12,6 @@ import static io.skep.domain.view.JobFields.WORKER;
 import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.skep.domain.protocol.QueryResult;
 import io.skep.domain.search.Order;
 import io.skep.domain.search.Page;
 import io.skep.domain.search.Search;
@@ -26,7 +25,7 @@ import io.skep.domain.view.field.Operator;
 import io.skep.domain.view.field.TypedField;
 import io.skep.domain.view.value.JobState;
 import io.skep.port.in.TenantScope;
-import io.skep.port.in.query.HistoryStatuses;
+import io.skep.port.in.query.HistoryLosses;
 import io.skep.port.in.query.JobStatistics;
 import io.skep.port.in.query.Queries;
 import jakarta.inject.Inject;
@@ -63,28 +62,23 @@ final class JobStatisticsUseCase implements JobStatistics {
   private static final Metric NONE = new Metric(0, null);
 
   private final Queries queries;
-  private final HistoryStatuses statuses;
+  private final HistoryLosses losses;
 
   @Inject
-  JobStatisticsUseCase(Queries queries, HistoryStatuses statuses) {
+  JobStatisticsUseCase(Queries queries, HistoryLosses losses) {
     this.queries = queries;
-    this.statuses = statuses;
+    this.losses = losses;
   }
 
   @Override
   public CompletionStage<Total> total(TenantScope scope, Window window, Condition filter) {
     // A tally needs groups, and there are few tenants.
     return counts(scope, window, filter, JobFields.TENANT_ID)
-        .thenCombine(
-            statuses.all(),
-            (byTenant, partitions) ->
-                new Total(sum(byTenant.values()), hasGap(partitions, window)));
-  }
-
-  private static boolean hasGap(List<QueryResult.HistoryStatus> partitions, Window window) {
-    return partitions.stream()
-        .flatMap(partition -> partition.gaps().stream())
-        .anyMatch(gap -> gap.overlaps(window.fromMs(), window.toMs() - 1));
+        .thenCompose(
+            byTenant ->
+                losses
+                    .within(scope, window.fromMs(), window.toMs(), null, null)
+                    .thenApply(lost -> new Total(sum(byTenant.values()), !lost.isEmpty())));
   }
 
   private static Counts sum(Collection<Counts> all) {

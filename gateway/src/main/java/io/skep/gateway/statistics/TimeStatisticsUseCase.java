@@ -24,7 +24,7 @@ import io.skep.domain.view.field.TypedField;
 import io.skep.domain.view.value.ProcessInstanceState;
 import io.skep.policy.access.PermissionBypass;
 import io.skep.port.in.TenantScope;
-import io.skep.port.in.query.HistoryStatuses;
+import io.skep.port.in.query.HistoryLosses;
 import io.skep.port.in.query.Queries;
 import io.skep.port.in.query.ReadForbiddenException;
 import io.skep.port.in.query.ReadingException;
@@ -56,12 +56,12 @@ final class TimeStatisticsUseCase implements TimeStatistics {
           .toList();
 
   private final Queries queries;
-  private final HistoryStatuses statuses;
+  private final HistoryLosses losses;
 
   @Inject
-  TimeStatisticsUseCase(Queries queries, HistoryStatuses statuses) {
+  TimeStatisticsUseCase(Queries queries, HistoryLosses losses) {
     this.queries = queries;
-    this.statuses = statuses;
+    this.losses = losses;
   }
 
   @Override
@@ -77,9 +77,9 @@ final class TimeStatisticsUseCase implements TimeStatistics {
     List<DurationTallies.Part> parts = tallies.parts(conditions);
     var counts = parts.stream().map(part -> count(scope, part.tally())).toList();
     return CompletableFuture.allOf(counts.toArray(CompletableFuture[]::new))
-        .thenCombine(
-            coverage(scope, selection),
-            (_, coverage) -> {
+        .thenCompose(_ -> coverage(scope, selection))
+        .thenApply(
+            coverage -> {
               for (int i = 0; i < parts.size(); i++)
                 counts.get(i).join().forEach(parts.get(i).taker());
               if (tallies.isUnknown()) throw unknown(selection);
@@ -131,9 +131,8 @@ final class TimeStatisticsUseCase implements TimeStatistics {
             ? CompletableFuture.completedFuture(List.of())
             : groups(scope, new VariableGroups(selection, groupBy), widthMs);
     return CompletableFuture.allOf(buckets, groups)
-        .thenCombine(
-            coverage(scope, selection),
-            (_, coverage) -> new Throughput(widthMs, buckets.join(), groups.join(), coverage));
+        .thenCompose(_ -> coverage(scope, selection))
+        .thenApply(coverage -> new Throughput(widthMs, buckets.join(), groups.join(), coverage));
   }
 
   private CompletableFuture<List<Bucket>> buckets(TenantScope scope, Series series) {
@@ -231,12 +230,15 @@ final class TimeStatisticsUseCase implements TimeStatistics {
     return queries
         .search(scope, oldest)
         .thenCombine(
-            statuses.all(),
-            (found, partitions) ->
+            losses.within(
+                scope,
+                selection.fromMs(),
+                selection.toMs(),
+                selection.tenantId(),
+                selection.processDefinitionId()),
+            (found, lost) ->
                 new Coverage(
-                    partitions.stream()
-                        .flatMap(partition -> partition.gaps().stream())
-                        .anyMatch(gap -> gap.overlaps(selection.fromMs(), selection.toMs() - 1)),
+                    lost,
                     found.hits().isEmpty() ? null : END_DATE.of(found.hits().getFirst())));
   }
 

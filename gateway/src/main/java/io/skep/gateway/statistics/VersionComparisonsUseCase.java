@@ -5,10 +5,11 @@ import io.skep.domain.access.Permit;
 import io.skep.domain.access.ResourceType;
 import io.skep.domain.engine.process.deployment.rollout.ReleaseStatus;
 import io.skep.domain.engine.process.deployment.rollout.Rollout;
+import io.skep.domain.search.HistoryLoss;
 import io.skep.gateway.statistics.ComparedVersions.Choice;
 import io.skep.policy.access.PermissionBypass;
 import io.skep.port.in.TenantScope;
-import io.skep.port.in.query.HistoryStatuses;
+import io.skep.port.in.query.HistoryLosses;
 import io.skep.port.in.query.Queries;
 import io.skep.port.in.query.ReadForbiddenException;
 import io.skep.port.in.rollout.ProcessRollouts;
@@ -31,15 +32,15 @@ final class VersionComparisonsUseCase implements VersionComparisons {
 
   private final ProcessRollouts rollouts;
   private final Queries queries;
-  private final HistoryStatuses statuses;
+  private final HistoryLosses losses;
   private final Clock clock;
 
   @Inject
   VersionComparisonsUseCase(
-      ProcessRollouts rollouts, Queries queries, HistoryStatuses statuses, Clock clock) {
+      ProcessRollouts rollouts, Queries queries, HistoryLosses losses, Clock clock) {
     this.rollouts = rollouts;
     this.queries = queries;
-    this.statuses = statuses;
+    this.losses = losses;
     this.clock = clock;
   }
 
@@ -57,20 +58,27 @@ final class VersionComparisonsUseCase implements VersionComparisons {
             status ->
                 new ComparedVersions(queries, names, status)
                     .choose(question)
-                    .thenCompose(choice -> compare(scope, status, choice)));
+                    .thenCompose(choice -> compare(scope, question, status, choice)));
   }
 
   private CompletionStage<Comparison> compare(
-      TenantScope scope, ReleaseStatus status, Choice choice) {
+      TenantScope scope, Question question, ReleaseStatus status, Choice choice) {
     return new VersionSampler(queries, scope, choice.sinceMs())
         .compare(
             choice.baseline(),
             choice.candidate(),
             changesOf(status.rollout(), choice),
             clock.nowMs())
-        .thenCombine(
-            hasGapSince(choice.sinceMs()),
-            (verdicts, hasGap) -> comparison(status, choice.sinceMs(), verdicts, hasGap));
+        .thenCompose(
+            verdicts ->
+                losses
+                    .within(
+                        scope,
+                        choice.sinceMs(),
+                        Long.MAX_VALUE,
+                        question.tenantId(),
+                        question.bpmnProcessId())
+                    .thenApply(lost -> comparison(status, choice.sinceMs(), verdicts, lost)));
   }
 
   /// `null` unless the rollout has these two versions, and started before the period.
@@ -82,22 +90,21 @@ final class VersionComparisonsUseCase implements VersionComparisons {
     return rollout.changedAtMs();
   }
 
-  private CompletionStage<Boolean> hasGapSince(long sinceMs) {
-    return statuses
-        .all()
-        .thenApply(
-            partitions ->
-                partitions.stream()
-                    .flatMap(partition -> partition.gaps().stream())
-                    .anyMatch(gap -> gap.overlaps(sinceMs, Long.MAX_VALUE)));
+  private static String warningOf(HistoryLoss.Cause cause) {
+    return switch (cause) {
+      case RETENTION -> "The period reaches beyond the retention, so instances may be missing.";
+      case DELETION -> "Instances that ran in this period were deleted, and are not counted.";
+      case GAP -> "The history has a gap in this period, so instances may be missing.";
+      case UNKNOWN -> "A broker of an earlier release cannot report whether instances are missing.";
+    };
   }
 
   private static Comparison comparison(
-      ReleaseStatus status, long sinceMs, Verdicts verdicts, boolean hasGap) {
+      ReleaseStatus status, long sinceMs, Verdicts verdicts, List<HistoryLoss> lost) {
     Side baseline = verdicts.baseline().side();
     Side candidate = verdicts.candidate().side();
     var warnings = new ArrayList<String>();
-    if (hasGap) warnings.add("The history has a gap in this period, so instances may be missing.");
+    lost.stream().map(loss -> warningOf(loss.cause())).distinct().forEach(warnings::add);
     if (verdicts.cohorts().strata().isPooled())
       warnings.add(
           "The versions ran one after the other, so an outage or a change of the traffic may explain their differences.");

@@ -6,8 +6,8 @@ import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.process.deployment.UpgradeOrigin;
 import io.skep.domain.protocol.PartitionQuery.QueryHistory;
 import io.skep.domain.protocol.PartitionRequest;
-import io.skep.domain.protocol.QueryResult;
 import io.skep.domain.protocol.QueryResult.HistoryRead;
+import io.skep.domain.search.HistoryLoss;
 import io.skep.domain.search.Hits;
 import io.skep.domain.search.Page;
 import io.skep.domain.search.QueryForm;
@@ -24,6 +24,7 @@ import io.skep.gateway.task.TaskUseCases;
 import io.skep.port.in.GatewaySettings;
 import io.skep.port.in.query.BatchSelection;
 import io.skep.port.in.query.DefinitionFiles;
+import io.skep.port.in.query.HistoryLosses;
 import io.skep.port.in.query.Inbox;
 import io.skep.port.in.query.InstanceStatistics;
 import io.skep.port.in.query.InstanceTrees;
@@ -64,8 +65,8 @@ public final class QueryFixture {
   public BiFunction<Integer, Search, Hits> searches =
       (partition, search) -> history.search(partition, 0, search).toCompletableFuture().join();
 
-  /// What the leaders say of their histories.
-  public final List<QueryResult.HistoryStatus> statuses = new ArrayList<>();
+  /// What the histories lack.
+  public final List<HistoryLoss> losses = new ArrayList<>();
 
   /// How large the answer of a partition may be.
   public int maxAnswerBytes = 4 << 20;
@@ -94,9 +95,12 @@ public final class QueryFixture {
     inbox = TaskUseCases.inbox(queries, trees);
     files = new DefinitionFilesUseCase(queries);
     selection = BatchUseCases.selection(queries, trees);
-    jobs = StatisticsUseCases.jobs(queries, () -> completedFuture(statuses));
+    HistoryLosses lost =
+        (_, fromMs, toMs, _, _) ->
+            completedFuture(losses.stream().filter(each -> each.overlaps(fromMs, toMs)).toList());
+    jobs = StatisticsUseCases.jobs(queries, lost);
     instances = StatisticsUseCases.instances(queries, time);
-    times = StatisticsUseCases.times(queries, () -> completedFuture(statuses));
+    times = StatisticsUseCases.times(queries, lost);
     usage = StatisticsUseCases.usage(queries);
   }
 

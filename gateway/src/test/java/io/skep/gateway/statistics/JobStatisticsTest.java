@@ -7,9 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.cluster.Routing;
-import io.skep.domain.protocol.QueryResult;
-import io.skep.domain.search.HistoryGap;
-import io.skep.domain.search.HistoryState;
+import io.skep.domain.search.HistoryLoss;
 import io.skep.domain.view.Entity;
 import io.skep.gateway.query.QueryFixture;
 import io.skep.port.in.query.JobStatistics.Metric;
@@ -81,9 +79,8 @@ class JobStatisticsTest {
   @Test
   void shouldBeIncompleteWhereAPartitionHasAGap() {
     // given
-    var gap = new HistoryGap(5, 9, SECOND.fromMs(), SECOND.fromMs() + 1);
-    cluster.statuses.add(
-        new QueryResult.HistoryStatus(2, HistoryState.INCOMPLETE, 20, 0, List.of(gap), ""));
+    cluster.losses.add(
+        new HistoryLoss(HistoryLoss.Cause.GAP, SECOND.fromMs(), SECOND.fromMs() + 1));
 
     // then
     assertFalse(await(cluster.jobs.total(OFF, FIRST, ALWAYS)).isIncomplete());

@@ -1,6 +1,6 @@
 package io.skep.gateway.statistics;
 
-import io.skep.port.in.query.HistoryStatuses;
+import io.skep.port.in.query.HistoryLosses;
 import io.skep.port.in.query.InstanceStatistics;
 import io.skep.port.in.query.JobStatistics;
 import io.skep.port.in.query.Queries;
@@ -12,16 +12,16 @@ import io.skep.port.out.Clock;
 public final class StatisticsUseCases {
   private StatisticsUseCases() {}
 
-  public static JobStatistics jobs(Queries queries, HistoryStatuses statuses) {
-    return new JobStatisticsUseCase(queries, statuses);
+  public static JobStatistics jobs(Queries queries, HistoryLosses losses) {
+    return new JobStatisticsUseCase(queries, losses);
   }
 
   public static InstanceStatistics instances(Queries queries, Clock clock) {
     return new InstanceStatisticsUseCase(queries, clock);
   }
 
-  public static TimeStatistics times(Queries queries, HistoryStatuses statuses) {
-    return new TimeStatisticsUseCase(queries, statuses);
+  public static TimeStatistics times(Queries queries, HistoryLosses losses) {
+    return new TimeStatisticsUseCase(queries, losses);
   }
 
   public static UsageStatistics usage(Queries queries) {

@@ -1,7 +1,9 @@
 package io.skep.partition.history;
 
+import io.skep.domain.protocol.PartitionQuery.ReadHistoryLosses;
 import io.skep.domain.protocol.PartitionQuery.ReadHistoryStatus;
 import io.skep.domain.protocol.PeerCall.CopyHistory;
+import io.skep.domain.protocol.QueryResult.HistoryLossesRead;
 import io.skep.domain.protocol.QueryResult.HistoryRead;
 import io.skep.domain.protocol.QueryResult.HistoryStatus;
 import io.skep.domain.search.HistoryGap;
@@ -72,6 +74,18 @@ public final class HistoryCopyServer {
         status.problem());
   }
 
+  /// Reports which instances the history lacks, including those that the last turn has deleted.
+  public void losses(ReadHistoryLosses wanted, Reply.Listener listener) {
+    var _ =
+        feed.losses(wanted, history.position())
+            .whenComplete(
+                (losses, failure) ->
+                    listener.onReply(
+                        failure == null
+                            ? new Reply.Answered(new HistoryLossesRead(losses))
+                            : refused(failure)));
+  }
+
   /// Sends one piece of a copy. The copy itself contains its position and its gaps.
   public void give(CopyHistory wanted, Reply.Listener listener) {
     HistoryStatus status = history.status();
@@ -94,10 +108,8 @@ public final class HistoryCopyServer {
         feed.give(wanted, isReady ? history.position() : 0, maxBytes)
             .whenComplete(
                 (piece, failure) -> {
-                  Throwable cause =
-                      failure instanceof CompletionException ? failure.getCause() : failure;
-                  if (cause == null) send(wanted.partitionId(), piece, listener);
-                  else listener.onReply(refused(cause.getMessage()));
+                  if (failure == null) send(wanted.partitionId(), piece, listener);
+                  else listener.onReply(refused(failure));
                 });
   }
 
@@ -107,6 +119,11 @@ public final class HistoryCopyServer {
         piece.length == 0 ? 0 : limit.reserve(partitionId, Transfer.HISTORY, piece.length);
     if (waitNanos == 0) listener.onReply(reply);
     else scheduler.schedule(Math.ceilDiv(waitNanos, 1_000_000), () -> listener.onReply(reply));
+  }
+
+  private static Reply refused(Throwable failure) {
+    Throwable cause = failure instanceof CompletionException ? failure.getCause() : null;
+    return refused((cause == null ? failure : cause).getMessage());
   }
 
   private static Reply refused(@Nullable String message) {

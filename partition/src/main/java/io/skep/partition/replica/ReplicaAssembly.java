@@ -19,6 +19,7 @@ import io.skep.domain.protocol.PartitionQuery.ListDocuments;
 import io.skep.domain.protocol.PartitionQuery.ListSavedViews;
 import io.skep.domain.protocol.PartitionQuery.QueryHistory;
 import io.skep.domain.protocol.PartitionQuery.ReadDefinition;
+import io.skep.domain.protocol.PartitionQuery.ReadHistoryLosses;
 import io.skep.domain.protocol.PartitionQuery.ReadHistoryStatus;
 import io.skep.domain.protocol.PartitionQuery.ReadJobTypes;
 import io.skep.domain.protocol.PartitionQuery.ReadLayout;
@@ -138,6 +139,7 @@ final class ReplicaAssembly {
         .onLeader(ReadProcessUsage.class, (query, to) -> to.onReply(usage(query)))
         .on(CopyHistory.class, history.copies::give)
         .on(ReadHistoryStatus.class, history.copies::tell)
+        .onLeader(ReadHistoryLosses.class, history.copies::losses)
         .on(QueryHistory.class, history.queries::answer)
         .onLeader(AwaitChanges.class, history.changes::answer)
         .on(ReadRecords.class, new RecordReads(id, env.records(), log.sequencer)::answer)

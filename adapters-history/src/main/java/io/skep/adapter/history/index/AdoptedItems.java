@@ -30,6 +30,7 @@ record AdoptedItems(Batch batch, ElementDictionary places, StoredItems stored) {
 
   void apply(RowTransfer parcel) {
     if (!parcel.entries().isEmpty()) batch.expire(Expiry.ofEntries(parcel.entries()));
+    batch.adopt(parcel.losses());
     var numbers = new HashMap<Long, Long>();
     for (RowTransfer.Definition each : parcel.definitions())
       numbers.put(each.number(), places.adopt(each));

@@ -5,13 +5,17 @@ import static java.util.Objects.requireNonNull;
 import io.skep.adapter.history.search.OpenSearch;
 import io.skep.adapter.history.store.ArchiveLedger;
 import io.skep.adapter.history.store.Batch;
+import io.skep.adapter.history.store.Contents;
 import io.skep.adapter.history.store.ExpiredInstances;
 import io.skep.adapter.history.store.Item;
 import io.skep.adapter.history.store.Items;
+import io.skep.adapter.history.store.Losses;
+import io.skep.adapter.history.store.Progress;
 import io.skep.adapter.history.store.Removal;
 import io.skep.adapter.history.store.Removals;
 import io.skep.adapter.history.store.Table;
 import io.skep.adapter.history.store.pack.BlockRemovals;
+import io.skep.adapter.history.store.pack.Blocks;
 import io.skep.adapter.history.store.pack.Layout;
 import io.skep.adapter.history.store.run.RunStore;
 import io.skep.adapter.history.store.segment.SegmentRemovals;
@@ -29,6 +33,7 @@ import io.skep.domain.view.field.Operator;
 import io.skep.domain.view.field.TypedField;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.function.Predicate;
@@ -53,6 +58,21 @@ public final class Retention {
     return new OpenSearch(segments.live(), store.items());
   }
 
+  private Losses losses() {
+    return new Losses(segments.live());
+  }
+
+  /// Earlier releases did not record what they removed. They removed the oldest instances first, so
+  /// any instance may be missing that ended before the oldest one in the files.
+  public void recordInherited(Contents files) throws SQLException {
+    if (Progress.ARE_LOSSES_RECORDED.exists(files.live())) return;
+    if (files.timeMs() > 0) {
+      var oldest = new ExpiredRows(files).instances(Long.MAX_VALUE, 0, !isMoving, 1).rows();
+      losses().expired(oldest.isEmpty() ? files.timeMs() : oldest.getFirst().endMs() - 1, isMoving);
+    }
+    Progress.ARE_LOSSES_RECORDED.write(files.live(), 1);
+  }
+
   /// Removes the instances that earlier versions marked as deleted with an end date of 0.
   public void removeMarked() {
     removeInstances(
@@ -62,6 +82,7 @@ public final class Retention {
   /// Applies a batch's deletions and expiries in log order. Call it after the batch's items and the
   /// packer's blocks are stored.
   public void apply(Batch batch) throws SQLException {
+    for (Losses.Entry each : batch.adoptedLosses()) losses().add(each);
     int done = 0;
     for (Batch.Expired each : batch.expiries()) {
       delete(batch.removals().subList(done, each.removalsBefore()));
@@ -79,6 +100,7 @@ public final class Retention {
   private void delete(List<Removal> removals) throws SQLException {
     if (removals.isEmpty()) return;
     List<Long> instances = List.of(Removal.of(Removal.Kind.PROCESS_INSTANCE, removals));
+    recordDeleted(instances);
     removeInstances(instances);
     instances.forEach(store::eraseInstance);
     for (long id : Removal.of(Removal.Kind.DECISION_INSTANCE, removals))
@@ -86,6 +108,19 @@ public final class Retention {
     new SegmentRemovals(segments).delete(removals);
     new BlockRemovals(segments).delete(removals);
     if (isMoving) Removals.add(segments.live(), removals);
+  }
+
+  private void recordDeleted(List<Long> keys) throws SQLException {
+    var notInFiles = new HashSet<>(keys);
+    new Contents(new Blocks(segments, List.of()), store.items(), 0, 0)
+        .find(
+            Entity.PROCESS_INSTANCE,
+            keys,
+            (instance, _) -> {
+              notInFiles.remove(instance.id());
+              losses().deleted(instance);
+            });
+    if (isMoving && !notInFiles.isEmpty()) losses().deletedInArchive();
   }
 
   /// Finds the process instances that an expiry covers.
@@ -115,6 +150,9 @@ public final class Retention {
   }
 
   private void expire(Expiry expiry) throws SQLException {
+    // A cut without IDs matches no instance, and those of a hand-over move to another partition.
+    if (!expiry.instances().ids().isEmpty() && (expiry.isMoved() || !expiry.isHandOver()))
+      losses().expired(expiry.instances().beforeMs(), expiry.isMoved());
     List<Long> instances = expiredInstances(search(), expiry, 0);
     removeInstances(instances);
     instances.addAll(new SegmentRemovals(segments).expire(expiry));

@@ -8,10 +8,13 @@ import io.skep.adapter.history.store.ArchiveLedger;
 import io.skep.adapter.history.store.Contents;
 import io.skep.adapter.history.store.Database;
 import io.skep.adapter.history.store.Item;
+import io.skep.adapter.history.store.Losses;
 import io.skep.adapter.history.store.Removal;
 import io.skep.adapter.history.store.Removals;
 import io.skep.adapter.history.store.pack.Blocks;
 import io.skep.adapter.history.store.segment.Segment;
+import io.skep.domain.protocol.PartitionQuery.ReadHistoryLosses;
+import io.skep.domain.search.HistoryLoss;
 import io.skep.domain.search.Hits;
 import io.skep.domain.search.Order;
 import io.skep.domain.search.Page;
@@ -125,6 +128,12 @@ public final class Searcher {
   /// See [ArchiveLedger#heads].
   public List<Long> archiveMarks() throws SQLException {
     return atOnce(() -> new ArchiveLedger(connection).heads());
+  }
+
+  /// See [Losses#within].
+  public List<HistoryLoss> losses(ReadHistoryLosses wanted, long archiveExpiryMs)
+      throws SQLException {
+    return atOnce(() -> new Losses(connection).within(wanted, archiveExpiryMs));
   }
 
   /// Returns those of the given row IDs that exist.

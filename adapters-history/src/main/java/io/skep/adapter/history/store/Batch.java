@@ -33,6 +33,7 @@ public final class Batch {
   private boolean isPurgeUnwritten;
   private final List<Removal> removals = new ArrayList<>();
   private final List<Expired> expiries = new ArrayList<>();
+  private final List<Losses.Entry> adoptedLosses = new ArrayList<>();
   private final List<Closing> closings = new ArrayList<>();
   private boolean isScrubbed;
   private @Nullable Rollouts rollouts;
@@ -186,6 +187,15 @@ public final class Batch {
     return expiries;
   }
 
+  /// Records the losses of a removed partition.
+  public void adopt(List<Losses.Entry> losses) {
+    adoptedLosses.addAll(losses);
+  }
+
+  public List<Losses.Entry> adoptedLosses() {
+    return adoptedLosses;
+  }
+
   /// Plans a segment for the root instances that ended before a time, in epoch milliseconds.
   public void closeSegment(long position, long beforeMs) {
     closings.add(new Closing(position, beforeMs));
@@ -308,6 +318,7 @@ public final class Batch {
     lastVariables.clear();
     files.clear();
     expiries.clear();
+    adoptedLosses.clear();
     closings.clear();
     isScrubbed = false;
     rollouts = null;

@@ -30,7 +30,9 @@ public enum Progress {
   /// The highest number that a run has had.
   LAST_RUN(14),
   /// 1 once all brokers of the cluster can read runs.
-  ARE_RUNS_SHARED(15);
+  ARE_RUNS_SHARED(15),
+  /// 1 once [Losses] covers what earlier releases may have removed.
+  ARE_LOSSES_RECORDED(16);
 
   private final int id;
 

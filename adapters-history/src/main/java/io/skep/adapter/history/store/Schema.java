@@ -60,6 +60,7 @@ public final class Schema {
       Removals.createTable(statement);
       ArchiveLedger.createTables(statement);
       Coverage.createTable(statement);
+      Losses.createTable(statement);
       WithheldVersions.createTables(statement);
       DefinitionFiles.createTable(statement);
       BlockTable.createTables(statement);

@@ -9,6 +9,7 @@ import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
 import io.skep.adapter.rest.search.ReadCall;
 import io.skep.adapter.rest.search.SearchReader;
+import io.skep.domain.search.HistoryLoss;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.field.Condition;
 import io.skep.http.JsonWriter;
@@ -125,15 +126,15 @@ public final class TimeCounts implements RouteTable.Source {
 
   private static Response response(Throughput throughput) {
     var out = new JsonWriter().open().number("bucketMs", throughput.bucketMs());
-    write(throughput.buckets(), out).openArray("groups");
+    write(throughput.buckets(), throughput, out).openArray("groups");
     for (Group group : throughput.groups()) {
       out.open().text("kind", group.kind().name()).textOrNull("value", group.value());
-      write(group.buckets(), write(group.duration(), out)).close();
+      write(group.buckets(), throughput, write(group.duration(), out)).close();
     }
     return Response.json(write(throughput.coverage(), out.closeArray()).close());
   }
 
-  private static JsonWriter write(List<Bucket> buckets, JsonWriter out) {
+  private static JsonWriter write(List<Bucket> buckets, Throughput of, JsonWriter out) {
     out.openArray("buckets");
     for (Bucket bucket : buckets) {
       out.open()
@@ -141,14 +142,23 @@ public final class TimeCounts implements RouteTable.Source {
           .number("started", bucket.started())
           .number("completed", bucket.completed())
           .number("canceled", bucket.canceled())
-          .number("incidents", bucket.incidents())
-          .close();
+          .number("incidents", bucket.incidents());
+      if (of.isIncomplete(bucket))
+        out.bool("isIncomplete", true);
+      out.close();
     }
     return out.closeArray();
   }
 
   private static JsonWriter write(Coverage coverage, JsonWriter out) {
-    out.bool("isIncomplete", coverage.hasGap());
+    out.bool("isIncomplete", !coverage.losses().isEmpty()).openArray("losses");
+    for (HistoryLoss loss : coverage.losses()) {
+      out.open().text("cause", loss.cause().name());
+      if (loss.fromMs() == 0) out.nothing("from");
+      else out.time("from", loss.fromMs());
+      out.time("to", loss.toMs()).close();
+    }
+    out.closeArray();
     return coverage.oldestEndMs() == null
         ? out.nothing("oldestEndDate")
         : out.time("oldestEndDate", coverage.oldestEndMs());

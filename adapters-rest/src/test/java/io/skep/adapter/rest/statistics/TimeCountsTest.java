@@ -11,9 +11,8 @@ import io.skep.adapter.rest.search.SearchFixture;
 import io.skep.domain.Seeds;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Rejection;
-import io.skep.domain.protocol.QueryResult.HistoryStatus;
-import io.skep.domain.search.HistoryGap;
-import io.skep.domain.search.HistoryState;
+import io.skep.domain.search.HistoryLoss;
+import io.skep.domain.search.HistoryLoss.Cause;
 import io.skep.domain.view.Entity;
 import io.skep.http.Problem;
 import io.skep.port.out.Reply;
@@ -341,12 +340,36 @@ class TimeCountsTest {
     assertEquals(404, assertThrows(Problem.class, () -> api.json(DURATIONS, ofOther)).status());
   }
 
+  @Test
+  void shouldMarkTheBucketsInWhichInstancesAreMissing() {
+    // given
+    instance("COMPLETED", FROM + 30_000, FROM + 30_000);
+    api.cluster.losses.add(new HistoryLoss(Cause.RETENTION, 0, FROM + 19_999));
+    api.cluster.losses.add(new HistoryLoss(Cause.DELETION, TO - 1, TO + 5));
+
+    // when
+    JsonNode answer = api.json(THROUGHPUT, "{'bucketMs':20000,'filter':{" + PERIOD + "}}");
+
+    // then
+    assertEquals(
+        List.of(
+            "1970-01-01T00:01:00.000Z 0 0 0 0 true",
+            "1970-01-01T00:01:20.000Z 1 1 0 0",
+            "1970-01-01T00:01:40.000Z 0 0 0 0 true"),
+        rows(answer.get("buckets")));
+    assertEquals(
+        List.of(
+            "RETENTION null 1970-01-01T00:01:19.999Z",
+            "DELETION 1970-01-01T00:01:59.999Z 1970-01-01T00:02:00.005Z"),
+        rows(answer.get("losses")));
+    assertTrue(api.json(DURATIONS, OF_ORDER).get("isIncomplete").asBoolean());
+  }
+
   @ParameterizedTest
   @CsvSource({"119999,true", "120000,false"})
   void shouldReportAGapInThePeriod(long gapFromMs, boolean isIncomplete) {
     // given
-    var gaps = List.of(new HistoryGap(1, 2, gapFromMs, 2 * TO));
-    api.cluster.statuses.add(new HistoryStatus(2, HistoryState.READY, 9, 0, gaps, ""));
+    api.cluster.losses.add(new HistoryLoss(Cause.GAP, gapFromMs, 2 * TO));
 
     // then
     assertEquals(isIncomplete, api.json(THROUGHPUT, OF_ORDER).get("isIncomplete").asBoolean());

@@ -5,7 +5,6 @@ import io.skep.api.Json;
 import io.skep.api.Search;
 import io.skep.api.model.ProcessDefinitionPage;
 import io.skep.cli.connection.Server;
-import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -88,17 +87,5 @@ public final class TimeFilter {
                 version,
                 process,
                 found.isEmpty() ? "there is none" : "several tenants have one: add --tenant"));
-  }
-
-  /// Says what the figures of an answer may lack.
-  ///
-  /// @param oldestEndDate empty if the history has no ended instance
-  public static void tellCoverage(
-      boolean isIncomplete, String oldestEndDate, Period period, Output output) {
-    if (isIncomplete)
-      output.say(
-          "The history has a gap in this period. Instances that ended during the gap are not counted");
-    if (!oldestEndDate.isEmpty() && Instant.parse(oldestEndDate).toEpochMilli() > period.fromMs)
-      output.say("The history has no instance that ended before %s", Output.time(oldestEndDate));
   }
 }

@@ -41,7 +41,7 @@ public final class Durations implements Runnable {
         "From %s to %s",
         Output.time(period.fromMs()),
         Output.zonedTime(Instant.ofEpochMilli(period.toMs()).toString()));
-    TimeFilter.tellCoverage(answer.isIncomplete(), answer.oldestEndDate(), period, output);
+    Coverage.of(answer).print(period.fromMs(), output);
     output.say("");
     output.table(versions(answer.versions(), answer.instances()));
     if (answer.elements().isEmpty()) return;

@@ -47,7 +47,7 @@ public final class Throughput implements Runnable {
             server.post("/process-definitions/statistics/throughput", request));
     if (output.tookJson(answer)) return;
     output.table(table(answer.buckets()));
-    TimeFilter.tellCoverage(answer.isIncomplete(), answer.oldestEndDate(), period, output);
+    Coverage.of(answer).print(period.fromMs(), output);
   }
 
   private static long roundMs(TimeFilter.Period period) {
@@ -75,6 +75,13 @@ public final class Throughput implements Runnable {
         buckets.stream().mapToLong(ThroughputBucket::completed).sum(),
         buckets.stream().mapToLong(ThroughputBucket::canceled).sum(),
         buckets.stream().mapToLong(ThroughputBucket::incidents).sum());
+    table.optionalColumn(
+        "NOTE",
+        Stream.concat(
+                buckets.stream().map(ThroughputBucket::isIncomplete),
+                Stream.of(buckets.stream().anyMatch(ThroughputBucket::isIncomplete)))
+            .map(isIncomplete -> isIncomplete ? "incomplete" : "")
+            .toList());
     return table;
   }
 }

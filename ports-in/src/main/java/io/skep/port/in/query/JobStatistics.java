@@ -29,7 +29,7 @@ public interface JobStatistics {
 
   /// The counts of all jobs.
   ///
-  /// @param isIncomplete whether the history of a partition has a gap within the period
+  /// @param isIncomplete whether the history lacks instances that ran in the period
   record Total(Counts counts, boolean isIncomplete) {}
 
   /// The jobs of one type.

@@ -1,5 +1,6 @@
 package io.skep.port.in.query;
 
+import io.skep.domain.search.HistoryLoss;
 import io.skep.domain.view.field.Condition;
 import io.skep.port.in.TenantScope;
 import java.util.List;
@@ -93,10 +94,10 @@ public interface TimeStatistics {
 
   /// Shows whether the figures may be incomplete.
   ///
-  /// @param hasGap whether a gap of the history overlaps the period
+  /// @param losses those that overlap the period, see [HistoryLosses#within]
   /// @param oldestEndMs the earliest end of an instance of any process that is still kept, `null`
   ///   if none has ended
-  record Coverage(boolean hasGap, @Nullable Long oldestEndMs) {}
+  record Coverage(List<HistoryLoss> losses, @Nullable Long oldestEndMs) {}
 
   /// The durations of a process in a period.
   ///
@@ -138,5 +139,11 @@ public interface TimeStatistics {
   /// @param buckets all from the period's start, including empty ones; the last ends with the
   ///   period
   /// @param groups the most frequent value first, without those whose buckets are all empty
-  record Throughput(long bucketMs, List<Bucket> buckets, List<Group> groups, Coverage coverage) {}
+  record Throughput(long bucketMs, List<Bucket> buckets, List<Group> groups, Coverage coverage) {
+    /// Whether instances may be missing in a bucket of this result or of one of its groups.
+    public boolean isIncomplete(Bucket bucket) {
+      long endMs = bucket.fromMs() + Math.min(bucketMs, Long.MAX_VALUE - bucket.fromMs());
+      return coverage.losses().stream().anyMatch(loss -> loss.overlaps(bucket.fromMs(), endMs));
+    }
+  }
 }

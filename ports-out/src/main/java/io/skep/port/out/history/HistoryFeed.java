@@ -3,12 +3,15 @@ package io.skep.port.out.history;
 import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.Event;
 import io.skep.domain.engine.TurnCause;
+import io.skep.domain.protocol.PartitionQuery.ReadHistoryLosses;
 import io.skep.domain.protocol.PeerCall.CopyHistory;
 import io.skep.domain.search.HistoryGap;
+import io.skep.domain.search.HistoryLoss;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
@@ -107,6 +110,14 @@ public interface HistoryFeed {
   /// The periods whose items the archive has lost, oldest first. No other replica can fill them.
   default List<HistoryGap> archiveGaps(int partitionId) {
     return List.of();
+  }
+
+  /// Finds the periods in which instances ran that the history does not have. Does not block.
+  ///
+  /// @param position the result includes the deletions up to this position
+  /// @return fails with [HistoryException] if the history cannot be read
+  default CompletionStage<List<HistoryLoss>> losses(ReadHistoryLosses wanted, long position) {
+    return CompletableFuture.completedStage(List.of());
   }
 
   /// Describes, for operators, where rows may remain that the turns up to a position have deleted;

@@ -23,6 +23,8 @@ class StatisticsCommandsTest {
 
   private static final String STATISTICS = "POST /v2/process-definitions/statistics/";
 
+  private List<String> keys;
+
   /// Version 2 of `order` gets one completed, one cancelled and one active instance with an
   /// incident.
   @BeforeEach
@@ -30,7 +32,7 @@ class StatisticsCommandsTest {
     skep.deploy(process("order", task("pay")));
     skep.start("order");
     skep.deploy(Models.ORDER);
-    List<String> keys = skep.startThree("order");
+    keys = skep.startThree("order");
     skep.ok("complete " + skep.jobOf(keys.get(0)));
     skep.ok("complete " + skep.jobOf(keys.get(0)));
     skep.ok("cancel " + keys.get(1));
@@ -74,6 +76,25 @@ class StatisticsCommandsTest {
         a        0          0         1       0
         """,
         skep.ok("durations order --version=2 --last=2d --to=2020-03-02"));
+  }
+
+  @Test
+  void shouldMarkThePeriodOfADeletedInstanceForItsProcessOnly() {
+    // given
+    skep.deploy(process("other", task("pay")));
+    assertFalse(skep.json("process durations order").get("isIncomplete").asBoolean());
+
+    // when
+    skep.ok("instance delete --yes " + keys.get(0));
+
+    // then
+    String warning = "Incomplete: deleted instances that ran between";
+    assertTrue(skep.ok("process durations order").contains(warning));
+    List<String> lines = rows(skep.ok("process throughput"));
+    assertTrue(lines.contains("all 3 0 1 1 incomplete"), lines::toString);
+    assertTrue(lines.getLast().startsWith(warning), lines::toString);
+    assertFalse(skep.json("process durations other").get("isIncomplete").asBoolean());
+    assertFalse(skep.json("process durations order --to=1h").get("isIncomplete").asBoolean());
   }
 
   @Test

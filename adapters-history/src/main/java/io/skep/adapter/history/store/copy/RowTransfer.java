@@ -1,5 +1,6 @@
 package io.skep.adapter.history.store.copy;
 
+import io.skep.adapter.history.store.Losses;
 import io.skep.domain.encoding.RecordForm;
 import io.skep.domain.encoding.StateReader;
 import io.skep.domain.engine.admin.history.Expiry;
@@ -18,8 +19,13 @@ import java.util.zip.InflaterInputStream;
 ///   ID is reused, the first partition was removed before the second was created
 /// @param definitions the process definitions that the rows refer to
 /// @param entries for the heir's [io.skep.adapter.history.store.ArchiveLedger]
+/// @param losses what the removed partition's history lacks
 public record RowTransfer(
-    String origin, List<Definition> definitions, List<Item> items, List<Expiry.Erased> entries) {
+    String origin,
+    List<Definition> definitions,
+    List<Item> items,
+    List<Expiry.Erased> entries,
+    List<Losses.Entry> losses) {
   /// The rows of the table `place` for one process definition.
   ///
   /// @param number the definition's number in the removed partition, see [ElementDictionary]

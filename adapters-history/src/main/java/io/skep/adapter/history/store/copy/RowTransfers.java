@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.skep.adapter.history.sql.UncheckedSqlException;
 import io.skep.adapter.history.store.ElementDictionary;
 import io.skep.adapter.history.store.Items;
+import io.skep.adapter.history.store.Losses;
 import io.skep.adapter.history.store.Row;
 import io.skep.adapter.history.store.Table;
 import io.skep.adapter.history.store.copy.RowTransfer.Cell;
@@ -34,6 +35,9 @@ import java.util.function.Predicate;
 public final class RowTransfers {
   /// The maximum size of a cell without its text, in bytes.
   private static final int CELL_BYTES = 48;
+
+  /// A generous size for a [Losses.Entry] with its IDs, in bytes.
+  private static final int LOSS_BYTES = 1_024;
 
   /// The most bytes that a character takes.
   private static final int CHAR_BYTES = 3;
@@ -95,8 +99,18 @@ public final class RowTransfers {
 
   /// Sends entries for the heir's record of the archive.
   public void send(List<Expiry.Erased> entries) throws IOException {
-    byte[] rows = new RowTransfer(origin, List.of(), List.of(), entries).toBytes();
+    byte[] rows = new RowTransfer(origin, List.of(), List.of(), entries, List.of()).toBytes();
     heir.adopt(new HistoryCommand.AdoptHistory(rows, List.of()));
+  }
+
+  /// Sends the record of what the history lacks.
+  public void sendLosses(List<Losses.Entry> losses) throws IOException {
+    int most = Math.max(1, maxBytes / LOSS_BYTES);
+    for (int from = 0; from < losses.size(); from += most) {
+      List<Losses.Entry> some = losses.subList(from, Math.min(losses.size(), from + most));
+      byte[] rows = new RowTransfer(origin, List.of(), List.of(), List.of(), some).toBytes();
+      heir.adopt(new HistoryCommand.AdoptHistory(rows, List.of()));
+    }
   }
 
   /// Sends any item but a process instance.
@@ -198,7 +212,7 @@ public final class RowTransfers {
     String batches = Table.of(Entity.BATCH_OPERATION).name();
     heir.adopt(
         new HistoryCommand.AdoptHistory(
-            new RowTransfer(origin, described, items, List.of()).toBytes(),
+            new RowTransfer(origin, described, items, List.of(), List.of()).toBytes(),
             items.stream().filter(item -> item.table().equals(batches)).map(Item::id).toList()));
     items.clear();
     definitions.clear();

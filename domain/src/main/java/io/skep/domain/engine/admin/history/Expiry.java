@@ -12,7 +12,7 @@ import java.util.List;
 ///   own end time, together with the items of batch operations that began by `atMs`. Otherwise it
 ///   expires with its root instance, and items expire with their batch operation
 /// @param atMs the time up to which the leader's history was complete when the leader chose the
-///   cuts, epoch milliseconds
+///   cuts, epoch milliseconds; [Long#MAX_VALUE] if the partition is being removed
 /// @param erased deletions that have also been applied in PostgreSQL, and other entries for the
 ///   history's record of what PostgreSQL contains
 /// @param audit audit log entries, by time: one cut for each volume, indexed by its number, or
@@ -56,6 +56,11 @@ public record Expiry(
 
   /// A deletion or another entry, as the history has recorded it.
   public record Erased(int kind, long what) {}
+
+  /// Whether the data leaves because its partition is being removed, and not for its age or size.
+  public boolean isHandOver() {
+    return atMs == Long.MAX_VALUE;
+  }
 
   public boolean isEmpty() {
     return instances.isEmpty()

@@ -1,0 +1,91 @@
+// Analysis and dashboards for a period that the retention has thinned.
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { deploy, expectAccessible, screenshots, until, useConsole } from '../support/console.js';
+import { bpmn, part } from '../support/models.js';
+
+const GERMAN_PHONE = { locale: 'de-DE', timezoneId: 'Europe/Berlin', width: 390, height: 750 };
+const ZIPS = ['01067', '01067', '01067', '=1+1', ...Array.from({ length: 10 }, (_, at) => `8000${at}`)];
+
+const model = (id) =>
+  bpmn(
+    id,
+    id,
+    [part('start', 'Ordered', 'startEvent', 60, 100), part('end', 'Done', 'endEvent', 220, 100)],
+    [{ from: 'start', to: 'end' }],
+  );
+
+/** A time after all instances of `old`, and before those of `order`. */
+let between;
+
+/** The three partitions keep 24 of the 29 instances, so some of `old` expire. */
+async function prepare(broker) {
+  const run = (id, variables) =>
+    broker.api('POST', 'process-instances', { processDefinitionId: id, variables, awaitCompletion: true });
+  await deploy(broker, { 'old.bpmn': model('old'), 'order.bpmn': model('order') });
+  for (let made = 0; made < 15; made++) await run('old');
+  const ended = Date.now();
+  await until(() => Date.now() > ended + 1);
+  between = new Date().toISOString();
+  for (const zip of ZIPS) await run('order', { customer: { zip }, total: 1297.5 });
+  await until(async () => (await broker.api('POST', 'process-instances/search', {})).page.totalItems <= 24);
+}
+
+const skep = useConsole({ prepare, settings: ['--skep.broker.history.keepInstances=8'] });
+
+const button = (scope, name) => scope.getByRole('button', { name, exact: true });
+const region = (page, name) => page.getByRole('region', { name });
+const note = (scope) => scope.locator('.analysis-incomplete');
+const warning = (scope) => note(scope).filter({ hasText: 'beyond the retention' });
+
+async function saved(page, scope) {
+  const [download] = await Promise.all([page.waitForEvent('download'), button(scope, 'Save as CSV').click()]);
+  return { name: download.suggestedFilename(), text: readFileSync(await download.path(), 'utf8').slice(1) };
+}
+
+/** What the window shows, in its own size. */
+async function picture(page, name) {
+  assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), 'The page is too wide');
+  if (process.env.SCREENSHOTS) await page.screenshot({ path: `target/screenshots/${name}.png`, fullPage: true });
+}
+
+test('should mark a period from which the retention has removed instances', async () => {
+  const page = await skep.open('#/analysis?process=old');
+
+  await warning(page).waitFor();
+  await page.getByRole('list', { name: 'Instances' }).getByText('≥ 10').waitFor();
+  await page.getByText('Shaded intervals are incomplete').first().waitFor();
+  await page.locator('canvas').nth(1).waitFor();
+  assert.match((await saved(page, region(page, 'Elements'))).text, /,isIncomplete\r\n.*,true\r\n/);
+  await expectAccessible(page);
+  await screenshots(page, 'reports-incomplete');
+});
+
+test('should not mark a period that begins after the removed instances', async () => {
+  const page = await skep.open(`#/analysis?process=order&from=${between}`);
+
+  await page.getByText('Counted from').waitFor();
+  assert.equal(await note(page).count(), 0);
+  assert.match((await saved(page, region(page, 'Elements'))).text, /,isIncomplete\r\n.*,false\r\n/);
+});
+
+test('should mark the tiles of a dashboard', async () => {
+  const page = await skep.open('#/analysis?process=old');
+  for (const name of ['Heat map', 'Instances per']) {
+    await button(region(page, name), 'Pin').click();
+    await button(page, 'Pin chart').click();
+    await page.locator('dialog').waitFor({ state: 'detached' });
+  }
+
+  await page.getByRole('link', { name: 'Dashboard' }).click();
+
+  await warning(region(page, 'Heat map of old')).waitFor();
+  await warning(region(page, 'Instances')).waitFor();
+  await page.locator('canvas').waitFor();
+  await screenshots(page, 'reports-dashboard');
+  const phone = await skep.open('#/dashboard', GERMAN_PHONE);
+  await note(phone).nth(1).waitFor();
+  await phone.locator('canvas').waitFor();
+  await picture(phone, 'reports-dashboard-de');
+});
