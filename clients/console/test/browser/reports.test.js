@@ -89,3 +89,22 @@ test('should mark the tiles of a dashboard', async () => {
   await phone.locator('canvas').waitFor();
   await picture(phone, 'reports-dashboard-de');
 });
+
+test('should group by a member, and show all its values', async () => {
+  const page = await skep.open('#/analysis?process=order&group=customer.zip');
+  const rows = (scope) => scope.getByRole('group', { name: 'Groups', exact: true }).locator('tbody tr');
+  await rows(page).filter({ hasText: 'Other values' }).waitFor();
+  assert.equal(await rows(page).count(), 9);
+
+  await button(page, 'Show all values').click();
+
+  await until(async () => (await rows(page).count()) === 12);
+  assert.match(await rows(page).first().innerText(), /^"01067"\s+3\s+3\s/);
+  await expectAccessible(page);
+  await screenshots(page, 'reports-groups');
+  const phone = await skep.open('#/analysis?process=order&group=customer.zip', GERMAN_PHONE);
+  await button(phone, 'Show all values').click();
+  await until(async () => (await rows(phone).count()) === 12);
+  await phone.locator('canvas').nth(1).waitFor();
+  await picture(phone, 'reports-groups-de');
+});

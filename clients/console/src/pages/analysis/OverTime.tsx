@@ -7,7 +7,8 @@ import { SaveButton } from '../../ui/SaveButton';
 import { Table } from '../../ui/Table';
 import { Time } from '../../ui/Time';
 import { PinButton } from '../dashboard/PinButton';
-import { COUNTS, flowOf, GroupChart, IncidentChart, InstanceChart, intervalOf, raisedOf } from './charts';
+import { COUNTS, flowOf, IncidentChart, InstanceChart, intervalOf, raisedOf } from './charts';
+import { Groups } from './Groups';
 import type { useThroughput } from './statistics';
 
 export function OverTime({ throughput: { data, error } }: { throughput: ReturnType<typeof useThroughput> }) {
@@ -21,7 +22,7 @@ export function OverTime({ throughput: { data, error } }: { throughput: ReturnTy
           title={`Counts and durations${by}`}
           actions={<PinButton chart="groups" title={`Counts and durations${by}`} />}
         >
-          <GroupChart data={data} />
+          <Groups data={data} />
         </Section>
       )}
       <div class="split even">

@@ -1,11 +1,8 @@
 // The charts of throughput, for Analysis and for the dashboard.
 import './analysis.css';
 import type { ThroughputBucket, ThroughputGroup } from '../../api/types';
-import { Empty } from '../../ui/Empty';
 import { count, counted, span, when, words } from '../../ui/format';
-import { Table } from '../../ui/Table';
 import { Chart } from './Chart';
-import { duration } from './figures';
 import type { Series } from './plot';
 import type { ThroughputData } from './statistics';
 
@@ -15,7 +12,7 @@ type Count = (typeof COUNTS)[number];
 const LOOKS = [undefined, 'dashed', 'dotted'] as const;
 const MOST_LABEL_CHARS = 40;
 
-const total = (buckets: ThroughputBucket[], name: Count) => buckets.reduce((sum, bucket) => sum + bucket[name], 0);
+export const total = (buckets: ThroughputBucket[], name: Count) => buckets.reduce((sum, bucket) => sum + bucket[name], 0);
 
 export const flowOf = ({ buckets }: ThroughputData) =>
   COUNTS.slice(0, 3)
@@ -32,7 +29,7 @@ export const intervalOf = ({ bucketMs }: ThroughputData) => `per ${UNITS[bucketM
 /**
  * Shows a value as JSON, which distinguishes the string "1" from the number 1, and from the names of the other groups.
  */
-function labelOf({ kind, value }: ThroughputGroup) {
+export function labelOf({ kind, value }: ThroughputGroup) {
   if (value === null) return kind === 'OTHER' ? 'Other values' : 'Not set';
   return value.length > MOST_LABEL_CHARS ? `${value.slice(0, MOST_LABEL_CHARS)}…` : value;
 }
@@ -93,42 +90,3 @@ export const IncidentChart = ({ data }: { data: ThroughputData }) => (
     series={[{ ...seriesOf(data, 'incidents', '--stopped-fill'), look: 'bars' }]}
   />
 );
-
-/** The figures of each group, with a bar for its median duration. */
-export function GroupChart({ data: { groups = [], groupBy } }: { data: ThroughputData }) {
-  if (!groups.length) return <Empty title="No instances started or ended in this period" />;
-  const longest = Math.max(1, ...groups.map(({ medianMs }) => medianMs ?? 0));
-  return (
-    <Table label="Groups">
-      <thead>
-        <tr>
-          <th class="mono">{groupBy}</th>
-          {[...COUNTS.map(words), 'Median', 'p95'].map((name) => (
-            <th key={name} class="number">
-              {name}
-            </th>
-          ))}
-        </tr>
-      </thead>
-      <tbody>
-        {groups.map((group) => (
-          <tr key={group.value ?? group.kind}>
-            <td class="main">
-              <span class={group.value === null ? 'quiet' : 'mono user-text'}>{labelOf(group)}</span>
-              <div class="meter" title="Median duration">
-                <span class="running" style={{ width: `${(100 * (group.medianMs ?? 0)) / longest}%` }} />
-              </div>
-            </td>
-            {COUNTS.map((name) => (
-              <td key={name} class="number">
-                {count(total(group.buckets, name))}
-              </td>
-            ))}
-            <td class="number">{duration(group.medianMs)}</td>
-            <td class="number">{duration(group.p95Ms)}</td>
-          </tr>
-        ))}
-      </tbody>
-    </Table>
-  );
-}

@@ -1,6 +1,6 @@
 // Reads the figures. They are scans, so they follow the clock and not each change.
 import { post, searchAll } from '../../api/client';
-import type { Durations, ProcessDefinition, Throughput, TimeFilter } from '../../api/types';
+import type { Durations, ProcessDefinition, Throughput, ThroughputGroup, TimeFilter } from '../../api/types';
 import { useLive } from '../../app/live';
 import { zone } from '../../app/preferences';
 import { useStore } from '../../app/store';
@@ -43,7 +43,7 @@ function useStatistics<T>(name: string, view: View, option: unknown, more: (peri
     const variables = query.has('variable') ? query.getAll('variable').map(variableFilter) : undefined;
     const filter = { ...subject, variables, from: period.from, to: period.to };
     const figures = await post<T>(`process-definitions/statistics/${name}`, { filter, ...more(period) }, signal);
-    return { ...figures, period, scope };
+    return { ...figures, filter, period, scope };
   }
   const live = useLive(read, [scope, option], {
     concerns: () => false,
@@ -71,3 +71,18 @@ export function useThroughput(view: View) {
 }
 
 export type ThroughputData = NonNullable<ReturnType<typeof useThroughput>['data']>;
+
+/** The groups of all values, each with one bucket. The values with the most instances come first. */
+export async function readAllGroups({ filter, groupBy }: ThroughputData, signal?: AbortSignal) {
+  const request = { filter, groupBy, bucketMs: Date.parse(filter.to) - Date.parse(filter.from) };
+  const groups: ThroughputGroup[] = [];
+  for (let groupsAfter: string | undefined = ''; groupsAfter !== undefined; ) {
+    const path = 'process-definitions/statistics/throughput';
+    const page: Throughput = await post<Throughput>(path, { ...request, groupsAfter }, signal);
+    groups.push(...(page.groups ?? []));
+    groupsAfter = page.nextGroupsAfter;
+  }
+  const size = ({ value, buckets: [all] }: ThroughputGroup) =>
+    value === null ? -1 : Math.max(all!.started, all!.completed + all!.canceled);
+  return groups.sort((a, b) => size(b) - size(a));
+}

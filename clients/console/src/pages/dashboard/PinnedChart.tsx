@@ -5,8 +5,9 @@ import { Diagram } from '../../diagram/Diagram';
 import { useModel } from '../../diagram/models';
 import { MaskedNote } from '../../search/MaskedNote';
 import { Empty, Loading } from '../../ui/Empty';
-import { flowOf, GroupChart, IncidentChart, InstanceChart, intervalOf, raisedOf } from '../analysis/charts';
+import { flowOf, IncidentChart, InstanceChart, intervalOf, raisedOf } from '../analysis/charts';
 import { IncompleteNote } from '../analysis/CoverageNote';
+import { Groups } from '../analysis/Groups';
 import { heatOf, hottest, measureOf } from '../analysis/heat';
 import { useDefinitions, useDurations, useThroughput, variablesOf, type View } from '../analysis/statistics';
 
@@ -54,7 +55,7 @@ function KnownChart({ chart, text }: { chart: ChartType; text: string }) {
 function Throughput({ view, chart }: { view: View; chart: Exclude<ChartType, 'heat'> }) {
   const { data, error } = useThroughput(view);
   if (!data) return error ? <Failure error={error} /> : <Loading />;
-  const Content = { instances: InstanceChart, incidents: IncidentChart, groups: GroupChart }[chart];
+  const Content = { instances: InstanceChart, incidents: IncidentChart, groups: Groups }[chart];
   const drawn = chart === 'instances' && data.groupBy ? 'started instances ' : '';
   return (
     <>

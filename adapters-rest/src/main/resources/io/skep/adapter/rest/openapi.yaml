@@ -7036,6 +7036,7 @@ components:
         losses: {type: array, description: 'Why and when instances are missing, sorted by cause and time.', items: {$ref: '#/components/schemas/HistoryLoss'}}
         oldestEndDate: {type: [string, 'null'], format: date-time, description: The earliest end date among the retained instances of all processes.}
         groups: {type: array, description: 'With groupBy: the 8 most frequent values, then all other values, then the instances without the variable. Groups in which nothing happened are omitted.', items: {$ref: '#/components/schemas/ThroughputGroup'}}
+        nextGroupsAfter: {type: string, description: 'With groupsAfter: its value for the next page. Omitted on the last page.'}
     ThroughputGroup:
       type: object
       description: The instances that share the current value of a variable. Durations cover those that completed in the period.
@@ -7063,7 +7064,8 @@ components:
       properties:
         filter: {$ref: '#/components/schemas/TimeFilter'}
         bucketMs: {type: integer, format: int64, description: 'The width of a bucket in milliseconds. More than 1,000 buckets are rejected. Defaults to a round width that gives at most 100 buckets.'}
-        groupBy: {type: string, description: 'The name of a variable in the scope of the process instance. A variable that is masked for the caller returns 403.'}
+        groupBy: {type: string, description: 'The name of a variable in the scope of the process instance, or a dot-separated path to a member. A variable with the whole name takes precedence. A variable that is masked for the caller returns 403.'}
+        groupsAfter: {type: string, description: 'Returns all values of groupBy in pages of 50, instead of the most frequent. Send an empty string for the first page, and then nextGroupsAfter. Only the last page has MISSING, and OTHER for the values that searches truncate.'}
     ThrowJobErrorRequest:
       type: object
       required: [errorCode]

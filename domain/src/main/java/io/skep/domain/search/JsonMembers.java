@@ -55,7 +55,8 @@ public final class JsonMembers {
     return ConditionCheck.compare(sign, compare.operator(), List.of(0L));
   }
 
-  private static @Nullable String at(String json, List<String> path) {
+  /// The member at a path through objects, as JSON; `null` if there is none.
+  public static @Nullable String at(String json, List<String> path) {
     String value = json;
     for (String name : path) {
       if (!value.startsWith("{")) return null;

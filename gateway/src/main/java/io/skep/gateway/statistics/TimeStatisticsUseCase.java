@@ -22,6 +22,7 @@ import io.skep.domain.view.field.Field;
 import io.skep.domain.view.field.Operator;
 import io.skep.domain.view.field.TypedField;
 import io.skep.domain.view.value.ProcessInstanceState;
+import io.skep.gateway.statistics.VariableGroups.Parts;
 import io.skep.policy.access.PermissionBypass;
 import io.skep.port.in.TenantScope;
 import io.skep.port.in.query.HistoryLosses;
@@ -104,7 +105,7 @@ final class TimeStatisticsUseCase implements TimeStatistics {
 
   @Override
   public CompletionStage<Throughput> throughput(
-      TenantScope scope, Selection selection, @Nullable Long bucketMs, @Nullable String groupBy) {
+      TenantScope scope, Selection selection, @Nullable Long bucketMs, @Nullable Grouping grouping) {
     String problem = problemOf(selection);
     if (problem != null) return invalid(problem);
     long spanMs = selection.toMs() - selection.fromMs();
@@ -116,23 +117,30 @@ final class TimeStatisticsUseCase implements TimeStatistics {
               .formatted(MAX_BUCKETS, narrowestMs, widthMs));
     }
 
-    if (groupBy != null && groupBy.isBlank())
+    if (grouping != null && grouping.name().isBlank())
       return invalid("Expected the name of a variable in groupBy, but it is blank");
-    // Otherwise all instances would seem to have rare values.
-    if (groupBy != null && scope.masked().has(groupBy)) {
-      return CompletableFuture.failedStage(
-          new ReadForbiddenException(
-              List.of(MaskedVariables.REVEAL), "masked variable '%s'".formatted(groupBy)));
+    VariableGroups by = grouping == null ? null : new VariableGroups(selection, grouping);
+    for (String name : by == null ? List.<String>of() : by.variables()) {
+      // Otherwise all instances would seem to have rare values.
+      if (scope.masked().has(name)) {
+        return CompletableFuture.failedStage(
+            new ReadForbiddenException(
+                List.of(MaskedVariables.REVEAL), "masked variable '%s'".formatted(name)));
+      }
     }
 
     var buckets = buckets(scope, new Series(selection, widthMs));
-    CompletableFuture<List<Group>> groups =
-        groupBy == null
-            ? CompletableFuture.completedFuture(List.of())
-            : groups(scope, new VariableGroups(selection, groupBy), widthMs);
+    CompletableFuture<Parts> parts =
+        by == null
+            ? CompletableFuture.completedFuture(new Parts(List.of(), null))
+            : parts(scope, by);
+    var groups = parts.thenCompose(found -> groups(scope, found.parts(), widthMs));
     return CompletableFuture.allOf(buckets, groups)
         .thenCompose(_ -> coverage(scope, selection))
-        .thenApply(coverage -> new Throughput(widthMs, buckets.join(), groups.join(), coverage));
+        .thenApply(
+            coverage ->
+                new Throughput(
+                    widthMs, buckets.join(), groups.join(), parts.join().next(), coverage));
   }
 
   private CompletableFuture<List<Bucket>> buckets(TenantScope scope, Series series) {
@@ -143,23 +151,30 @@ final class TimeStatisticsUseCase implements TimeStatistics {
         .thenApply(_ -> series.buckets(started.join(), ended.join(), raised.join()));
   }
 
+  private CompletableFuture<Parts> parts(TenantScope scope, VariableGroups by) {
+    var values = new GroupValues();
+    return count(scope, by.wholeValues())
+        .thenCompose(
+            counts -> {
+              for (Tally.Group each : counts)
+                values.add((String) requireNonNull(each.values().getFirst()), each.count());
+              return by.addMembers(queries, scope, values);
+            })
+        .thenApply(_ -> by.parts(values));
+  }
+
   /// Counts one group after the other, so that one request does not fill the queue of searches.
   private CompletableFuture<List<Group>> groups(
-      TenantScope scope, VariableGroups by, long widthMs) {
-    return count(scope, by.values())
-        .thenCompose(
-            values -> {
-              var groups = new ArrayList<Group>();
-              CompletableFuture<Void> counted = CompletableFuture.completedFuture(null);
-              for (VariableGroups.Part part : by.parts(values))
-                counted =
-                    counted.thenCompose(_ -> group(scope, part, widthMs)).thenAccept(groups::add);
-              return counted.thenApply(
-                  _ ->
-                      groups.stream()
-                          .filter(group -> !group.buckets().stream().allMatch(Bucket::isEmpty))
-                          .toList());
-            });
+      TenantScope scope, List<VariableGroups.Part> parts, long widthMs) {
+    var groups = new ArrayList<Group>();
+    CompletableFuture<Void> counted = CompletableFuture.completedFuture(null);
+    for (VariableGroups.Part part : parts)
+      counted = counted.thenCompose(_ -> group(scope, part, widthMs)).thenAccept(groups::add);
+    return counted.thenApply(
+        _ ->
+            groups.stream()
+                .filter(group -> !group.buckets().stream().allMatch(Bucket::isEmpty))
+                .toList());
   }
 
   private CompletableFuture<Group> group(

@@ -21,6 +21,7 @@ import io.skep.port.in.query.TimeStatistics.Coverage;
 import io.skep.port.in.query.TimeStatistics.Durations;
 import io.skep.port.in.query.TimeStatistics.Figures;
 import io.skep.port.in.query.TimeStatistics.Group;
+import io.skep.port.in.query.TimeStatistics.Grouping;
 import io.skep.port.in.query.TimeStatistics.OfElement;
 import io.skep.port.in.query.TimeStatistics.OfVersion;
 import io.skep.port.in.query.TimeStatistics.Percentiles;
@@ -63,9 +64,12 @@ public final class TimeCounts implements RouteTable.Source {
     Selection selection = selection(request, body.child("filter"));
     Long bucketMs = body.has("bucketMs") ? body.number("bucketMs", 0) : null;
     String groupBy = body.text("groupBy");
+    String after = body.text("groupsAfter");
     body.refuseRest();
+    if (groupBy == null && after != null) throw body.missing("groupBy");
+    Grouping grouping = groupBy == null ? null : new Grouping(groupBy, after);
     return statistics
-        .throughput(request.tenants(), selection, bucketMs, groupBy)
+        .throughput(request.tenants(), selection, bucketMs, grouping)
         .thenApply(TimeCounts::response);
   }
 
@@ -131,7 +135,10 @@ public final class TimeCounts implements RouteTable.Source {
       out.open().text("kind", group.kind().name()).textOrNull("value", group.value());
       write(group.buckets(), throughput, write(group.duration(), out)).close();
     }
-    return Response.json(write(throughput.coverage(), out.closeArray()).close());
+    out.closeArray();
+    if (throughput.nextGroupsAfter() != null)
+      out.text("nextGroupsAfter", throughput.nextGroupsAfter());
+    return Response.json(write(throughput.coverage(), out).close());
   }
 
   private static JsonWriter write(List<Bucket> buckets, Throughput of, JsonWriter out) {

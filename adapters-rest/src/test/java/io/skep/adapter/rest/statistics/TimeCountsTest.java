@@ -35,6 +35,7 @@ class TimeCountsTest {
 
   private SearchFixture api = new SearchFixture();
   private long number;
+  private long variables;
   private String process = "order";
   private long version = 1;
   private String tenant = "a";
@@ -237,13 +238,25 @@ class TimeCountsTest {
   }
 
   private void size(long instanceKey, long scopeKey, int size) {
+    variable(instanceKey, scopeKey, "size", String.valueOf(size));
+  }
+
+  /// Adds an instance that completed in the period, with the variable `customer`.
+  private long instanceOfCustomer(String json) {
+    long key = spread(++number);
+    instance(key, "COMPLETED", FROM, FROM + 5);
+    variable(key, key, "customer", json);
+    return key;
+  }
+
+  private void variable(long instanceKey, long scopeKey, String name, String json) {
     api.with(
         Entity.VARIABLE,
-        scopeKey + 1_000,
+        instanceKey + 1_000_000 * ++variables,
         "name",
-        "size",
+        name,
         "value",
-        String.valueOf(size),
+        json,
         "isTruncated",
         false,
         "scopeKey",
@@ -256,9 +269,16 @@ class TimeCountsTest {
 
   /// Kind, value, median, and the number of started instances.
   private List<String> groupsBySize() {
-    String body = "{'filter':{" + PERIOD + "},'bucketMs':60000,'groupBy':'size'}";
+    return groups(grouped("'groupBy':'size'"));
+  }
+
+  private JsonNode grouped(String grouping) {
+    return api.json(THROUGHPUT, "{'filter':{" + PERIOD + "},'bucketMs':60000," + grouping + "}");
+  }
+
+  private static List<String> groups(JsonNode answer) {
     var rows = new ArrayList<String>();
-    for (JsonNode group : api.json(THROUGHPUT, body).get("groups")) {
+    for (JsonNode group : answer.get("groups")) {
       rows.add(
           String.join(
               " ",
@@ -285,6 +305,49 @@ class TimeCountsTest {
     assertEquals(List.of("VALUE 9 20 3", "VALUE 0 0 1"), groups.subList(0, 2));
     assertEquals(
         List.of("OTHER null 7 2", "MISSING null null 1"), groups.subList(8, groups.size()));
+  }
+
+  @Test
+  void shouldGroupByAMemberUnlessAVariableHasTheWholeName() {
+    // given
+    instanceOfCustomer("{\"name\":\"a\",\"zip\":8001}");
+    instanceOfCustomer("{\"name\":\"b\",\"zip\":8001.0}");
+    instanceOfCustomer("{\"name\":\"c\"}");
+    instanceOfCustomer("8001");
+    long withBoth = instanceOfCustomer("{\"zip\":8001}");
+    variable(withBoth, withBoth, "customer.zip", "3000");
+
+    // when
+    List<String> groups = groups(grouped("'groupBy':'customer.zip'"));
+
+    // then
+    assertEquals(List.of("VALUE 8001 5 2", "VALUE 3000 5 1", "MISSING null 5 2"), groups);
+    api.masking("customer");
+    assertEquals(
+        403, assertThrows(Problem.class, () -> grouped("'groupBy':'customer.zip'")).status());
+  }
+
+  @Test
+  void shouldReachEveryValueOnceInPages() {
+    // given
+    var expected = new ArrayList<>(List.of("MISSING null 5 1"));
+    instanceOfCustomer("{}");
+    for (int zip = 101; zip <= 153; zip++) {
+      instanceOfCustomer("{\"zip\":" + zip + "}");
+      expected.add("VALUE " + zip + " 5 1");
+    }
+
+    // when
+    JsonNode first = grouped("'groupBy':'customer.zip','groupsAfter':''");
+    String next = first.get("nextGroupsAfter").asText();
+    JsonNode last = grouped("'groupBy':'customer.zip','groupsAfter':'" + next + "'");
+
+    // then
+    assertEquals(50, first.get("groups").size());
+    assertFalse(last.has("nextGroupsAfter"));
+    assertEquals(
+        expected, Stream.concat(groups(first).stream(), groups(last).stream()).sorted().toList());
+    assertEquals("OTHER null 5 45", groups(grouped("'groupBy':'customer.zip'")).get(8));
   }
 
   @Test
@@ -385,6 +448,7 @@ class TimeCountsTest {
           durations  | {'filter':{PERIOD,'processDefinitionId':'x'}} | Expected a process with id 'x'
           durations  | {'filter':{PERIOD,'version':1}} | [filter.version]
           throughput | {'filter':{PERIOD},'groupBy':' '} | a variable in groupBy
+          throughput | {'filter':{PERIOD},'groupsAfter':''} | No groupBy provided
           throughput | {'filter':{PERIOD,'variables':1}} | filter.variables
           throughput | {} | No filter.from provided
           throughput | {'filter':{'from':'2026-01-02','to':'2026-01-02'}} | begins before it ends

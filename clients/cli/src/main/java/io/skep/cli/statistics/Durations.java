@@ -12,8 +12,10 @@ import io.skep.cli.output.Table;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
@@ -25,6 +27,12 @@ public final class Durations implements Runnable {
   @Parameters(paramLabel = "PROCESS", description = "Process ID")
   private String process = "";
 
+  @Option(
+      names = "--group-by",
+      paramLabel = "NAME",
+      description = "Show one row for each value of a variable or member, such as customer.zip")
+  private @Nullable String groupBy;
+
   @Mixin private TimeFilter filter;
   @Mixin private Server server;
   @Mixin private Output output;
@@ -33,20 +41,36 @@ public final class Durations implements Runnable {
   public void run() {
     TimeFilter.Period period = filter.period();
     var request = filter.request(server, process, period);
+    // Unlike the request for groups, this one fails for an unknown process.
     var answer =
         new io.skep.api.model.Durations(
             server.post("/process-definitions/statistics/durations", request));
+    if (groupBy != null) {
+      request.put("bucketMs", period.toMs() - period.fromMs());
+      printGroups(period, Groups.read(server, request, groupBy));
+      return;
+    }
     if (output.tookJson(answer)) return;
+    printHead(period, answer);
+    output.table(versions(answer.versions(), answer.instances()));
+    if (answer.elements().isEmpty()) return;
+    output.say("");
+    output.table(elements(answer.elements()));
+  }
+
+  private void printGroups(TimeFilter.Period period, io.skep.api.model.Throughput answer) {
+    if (output.tookJson(answer)) return;
+    printHead(period, answer);
+    output.table(Groups.table(answer.groups()), "No instances started or ended in this period");
+  }
+
+  private void printHead(TimeFilter.Period period, View answer) {
     output.say(
         "From %s to %s",
         Output.time(period.fromMs()),
         Output.zonedTime(Instant.ofEpochMilli(period.toMs()).toString()));
     Coverage.of(answer).print(period.fromMs(), output);
     output.say("");
-    output.table(versions(answer.versions(), answer.instances()));
-    if (answer.elements().isEmpty()) return;
-    output.say("");
-    output.table(elements(answer.elements()));
   }
 
   private static Table versions(List<VersionFigures> versions, TimeFigures all) {

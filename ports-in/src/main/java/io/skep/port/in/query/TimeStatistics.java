@@ -19,6 +19,9 @@ public interface TimeStatistics {
   /// How many values of a variable get a [Group] of their own.
   int MAX_GROUP_VALUES = 8;
 
+  /// How many values a page of groups has, see [Grouping#after].
+  int GROUP_PAGE_VALUES = 50;
+
   /// The longest wait is looked up for at most this many elements: those with the most active
   /// instances.
   int MAX_WAITS = 100;
@@ -35,10 +38,18 @@ public interface TimeStatistics {
   /// [#MAX_BUCKETS] buckets.
   ///
   /// @param bucketMs 1 or more; `null` for a round width that gives at most 100 buckets
-  /// @param groupBy the name of a variable, `null` for no groups. Fails with a
-  ///   [ReadForbiddenException] if the variable is masked for the caller
+  /// @param grouping `null` for no groups. Fails with a [ReadForbiddenException] if its variable is
+  ///   masked for the caller
   CompletionStage<Throughput> throughput(
-      TenantScope scope, Selection selection, @Nullable Long bucketMs, @Nullable String groupBy);
+      TenantScope scope, Selection selection, @Nullable Long bucketMs, @Nullable Grouping grouping);
+
+  /// Which groups to count.
+  ///
+  /// @param name of a variable, or a path with dots to a member, such as `customer.zip`. If an
+  ///   instance has a variable with the whole name, that variable counts
+  /// @param after `null` for the most frequent values. Otherwise it selects a page of all values:
+  ///   empty for the first, and then [Throughput#nextGroupsAfter]
+  record Grouping(String name, @Nullable String after) {}
 
   /// Selects the instances to count. A `null` component does not filter.
   ///
@@ -116,7 +127,7 @@ public interface TimeStatistics {
 
   /// Which instances a [Group] has.
   enum GroupKind {
-    /// The variable has one of its most frequent values.
+    /// The variable has the value of the group.
     VALUE,
     /// The variable has any other value.
     OTHER,
@@ -138,8 +149,15 @@ public interface TimeStatistics {
   ///
   /// @param buckets all from the period's start, including empty ones; the last ends with the
   ///   period
-  /// @param groups the most frequent value first, without those whose buckets are all empty
-  record Throughput(long bucketMs, List<Bucket> buckets, List<Group> groups, Coverage coverage) {
+  /// @param groups the most frequent value first, or a page of all values; without those whose
+  ///   buckets are all empty
+  /// @param nextGroupsAfter selects the next page of groups; `null` if there is none
+  record Throughput(
+      long bucketMs,
+      List<Bucket> buckets,
+      List<Group> groups,
+      @Nullable String nextGroupsAfter,
+      Coverage coverage) {
     /// Whether instances may be missing in a bucket of this result or of one of its groups.
     public boolean isIncomplete(Bucket bucket) {
       long endMs = bucket.fromMs() + Math.min(bucketMs, Long.MAX_VALUE - bucket.fromMs());

@@ -97,6 +97,29 @@ class StatisticsCommandsTest {
     assertFalse(skep.json("process durations order --to=1h").get("isIncomplete").asBoolean());
   }
 
+  /// Starts an instance of `order` whose variable `customer` has the member `zip`.
+  private String startWithZip(Object json) {
+    String body = "{'processDefinitionId':'order','variables':{'customer':{'zip':%s}}}";
+    return skep.post("/v2/process-instances", body.formatted(json))
+        .get("processInstanceKey")
+        .asText();
+  }
+
+  @Test
+  void shouldShowEveryValueOfAMember() {
+    // given
+    for (int zip = 101; zip <= 152; zip++) startWithZip(zip);
+    skep.ok("cancel " + startWithZip(152));
+
+    // when
+    List<String> lines = rows(skep.ok("process durations order --group-by=customer.zip"));
+
+    // then
+    assertEquals(51, lines.stream().filter(line -> line.matches("1\\d\\d 1 0 0 0")).count());
+    assertTrue(lines.contains("152 2 0 1 0"), lines::toString);
+    assertTrue(lines.getLast().startsWith("not set 4 1 1 1"), lines::toString);
+  }
+
   @Test
   void shouldBeginRowsAtRoundTimes() {
     List<String> lines = rows(skep.ok("throughput --last=1d --to=2020-03-02T10:20+01:00"));
