@@ -18,6 +18,7 @@ export interface DateField {
 }
 
 export const PAST = ['1h', 'today', 'yesterday', '24h', '7d', '30d'];
+export const CALENDAR = ['this month', 'last month', 'this quarter', 'last quarter'];
 export const AHEAD = ['overdue', 'next 1h', 'today', 'tomorrow', 'next 7d'];
 
 /** A comparison of a search. A last day is included by `$lt` on the next midnight. */
@@ -39,6 +40,7 @@ const DAYS_FROM_TODAY = new Map([
   ['today', 0],
   ['tomorrow', 1],
 ]);
+const MONTHS = /^(last|this) (month|quarter)$/;
 const DAY = /^[1-9]\d{3}-\d\d-\d\d$/;
 const TIME = /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d(?::\d\d(?:\.\d+)?)?(?:Z|[-+]\d\d:?\d\d)?)$/i;
 const DURATION = /^\d+[a-z]+$/;
@@ -54,7 +56,17 @@ function midnight(date: Date, isUtc: boolean, later: number) {
     : new Date(date.getFullYear(), date.getMonth(), date.getDate() + later).getTime();
 }
 
-/** In ms; NaN if the text is not a time. A day has an end. */
+/** A calendar month or quarter, such as `last month`. */
+function monthsOf(word: string, { nowMs, isUtc }: Clock): [number, number] {
+  const now = new Date(nowMs);
+  const [year, month] = isUtc ? [now.getUTCFullYear(), now.getUTCMonth()] : [now.getFullYear(), now.getMonth()];
+  const length = word.endsWith('month') ? 1 : 3;
+  const first = month - (month % length) - (word.startsWith('last') ? length : 0);
+  const start = (of: number) => (isUtc ? Date.UTC(year, of) : new Date(year, of).getTime());
+  return [start(first), start(first + length)];
+}
+
+/** In ms; NaN if the text is not a time. A day, month or quarter has an end. */
 function spanOf(text: string, { nowMs, isUtc }: Clock): [start: number, end?: number] {
   const word = text.toLowerCase();
   const day = (date: Date, later: number): [number, number] => [
@@ -63,6 +75,7 @@ function spanOf(text: string, { nowMs, isUtc }: Clock): [start: number, end?: nu
   ];
   if (word === 'now') return [nowMs];
   if (DAYS_FROM_TODAY.has(word)) return day(new Date(nowMs), DAYS_FROM_TODAY.get(word)!);
+  if (MONTHS.test(word)) return monthsOf(word, { nowMs, isUtc });
   if (DAY.test(text)) return exists(text) ? day(new Date(`${text}T12:00${isUtc ? 'Z' : ''}`), 0) : [NaN];
   // A time without a zone is local, also if the user sees times in UTC. Existing bookmarks rely on that.
   const [, date, time] = TIME.exec(text) ?? [];
@@ -85,7 +98,7 @@ export function readMoment(text: string, clock: Clock) {
 /** A `period` as `from` and `to`; null if it is not a period. */
 export function boundsOf(period: string, isAhead = false): [from: string, to: string] | null {
   if (period === 'overdue') return ['', 'now'];
-  if (DAYS_FROM_TODAY.has(period)) return [period, period];
+  if (DAYS_FROM_TODAY.has(period) || MONTHS.test(period)) return [period, period];
   if (period.startsWith('next ') && isDuration(period.slice(5))) return ['now', `in ${period.slice(5)}`];
   // An open end keeps the newest items in the list if the browser's clock is slow.
   return isDuration(period) ? [period, isAhead ? 'now' : ''] : null;

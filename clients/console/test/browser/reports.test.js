@@ -108,3 +108,18 @@ test('should group by a member, and show all its values', async () => {
   await phone.locator('canvas').nth(1).waitFor();
   await picture(phone, 'reports-groups-de');
 });
+
+test('should ask for the whole last quarter', async () => {
+  const page = await skep.open('#/analysis?process=old', { timezoneId: 'UTC' });
+  await warning(page).waitFor();
+
+  const [request] = await Promise.all([
+    page.waitForRequest((one) => /-01T00:00:00.000Z$/.test(one.postDataJSON()?.filter?.from)),
+    page.getByLabel('Period').selectOption('Last quarter'),
+  ]);
+
+  const { from, to } = request.postDataJSON().filter;
+  assert.match(to, /-(01|04|07|10)-01T00:00:00.000Z$/);
+  assert.equal((new Date(from).getUTCMonth() + 3) % 12, new Date(to).getUTCMonth());
+  await page.getByText('The history has no instances for this period').waitFor();
+});

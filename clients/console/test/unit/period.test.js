@@ -23,6 +23,14 @@ test('should begin days at the midnight of the chosen zone', () => {
   assert.equal(read('period=30d', true).from, '2026-02-08T00:00:00.000Z');
 });
 
+test('should read calendar months and quarters in the chosen zone', () => {
+  const bounds = (period, isUtc) => [read({ period }, isUtc).from, read({ period }, isUtc).to];
+  assert.deepEqual(bounds('last quarter'), ['2025-09-30T22:00:00.000Z', '2025-12-31T23:00:00.000Z']);
+  assert.deepEqual(bounds('last month', true), ['2026-02-01T00:00:00.000Z', '2026-03-01T00:00:00.000Z']);
+  assert.deepEqual(bounds('this month'), ['2026-02-28T23:00:00.000Z', '2026-03-31T22:00:00.000Z']);
+  assert.deepEqual(bounds('this quarter', true), ['2026-01-01T00:00:00.000Z', '2026-04-01T00:00:00.000Z']);
+});
+
 test('should include the last day, also if the clocks change on it', () => {
   const { from, to } = read('from=2026-03-29&to=2026-03-29');
   assert.deepEqual([from, to], ['2026-03-28T23:00:00.000Z', '2026-03-29T22:00:00.000Z']);

@@ -1,5 +1,5 @@
 // The period of the address, in the intervals of a chart.
-import { type DateField, isDuration, rangeOf, typedBounds } from '../../search/period';
+import { CALENDAR, type DateField, isDuration, rangeOf, typedBounds } from '../../search/period';
 import { understood } from '../../search/query';
 import { engineNow } from '../../ui/format';
 
@@ -11,7 +11,7 @@ const MOST_BUCKETS = 100;
 
 export const STANDARD_PERIOD = '7d';
 export const DATES: DateField[] = [
-  { field: 'time', label: 'Time', periods: ['1h', 'today', 'yesterday', '24h', '7d', '30d', '90d', '365d'] },
+  { field: 'time', label: 'Time', periods: ['1h', 'today', 'yesterday', '24h', '7d', '30d', '90d', '365d', ...CALENDAR] },
 ];
 
 export interface Period {

@@ -1,6 +1,6 @@
 // What the address says about a list of instances, as the filter of a search.
 import { businessFilter, isKey, variableFilter } from '../../search/grammar';
-import { clockFor, type DateField, periodFilter, readMoment } from '../../search/period';
+import { CALENDAR, clockFor, type DateField, PAST, periodFilter, readMoment } from '../../search/period';
 import { checkedKey, choiceIn, valueIn, without } from '../../search/query';
 
 export type Filter = Record<string, unknown> & { $or?: Record<string, unknown>[] };
@@ -27,7 +27,7 @@ export const NAMES: Record<string, string> = {
 
 export const DATES: DateField[] = [
   { field: 'startDate', label: 'Started' },
-  { field: 'endDate', label: 'Ended' },
+  { field: 'endDate', label: 'Ended', periods: [...PAST, ...CALENDAR] },
 ];
 
 const STATES: Record<string, string> = {

@@ -8,6 +8,7 @@ import io.skep.cli.connection.Server;
 import io.skep.cli.output.Problem;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /// Options for what statistics over time count: the period, the version and the tenant.
@@ -28,6 +29,8 @@ public final class TimeFilter {
   @Option(names = "--to", paramLabel = "TIME", description = "End of the period (default: now)")
   private @Nullable String to;
 
+  @Mixin private CalendarPeriod calendar;
+
   @Option(names = "--version", paramLabel = "N", description = "Filter by process version")
   private @Nullable Long version;
 
@@ -39,10 +42,14 @@ public final class TimeFilter {
 
   /// Whether the period's start was typed, and so must not be rounded.
   public boolean hasStart() {
-    return from != null;
+    return from != null || calendar.isSet();
   }
 
   public Period period() {
+    Period named = calendar.read();
+    if (named != null && (from != null || to != null || last != null))
+      throw new Problem.Misuse("Use either --period or --from, --to and --last, not both");
+    if (named != null) return named;
     if (from != null && last != null)
       throw new Problem.Misuse("Use either --from or --last, not both");
     long toMs = to == null ? System.currentTimeMillis() : time("--to", to);
