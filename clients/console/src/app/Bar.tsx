@@ -12,7 +12,7 @@ import { askAndSignOut } from './leaving';
 import { isDrawerOpen } from './Navigation';
 import { READ_CLUSTER } from './needs';
 import { AlertChoice } from './NewTasks';
-import { chosenLanguage, theme, zone } from './preferences';
+import { chosenLanguage, csvFormat, theme, zone } from './preferences';
 import { GlobalSearch } from './search/GlobalSearch';
 import { type Store, useStore } from './store';
 import { may, user } from './user';
@@ -99,6 +99,11 @@ function Settings({ isIn }: { isIn: boolean }) {
         names={{ browser: t.settings.browserLanguage, ...LANGUAGE_NAMES }}
       />
       {isIn && worksOnTasks() && <AlertChoice />}
+      <Choice
+        label={t.settings.csv}
+        of={csvFormat}
+        names={{ browser: t.settings.browserLanguage, standard: t.settings.csvStandard, german: t.settings.csvGerman }}
+      />
       <p class="hint">{t.settings.saved}</p>
       {isIn && user().canChangePassword && (
         <div>

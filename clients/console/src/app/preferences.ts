@@ -19,6 +19,9 @@ export const theme = preference('skep-theme', ['light dark', 'light', 'dark']);
 /** In which times are shown. */
 export const zone = preference('skep-zone', ['local', 'utc']);
 
+/** Of saved lists. `browser` is German if the browser's locale is German with a decimal comma. */
+export const csvFormat = preference('skep-csv', ['browser', 'standard', 'german']);
+
 export const sidebar = preference('skep-sidebar', ['expanded', 'collapsed']);
 
 /** Of the task application. */

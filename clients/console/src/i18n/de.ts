@@ -39,6 +39,9 @@ export const de: Strings = {
     language: 'Sprache',
     languageHint: 'Gilt für Aufgaben und die Anmeldung. Die anderen Seiten sind auf Englisch.',
     browserLanguage: 'Wie im Browser',
+    csv: 'CSV-Dateien',
+    csvStandard: 'Kommas, Dezimalpunkte, ISO-Zeiten',
+    csvGerman: 'Für eine deutsche Tabellenkalkulation',
     saved: 'Diese Einstellungen werden in diesem Browser gespeichert.',
   },
   password: {

@@ -43,6 +43,9 @@ export const en = {
     language: 'Language',
     languageHint: 'Applies to Tasks and to signing in. The other pages are in English.',
     browserLanguage: 'Same as the browser',
+    csv: 'CSV files',
+    csvStandard: 'Commas, decimal points, ISO times',
+    csvGerman: 'For a German spreadsheet',
     saved: 'These settings are saved in this browser.',
   },
   password: {

@@ -2,6 +2,8 @@
 import { useState } from 'preact/hooks';
 import { explain, type Search, searchAll } from '../api/client';
 import { notify } from '../app/notice';
+import { csvFormat, zone } from '../app/preferences';
+import { languageOf, LOCALES } from '../i18n/locale';
 import { t } from '../i18n/strings';
 import { Button, type Marked } from './Button';
 import { type Columns, csv, download } from './csv';
@@ -17,20 +19,30 @@ export interface SaveProps<T> extends Marked {
   entity: string;
   source: () => Source<T> | Promise<Source<T>>;
   columns: Columns<T>;
+  /** Why rows or figures may be missing; empty if the file is complete. It is asked after the rows were read. */
+  warning?: () => string | Promise<string>;
   disabled?: boolean;
   label?: string;
 }
 
-async function save<T>({ entity, source, columns }: SaveProps<T>) {
+function isGerman() {
+  if (csvFormat.get() !== 'browser') return csvFormat.get() === 'german';
+  return languageOf(LOCALES[0]!) === 'de' && (0.5).toLocaleString(LOCALES).includes(',');
+}
+
+async function save<T>({ entity, source, columns, warning }: SaveProps<T>) {
   const from = await source();
   const found = Array.isArray(from)
     ? from
     : await searchAll<T>(entity, from, MOST_ROWS, (read) => notify(t.common.loadingRows(read)));
   const rows = !Array.isArray(from) && from.keep ? found.filter(from.keep) : found;
+  const lack = found.length === MOST_ROWS ? t.common.firstRows(MOST_ROWS) : await warning?.();
+  const text = csv(columns, rows, isGerman() ? { isUtc: zone.get() === 'utc' } : undefined);
   // The byte order mark makes Excel read the file as UTF-8.
-  const file = new Blob(['\uFEFF', csv(columns, rows)], { type: 'text/csv;charset=utf-8' });
-  download(`${entity}-${new Date().toISOString().slice(0, 19).replaceAll(':', '')}.csv`, file);
-  notify(found.length === MOST_ROWS ? t.common.firstRows(MOST_ROWS) : t.common.rowsSaved(rows.length));
+  const file = new Blob(['\uFEFF', text], { type: 'text/csv;charset=utf-8' });
+  const time = new Date().toISOString().slice(0, 19).replaceAll(':', '');
+  download(`${entity}-${time}${lack ? '-incomplete' : ''}.csv`, file);
+  notify(lack || t.common.rowsSaved(rows.length));
 }
 
 export function SaveButton<T>(props: SaveProps<T>) {

@@ -129,6 +129,8 @@ test('should lead from the throughput of all processes to where one spends its t
   await page.locator('canvas').nth(1).waitFor();
   await expectAccessible(page);
   await screenshots(page, 'analysis');
+  const versions = page.getByRole('region', { name: 'Instances by version' }).getByRole('button');
+  assert.match(await saved(page, versions), /\n1,<default>,720000,720000,720000,4,0,0,0,/);
 
   await page.getByRole('link', { name: 'Count', exact: true }).click();
   await expectHeat(page, ['3', '7', '8', '9']);
@@ -176,6 +178,8 @@ test('should show where instances are waiting, on a diagram that can be resized'
   await page.locator('.diagram-badge.heat', { hasText: /^1 · \d/ }).waitFor();
   assert.equal(await page.locator('.diagram-badge.heat').count(), 1);
   await expectRows(page, 'Waiting instances', ['Pack <b>well</b>|1'], 2);
+  const waiting = page.getByRole('region', { name: 'Waiting now' }).getByRole('button', { name: 'Save as CSV' });
+  assert.match(await saved(page, waiting), /\npack,Pack <b>well<\/b>,1,\d+,/);
   await handle.press('ArrowUp');
   await hasHeight(340);
   await handle.hover();
@@ -276,6 +280,7 @@ test('should set two versions side by side', async () => {
   await expectHeat(page, ['1 min', '10 min', '2 min', '5 min']);
   await expectAccessible(page);
   await screenshots(page, 'analysis-versions');
+  assert.match(await saved(page, page.getByRole('button', { name: 'Save as CSV' })), /\n2,,Process instances,360000,/);
 
   await page.getByLabel('First version').selectOption('Version 2');
   await page.getByLabel('Second version').selectOption('Version 1');

@@ -255,7 +255,7 @@ test('should find by key, business id and variable, and say what it does not und
   await until(
     async () => String(await page.locator('.variable-cell').allInnerTexts()) === '20,Ada,1000,<b>Bob</b>,10000.5,',
   );
-  assert.match(await csvOf(page), /Tenant,amount,customer.name\r\n.*,20,Ada\r\n/);
+  assert.match(await csvOf(page), /Tenant,amount,customer.name,Duration \(s\)\r\n.*,20,Ada,[\d.]*\r\n/);
 });
 
 test('should page, save the whole list, and sort by duration', async () => {

@@ -123,3 +123,36 @@ test('should ask for the whole last quarter', async () => {
   assert.equal((new Date(from).getUTCMonth() + 3) % 12, new Date(to).getUTCMonth());
   await page.getByText('The history has no instances for this period').waitFor();
 });
+
+test('should save every group, for a German spreadsheet if the browser is German', async () => {
+  const page = await skep.open('#/analysis?process=order&group=customer.zip', GERMAN_PHONE);
+
+  const { name, text } = await saved(page, region(page, 'Counts and durations'));
+
+  const lines = text.trim().split('\r\n');
+  assert.match(name, /^groups-.*-incomplete\.csv$/);
+  assert.equal(lines.length, 13);
+  assert.match(lines[1], /^VALUE;"'01067";3;3;0;0;.*;WAHR$/);
+  assert.match(text, /\nVALUE;"'=1\+1";1;1;/);
+});
+
+test('should save ended instances in the chosen format, and mark a file that lacks some', async () => {
+  const list = '#/instances?process=order&state=completed&column=customer.zip&column=total';
+  const page = await skep.open(list, GERMAN_PHONE);
+
+  const german = await saved(page, page);
+  await page.getByText(/The file is incomplete.*beyond the retention/).waitFor();
+  await picture(page, 'reports-instances-de');
+  await page.goto(`${skep.broker.url}${list}&date=endDate&from=${between}`);
+  await page.reload();
+  await button(page, 'Settings').click();
+  await page.getByLabel('CSV files').selectOption('standard');
+  await picture(page, 'reports-settings-de');
+  await page.keyboard.press('Escape');
+  const standard = await saved(page, page);
+
+  assert.match(german.name, /-incomplete\.csv$/);
+  assert.match(german.text, /;\d\d\.\d\d\.\d{4} [\d:]{8};;;<default>;"'01067";1297,5;[\d,]+\r\n/);
+  assert.doesNotMatch(standard.name, /incomplete/);
+  assert.match(standard.text, /Z,,,<default>,01067,1297.5,[\d.]+\r\n/);
+});

@@ -6,11 +6,13 @@ import { useModel } from '../../diagram/models';
 import { marked, useRollouts } from '../../rollout/statuses';
 import { Empty, Loading } from '../../ui/Empty';
 import { count } from '../../ui/format';
+import { Actions } from '../../ui/Page';
 import { Table } from '../../ui/Table';
 import { CoverageNote } from './CoverageNote';
 import { duration } from './figures';
 import { hottest } from './heat';
 import { HeatChoice, HeatMap, useMeasure } from './HeatMap';
+import { FIGURE_COLUMNS, SaveFigures } from './SaveFigures';
 import { useDurations } from './statistics';
 
 /** Below this the rounding of durations may be all that differs. */
@@ -69,9 +71,31 @@ function Compared(props: { versions: ProcessDefinition[]; first: ProcessDefiniti
         ))}
       </div>
       {a.data && b.data ? <Differences a={a} b={b} /> : !a.error && !b.error && <Loading />}
+      {a.data && b.data && (
+        <Actions>
+          <SaveFigures<SavedRow>
+            entity="version-comparison"
+            source={() => [a, b].flatMap(savedRows)}
+            columns={[
+              ['version', (row) => row.version],
+              ['elementId', (row) => row.elementId],
+              ['name', (row) => row.name],
+              ...FIGURE_COLUMNS,
+            ]}
+            coverage={b.data}
+          />
+        </Actions>
+      )}
     </>
   );
 }
+
+type SavedRow = TimeFigures & { version: number; elementId?: string; name: string };
+
+const savedRows = ({ definition: { version }, data, model }: Side): SavedRow[] => [
+  { ...data!.instances, version, name: 'Process instances' },
+  ...data!.elements.map((one) => ({ ...one, version, name: nameIn(model, one.elementId) })),
+];
 
 function Differences({ a, b }: { a: Side; b: Side }) {
   const selected = useAddress().query.get('element');

@@ -1,5 +1,4 @@
 import type { Durations, HistoryLoss } from '../../api/types';
-import type { Columns } from '../../ui/csv';
 import { when } from '../../ui/format';
 import { Time } from '../../ui/Time';
 import type { Period } from './period';
@@ -20,7 +19,7 @@ function reason({ cause, from }: HistoryLoss, { to }: HistoryLoss) {
 }
 
 /** One sentence for each cause. The server sorts the losses by cause and time. */
-export const reasonsOf = ({ losses }: Coverage) =>
+const reasonsOf = ({ losses }: Coverage) =>
   losses
     .flatMap((first, at) => {
       const last = losses.findLast(({ cause }) => cause === first.cause)!;
@@ -35,11 +34,8 @@ export const IncompleteNote = ({ of }: { of: Coverage }) =>
     </p>
   ) : null;
 
-/** The last column of a CSV file, so that the mark stays with the figures. */
-export const incompleteColumn = ({ isIncomplete }: Coverage): Columns<unknown>[number] => [
-  'isIncomplete',
-  () => isIncomplete,
-];
+/** For a saved file; empty if the period is complete. */
+export const warningOf = (of: Coverage) => (of.isIncomplete ? `The file is incomplete. ${reasonsOf(of)}` : '');
 
 /** Says which period is counted, and what the figures may lack. */
 export function CoverageNote({ of }: { of: (Coverage & { period: Period }) | undefined }) {

@@ -3,10 +3,10 @@ import type { ElementFigures } from '../../api/types';
 import { changed, useAddress } from '../../app/address';
 import { type Model, nameIn } from '../../diagram/model';
 import { Section } from '../../ui/Page';
-import { SaveButton } from '../../ui/SaveButton';
 import { SortHead, Table } from '../../ui/Table';
-import { type Coverage, incompleteColumn } from './CoverageNote';
+import type { Coverage } from './CoverageNote';
 import { COLUMNS, FigureCells } from './figures';
+import { FIGURE_COLUMNS, SaveFigures } from './SaveFigures';
 
 const STANDARD = '-medianMs';
 
@@ -28,15 +28,11 @@ export function Elements({ elements, model, coverage }: ElementsProps) {
     <Section
       title="Elements"
       actions={
-        <SaveButton<ElementFigures>
+        <SaveFigures<ElementFigures>
           entity="durations"
           source={() => rows}
-          columns={[
-            ['elementId', (row) => row.elementId],
-            ['name', name],
-            ...COLUMNS.map(([field]): [string, (row: ElementFigures) => unknown] => [field, (row) => row[field]]),
-            incompleteColumn(coverage),
-          ]}
+          columns={[['elementId', (row) => row.elementId], ['name', name], ...FIGURE_COLUMNS]}
+          coverage={coverage}
         />
       }
     >

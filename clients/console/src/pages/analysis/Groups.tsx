@@ -1,18 +1,30 @@
 // The figures for each value of a variable.
 import { useState } from 'preact/hooks';
+import { parse } from '../../api/json';
 import type { ThroughputGroup } from '../../api/types';
 import { useLive } from '../../app/live';
 import { Button } from '../../ui/Button';
+import { type Columns, valueCell } from '../../ui/csv';
 import { Empty } from '../../ui/Empty';
 import { count, words } from '../../ui/format';
 import { Actions } from '../../ui/Page';
 import { Table } from '../../ui/Table';
 import { COUNTS, labelOf, total } from './charts';
 import { duration } from './figures';
+import { SaveFigures } from './SaveFigures';
 import { readAllGroups, type ThroughputData } from './statistics';
 
 /** Each value takes several scans. */
 const ALL_EVERY_MS = 600_000;
+
+const CSV_COLUMNS: Columns<ThroughputGroup> = [
+  ['kind', ({ kind }) => kind],
+  ['value', ({ value }) => value && valueCell(parse(value))],
+  ...COUNTS.map((name): Columns<ThroughputGroup>[number] => [name, ({ buckets }) => total(buckets, name)]),
+  ['medianMs', ({ medianMs }) => medianMs],
+  ['p95Ms', ({ p95Ms }) => p95Ms],
+  ['maxMs', ({ maxMs }) => maxMs],
+];
 
 /** The most frequent values, and all of them on request. */
 export function Groups({ data }: { data: ThroughputData }) {
@@ -27,13 +39,14 @@ export function Groups({ data }: { data: ThroughputData }) {
   return (
     <>
       <GroupTable groups={all.data ?? groups} groupBy={groupBy} />
-      {groups.some(({ kind }) => kind === 'OTHER') && (
-        <Actions>
+      <Actions>
+        {groups.some(({ kind }) => kind === 'OTHER') && (
           <Button busy={isAll && !all.data && !all.error} onClick={() => setExpanded(isAll ? '' : scope + groupBy)}>
             {isAll ? 'Show the most frequent values' : 'Show all values'}
           </Button>
-        </Actions>
-      )}
+        )}
+        <SaveFigures entity="groups" source={() => readAllGroups(data)} columns={CSV_COLUMNS} coverage={data} />
+      </Actions>
     </>
   );
 }

@@ -8,6 +8,7 @@ import { Table } from '../../ui/Table';
 import { Time } from '../../ui/Time';
 import { PinButton } from '../dashboard/PinButton';
 import { COUNTS, flowOf, IncidentChart, InstanceChart, intervalOf, raisedOf } from './charts';
+import { warningOf } from './CoverageNote';
 import { Groups } from './Groups';
 import type { useThroughput } from './statistics';
 
@@ -43,17 +44,18 @@ export function OverTime({ throughput: { data, error } }: { throughput: ReturnTy
           <IncidentChart data={data} />
         </Section>
       </div>
-      <Numbers buckets={data.buckets} />
+      <Numbers buckets={data.buckets} warning={warningOf(data)} />
     </>
   );
 }
 
-const Numbers = ({ buckets }: { buckets: ThroughputBucket[] }) => (
+const Numbers = ({ buckets, warning }: { buckets: ThroughputBucket[]; warning: string }) => (
   <details class="analysis-numbers">
     <summary>Show chart data as a table</summary>
     <SaveButton<ThroughputBucket>
       entity="throughput"
       source={() => buckets}
+      warning={() => warning}
       columns={(['from', ...COUNTS, 'isIncomplete'] as const).map((name) => [name, (bucket) => bucket[name] ?? false])}
     />
     <Table label="Instances and incidents over time">

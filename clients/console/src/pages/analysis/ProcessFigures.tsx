@@ -74,7 +74,7 @@ export function ProcessFigures({ subject, shown }: { subject: Subject; shown: Pr
         percentile.
       </p>
       <OverTime throughput={throughput} />
-      {versions.length > 1 && <Versions versions={versions} />}
+      {versions.length > 1 && <Versions versions={versions} coverage={data} />}
     </>
   );
 }

@@ -4,13 +4,25 @@ import { changed, useAddress } from '../../app/address';
 import { marked, useRollouts } from '../../rollout/statuses';
 import { Section } from '../../ui/Page';
 import { Table } from '../../ui/Table';
+import type { Coverage } from './CoverageNote';
 import { COLUMNS, FigureCells } from './figures';
+import { FIGURE_COLUMNS, SaveFigures } from './SaveFigures';
 
-export function Versions({ versions }: { versions: VersionFigures[] }) {
+export function Versions({ versions, coverage }: { versions: VersionFigures[]; coverage: Coverage }) {
   const address = useAddress();
   const rollouts = useRollouts();
   return (
-    <Section title="Instances by version">
+    <Section
+      title="Instances by version"
+      actions={
+        <SaveFigures<VersionFigures>
+          entity="versions"
+          source={() => versions}
+          columns={[['version', (row) => row.version], ['tenantId', (row) => row.tenantId], ...FIGURE_COLUMNS]}
+          coverage={coverage}
+        />
+      }
+    >
       <Table label="Versions">
         <thead>
           <tr>

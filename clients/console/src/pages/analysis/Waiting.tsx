@@ -5,6 +5,7 @@ import { type Model, nameIn } from '../../diagram/model';
 import { Empty } from '../../ui/Empty';
 import { count } from '../../ui/format';
 import { Section } from '../../ui/Page';
+import { SaveButton } from '../../ui/SaveButton';
 import { Table } from '../../ui/Table';
 import { Time } from '../../ui/Time';
 import { duration } from './figures';
@@ -18,7 +19,22 @@ export function Waiting({ elements, model }: { elements: ElementFigures[]; model
   const list = Object.fromEntries(['process', 'version', 'tenant', 'variable'].map((one) => [one, query.getAll(one)]));
   if (!rows.length) return <Empty title="No instances are waiting" />;
   return (
-    <Section title="Waiting now">
+    <Section
+      title="Waiting now"
+      actions={
+        <SaveButton<ElementFigures>
+          entity="waiting"
+          source={() => rows}
+          columns={[
+            ['elementId', (row) => row.elementId],
+            ['name', (row) => nameIn(model, row.elementId)],
+            ['active', (row) => row.active],
+            ['longestWaitMs', longestWaitMs],
+            ['oldestActiveDate', (row) => row.oldestActiveDate],
+          ]}
+        />
+      }
+    >
       <Table label="Waiting instances">
         <thead>
           <tr>

@@ -9,7 +9,7 @@ import { lasted } from '../../ui/format';
 import { State } from '../../ui/State';
 import { SortHead, Table } from '../../ui/Table';
 import { Time } from '../../ui/Time';
-import { columnsOf, readValues } from './columns';
+import { columnsOf, readValues, textOf } from './columns';
 import { useRestarts } from './related';
 import { useWaits } from './waits';
 
@@ -123,7 +123,7 @@ export function InstanceTable({ items, isChosen, onChoose }: InstanceTableProps)
               <td class="wide-only">{one.businessId}</td>
               {isAnyRunning && <td class="waits wraps wide-only">{waitsOf(key)}</td>}
               {columns.map((column) => {
-                const text = values?.get(key)?.get(column)?.slice(0, 500);
+                const text = textOf(values?.get(key)?.get(column))?.slice(0, 500);
                 return (
                   <td key={column} class="variable-cell" title={text}>
                     {text}

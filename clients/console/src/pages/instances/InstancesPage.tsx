@@ -22,7 +22,7 @@ import { offset, PAGE, Pager, sortOf } from '../../ui/Table';
 import { Repairs } from '../incidents/Repairs';
 import { Progress } from './batch';
 import { ColumnChoice } from './ColumnChoice';
-import { columnsOf, readValues, type Saved, savedColumns } from './columns';
+import { columnsOf, lossWarning, readValues, type Saved, savedColumns } from './columns';
 import { readDefinitions } from './definitions';
 import { type Filter, filtering, instanceFilter, isOfRunning } from './filters';
 import { InstanceFilters } from './InstanceFilters';
@@ -112,6 +112,7 @@ export default function InstancesPage() {
               entity={ENTITY}
               source={() => toSave(address, found!.used)}
               columns={savedColumns(columnsOf(query))}
+              warning={() => lossWarning(found!.used)}
               disabled={!keys.length}
             />
           </>

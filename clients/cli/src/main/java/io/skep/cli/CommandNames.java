@@ -190,6 +190,7 @@ public final class CommandNames {
                   "move.ExportCommand",
                   "Exports running instances and their models to a file")
               .formerly("export"),
+          command("instance export-csv", "statistics.ExportCsv", "Exports ended instances as CSV"),
           command(
                   "instance import",
                   "move.ImportCommand",

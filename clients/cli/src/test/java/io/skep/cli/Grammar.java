@@ -117,7 +117,7 @@ final class Grammar {
 
   /// Their output is a file, a script, a test report or a log.
   private static final Set<String> WITHOUT_JSON =
-      Set.of("instance export", "completion", "test", "dev");
+      Set.of("instance export", "instance export-csv", "completion", "test", "dev");
 
   private final CommandEntry entry;
   private final CommandSpec command;

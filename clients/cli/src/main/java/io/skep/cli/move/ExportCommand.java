@@ -87,7 +87,7 @@ public final class ExportCommand implements Runnable {
     String state = selection.path("state").asText();
     if (state.equals("COMPLETED") || state.equals("TERMINATED") || selection.has("endDate"))
       throw new Problem.Misuse(
-          "The filter selects finished instances. Only running instances can be exported");
+          "The filter selects finished instances. Only running instances can be exported. For a list of finished ones, use 'skep instance export-csv'");
     if (file != null && Files.isDirectory(file))
       throw new Problem.Misuse("'%s' is a directory. Name a file".formatted(file));
     MoverCalls.run(server, api -> tell(export(api, selection)));

@@ -10,6 +10,7 @@ import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Table;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,20 @@ import picocli.CommandLine.Parameters;
         "Shows the durations of a process's instances by version, and of its elements, slowest"
             + " first. Counts those that ended in the period; durations are at most 2.5%% too low.")
 public final class Durations implements Runnable {
+  private static final List<String> CSV_COLUMNS =
+      List.of(
+          "kind",
+          "name",
+          "tenantId",
+          "completed",
+          "canceled",
+          "active",
+          "incidents",
+          "medianMs",
+          "p95Ms",
+          "maxMs",
+          "isIncomplete");
+
   @Parameters(paramLabel = "PROCESS", description = "Process ID")
   private String process = "";
 
@@ -34,11 +49,13 @@ public final class Durations implements Runnable {
   private @Nullable String groupBy;
 
   @Mixin private TimeFilter filter;
+  @Mixin private CsvOutput csv;
   @Mixin private Server server;
   @Mixin private Output output;
 
   @Override
   public void run() {
+    boolean isCsv = csv.isWanted(output);
     TimeFilter.Period period = filter.period();
     var request = filter.request(server, process, period);
     // Unlike the request for groups, this one fails for an unknown process.
@@ -47,7 +64,13 @@ public final class Durations implements Runnable {
             server.post("/process-definitions/statistics/durations", request));
     if (groupBy != null) {
       request.put("bucketMs", period.toMs() - period.fromMs());
-      printGroups(period, Groups.read(server, request, groupBy));
+      var grouped = Groups.read(server, request, groupBy);
+      if (isCsv) csv.print(Groups.CSV_COLUMNS, Groups.rows(grouped), Coverage.of(grouped), output);
+      else printGroups(period, grouped);
+      return;
+    }
+    if (isCsv) {
+      csv.print(CSV_COLUMNS, rows(answer), Coverage.of(answer), output);
       return;
     }
     if (output.tookJson(answer)) return;
@@ -71,6 +94,37 @@ public final class Durations implements Runnable {
         Output.zonedTime(Instant.ofEpochMilli(period.toMs()).toString()));
     Coverage.of(answer).print(period.fromMs(), output);
     output.say("");
+  }
+
+  /// Both tables in one, whose first column says what a row counts.
+  private List<List<Object>> rows(io.skep.api.model.Durations answer) {
+    var rows = new ArrayList<List<Object>>();
+    boolean isIncomplete = answer.isIncomplete();
+    rows.add(cells("process", process, "", answer.instances(), isIncomplete));
+    for (var each : answer.versions()) {
+      Object version = each.hasVersion() ? Long.valueOf(each.version()) : "";
+      rows.add(cells("version", version, each.tenantId(), each, isIncomplete));
+    }
+    for (var each : answer.elements())
+      rows.add(cells("element", each.elementId(), "", each, isIncomplete));
+    return rows;
+  }
+
+  private static List<Object> cells(
+      String kind, Object name, String tenantId, View item, boolean isIncomplete) {
+    var figures = new TimeFigures(item.json());
+    return List.of(
+        kind,
+        name,
+        tenantId,
+        figures.completed(),
+        figures.canceled(),
+        figures.active(),
+        figures.incidents(),
+        figures.hasMedianMs() ? figures.medianMs() : "",
+        figures.hasP95Ms() ? figures.p95Ms() : "",
+        figures.hasMaxMs() ? figures.maxMs() : "",
+        isIncomplete);
   }
 
   private static Table versions(List<VersionFigures> versions, TimeFigures all) {

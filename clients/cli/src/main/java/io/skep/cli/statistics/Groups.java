@@ -14,6 +14,19 @@ import java.util.List;
 
 /// The figures of a period for every value of a variable.
 final class Groups {
+  static final List<String> CSV_COLUMNS =
+      List.of(
+          "kind",
+          "value",
+          "started",
+          "completed",
+          "canceled",
+          "incidents",
+          "medianMs",
+          "p95Ms",
+          "maxMs",
+          "isIncomplete");
+
   private Groups() {}
 
   /// Reads all pages into one answer, whose groups have one bucket each. The values with the most
@@ -36,6 +49,25 @@ final class Groups {
 
   private static ThroughputBucket counts(ThroughputGroup group) {
     return group.buckets().getFirst();
+  }
+
+  static List<List<Object>> rows(Throughput answer) {
+    return answer.groups().stream().map(group -> cells(group, answer.isIncomplete())).toList();
+  }
+
+  private static List<Object> cells(ThroughputGroup group, boolean isIncomplete) {
+    ThroughputBucket counts = counts(group);
+    return List.of(
+        group.kind(),
+        group.hasValue() ? VariableCells.of(group.value(), List.of()) : "",
+        counts.started(),
+        counts.completed(),
+        counts.canceled(),
+        counts.incidents(),
+        group.hasMedianMs() ? group.medianMs() : "",
+        group.hasP95Ms() ? group.p95Ms() : "",
+        group.hasMaxMs() ? group.maxMs() : "",
+        isIncomplete);
   }
 
   static Table table(List<ThroughputGroup> groups) {

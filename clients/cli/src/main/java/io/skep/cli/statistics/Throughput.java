@@ -6,6 +6,7 @@ import io.skep.cli.argument.TimeSpans;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Table;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +23,9 @@ public final class Throughput implements Runnable {
   /// What a terminal shows without scrolling.
   private static final int USUAL_ROWS = 31;
 
+  private static final List<String> CSV_COLUMNS =
+      List.of("from", "started", "completed", "canceled", "incidents", "isIncomplete");
+
   @Parameters(arity = "0..1", paramLabel = "PROCESS", description = "Filter by process ID")
   private @Nullable String process;
 
@@ -32,11 +36,13 @@ public final class Throughput implements Runnable {
   private @Nullable String every;
 
   @Mixin private TimeFilter filter;
+  @Mixin private CsvOutput csv;
   @Mixin private Server server;
   @Mixin private Output output;
 
   @Override
   public void run() {
+    boolean isCsv = csv.isWanted(output);
     TimeFilter.Period period = filter.period();
     long bucketMs = every == null ? roundMs(period) : TimeSpans.parse("--every", every);
     if (!filter.hasStart())
@@ -46,6 +52,11 @@ public final class Throughput implements Runnable {
         new io.skep.api.model.Throughput(
             server.post("/process-definitions/statistics/throughput", request));
     if (output.tookJson(answer)) return;
+    if (isCsv) {
+      List<List<Object>> rows = answer.buckets().stream().map(Throughput::cells).toList();
+      csv.print(CSV_COLUMNS, rows, Coverage.of(answer), output);
+      return;
+    }
     output.table(table(answer.buckets()));
     Coverage.of(answer).print(period.fromMs(), output);
   }
@@ -58,6 +69,16 @@ public final class Throughput implements Runnable {
         .filter(ms -> ms >= leastMs)
         .findFirst()
         .orElse(Math.ceilDiv(leastMs, dayMs) * dayMs);
+  }
+
+  private static List<Object> cells(ThroughputBucket bucket) {
+    return List.of(
+        Instant.parse(bucket.from()),
+        bucket.started(),
+        bucket.completed(),
+        bucket.canceled(),
+        bucket.incidents(),
+        bucket.isIncomplete());
   }
 
   private static Table table(List<ThroughputBucket> buckets) {

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -14,8 +16,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 
-/// `skep process durations` and `skep process throughput`.
+/// `skep process durations`, `skep process throughput` and `skep instance export-csv`.
 @Tag("slow")
 @Tag("cli")
 class StatisticsCommandsTest {
@@ -118,6 +121,57 @@ class StatisticsCommandsTest {
     assertEquals(51, lines.stream().filter(line -> line.matches("1\\d\\d 1 0 0 0")).count());
     assertTrue(lines.contains("152 2 0 1 0"), lines::toString);
     assertTrue(lines.getLast().startsWith("not set 4 1 1 1"), lines::toString);
+  }
+
+  @Test
+  void shouldPrintEachTableAsCsv() {
+    // given
+    skep.ok("cancel " + startWithZip("'=1+1'"));
+
+    // when
+    String durations = skep.ok("process durations order --csv");
+    String groups = skep.ok("process durations order --group-by=customer.zip --german");
+    String buckets = skep.ok("process throughput --csv --last=1h --to=2020-03-02 --every=1h");
+
+    // then
+    assertTrue(durations.contains("\r\nversion,1,<default>,0,0,1,0,,,,false\r\n"), durations);
+    assertTrue(durations.contains("\r\nelement,pay,,1,2,2,1,"), durations);
+    assertTrue(groups.startsWith("\uFEFFkind;value;started;"), groups);
+    assertTrue(groups.contains("\r\nVALUE;\"'=1+1\";1;0;1;0;;;"), groups);
+    assertEquals(
+        "from,started,completed,canceled,incidents,isIncomplete\r\n"
+            + "2020-03-01T23:00:00Z,0,0,0,0,false\r\n",
+        buckets);
+    assertEquals(2, skep.run("process throughput --csv --json").code());
+  }
+
+  @Test
+  void shouldExportEndedInstancesAndMarkAnIncompletePeriod(@TempDir Path folder) throws Exception {
+    // given
+    skep.ok("cancel " + startWithZip("'01067'"));
+    skep.ok("cancel " + startWithZip(12.5));
+    String export = "instance export-csv --process=order --column=customer.zip";
+    Path file = folder.resolve("ended.csv");
+
+    // when
+    List<String> whole = skep.ok(export).lines().toList();
+    skep.ok("instance delete --yes " + keys.get(0));
+    var thinned = skep.run(export + " --german --ended-after=1h -o '" + file + "'");
+
+    // then
+    assertEquals(5, whole.size(), whole::toString);
+    assertTrue(
+        whole.get(1).matches(keys.get(0) + ",order,2,<default>,,COMPLETED,.*Z,\\d+\\.\\d+,false,"),
+        whole::toString);
+    assertTrue(whole.get(3).endsWith(",false,01067"), whole::toString);
+    assertTrue(thinned.err().contains("Incomplete: deleted instances"), thinned::toString);
+    List<String> german = Files.readAllLines(file);
+    assertEquals(4, german.size(), german::toString);
+    assertTrue(german.get(2).endsWith(";WAHR;\"'01067\""), german::toString);
+    assertTrue(
+        german.get(3).matches(".*;\\d\\d\\.\\d\\d\\.\\d{4} [\\d:]{8};\\d+,\\d+;WAHR;12,5"),
+        german::toString);
+    assertEquals(1, skep.ok(export + " --period=last-quarter").lines().count());
   }
 
   @Test
