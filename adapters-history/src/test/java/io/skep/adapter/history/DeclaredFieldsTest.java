@@ -41,6 +41,7 @@ import io.skep.domain.expression.FakeExpression;
 import io.skep.domain.expression.ProcessReader.Document;
 import io.skep.domain.expression.StaticText;
 import io.skep.domain.view.Entity;
+import io.skep.domain.view.TargetTime;
 import io.skep.domain.view.UserTaskFields;
 import io.skep.domain.view.field.Field;
 import java.nio.file.Path;
@@ -59,7 +60,9 @@ class DeclaredFieldsTest {
   /// What the history reads in the file itself.
   private static final String NAMES =
       DescribedFiles.with(
-          Map.of("order", "Order", "approve", "Approve"), Map.of("order", "entry"), Map.of());
+          Map.of("order", "Order", "approve", "Approve"),
+          Map.of("order", "entry"),
+          Map.of("order", Map.of(TargetTime.PROPERTY, "P2D")));
 
   private static final String VARIABLES =
       "{\"id\":\"a\",\"count\":1,\"groups\":[\"sales\"],\"users\":[\"ada\"]}";

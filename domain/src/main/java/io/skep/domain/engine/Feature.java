@@ -595,6 +595,9 @@ public enum Feature {
   /// A tenant in the directory can have a UUID as its ID.
   UUID_TENANTS(18),
 
+  /// A process with an invalid or misplaced target time is rejected.
+  TARGET_TIMES(18),
+
   /// Backups in S3 refer to one object for a file that they have in common.
   SHARED_BACKUP_FILES(18),
 

@@ -55,5 +55,8 @@ public final class ProcessDefinitionFields {
   /// See [VersionRules].
   public static final TypedField<String> RULES = FIELDS.text("rules", FILTER, SHOW);
 
+  /// The [TargetTime] in milliseconds; absent if the version has none.
+  public static final TypedField<Long> TARGET_TIME = FIELDS.integer("targetTime");
+
   private ProcessDefinitionFields() {}
 }

@@ -98,6 +98,10 @@ public final class BpmnFile {
     for (var outline : outlines) RulesReader.read(outline, rules);
     if (!rules.isEmpty())
       objections.add(new Objection(Feature.VERSION_RULES.sinceLogic(), rules.text(content)));
+    var targetTimes = new Problems();
+    for (var outline : outlines) TargetTimeCheck.check(outline, targetTimes);
+    if (!targetTimes.isEmpty())
+      objections.add(new Objection(Feature.TARGET_TIMES.sinceLogic(), targetTimes.text(content)));
     int firstLogic = firstLogic(outlines, limitsTimeouts, wereFlowsUnlisted, sinceLogic);
     return new Readable(processes, objections, firstLogic, problems.underRules(content));
   }

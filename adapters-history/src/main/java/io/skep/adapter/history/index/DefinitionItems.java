@@ -21,6 +21,7 @@ import io.skep.domain.view.Entity;
 import io.skep.domain.view.FormFields;
 import io.skep.domain.view.ProcessDefinitionFields;
 import io.skep.domain.view.ResourceFields;
+import io.skep.domain.view.TargetTime;
 import io.skep.domain.view.value.ProcessDefinitionState;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -127,6 +128,8 @@ final class DefinitionItems {
             .set(ProcessDefinitionFields.RULES, nameOf(definition.deployed().rules()))
             .set(ProcessDefinitionFields.HAS_EVENT_PROPERTIES, eventProperties != null)
             .set(ProcessDefinitionFields.EVENT_PROPERTIES, eventProperties);
+    Long targetTimeMs = TargetTime.of(file, definition.bpmnProcessId());
+    if (targetTimeMs != null) row.set(ProcessDefinitionFields.TARGET_TIME, targetTimeMs);
     if (definition.sharesFile()) {
       batch.share(new DefinitionFiles.Entry(read.hash, read.xml, read.bytes));
       row.set(row.table().column(Table.FILE_HASH), read.hash);
