@@ -7,6 +7,8 @@ import { bpmn, part } from '../support/models.js';
 
 const GERMAN_PHONE = { locale: 'de-DE', timezoneId: 'Europe/Berlin', width: 390, height: 750 };
 const ZIPS = ['01067', '01067', '01067', '=1+1', ...Array.from({ length: 10 }, (_, at) => `8000${at}`)];
+const TARGET =
+  '<bpmn:extensionElements><zeebe:properties><zeebe:property name="skep.targetTime" value="PT1H"/></zeebe:properties></bpmn:extensionElements>';
 
 const model = (id) =>
   bpmn(
@@ -23,7 +25,7 @@ let between;
 async function prepare(broker) {
   const run = (id, variables) =>
     broker.api('POST', 'process-instances', { processDefinitionId: id, variables, awaitCompletion: true });
-  await deploy(broker, { 'old.bpmn': model('old'), 'order.bpmn': model('order') });
+  await deploy(broker, { 'old.bpmn': model('old'), 'order.bpmn': model('order').replace(/<bpmn:process [^>]*>/, `$&${TARGET}`) });
   for (let made = 0; made < 15; made++) await run('old');
   const ended = Date.now();
   await until(() => Date.now() > ended + 1);
@@ -155,4 +157,14 @@ test('should save ended instances in the chosen format, and mark a file that lac
   assert.match(german.text, /;\d\d\.\d\d\.\d{4} [\d:]{8};;;<default>;"'01067";1297,5;[\d,]+\r\n/);
   assert.doesNotMatch(standard.name, /incomplete/);
   assert.match(standard.text, /Z,,,<default>,01067,1297.5,[\d.]+\r\n/);
+});
+
+test('should show the share on time of a process with a target time', async () => {
+  const page = await skep.open('#/analysis?process=order&group=customer.zip');
+
+  await page.getByRole('list', { name: 'Instances' }).getByText('100 % on time (14 of 14)').waitFor();
+  await page.getByRole('row', { name: /"01067"/ }).getByTitle('3 of 3').waitFor();
+  await page.getByLabel('Process', { exact: true }).selectOption('old');
+  await page.getByText('≥ 10').waitFor();
+  assert.equal(await page.getByText(/on time/i).count(), 0);
 });

@@ -12,7 +12,7 @@ import { CoverageNote } from './CoverageNote';
 import { duration } from './figures';
 import { hottest } from './heat';
 import { HeatChoice, HeatMap, useMeasure } from './HeatMap';
-import { FIGURE_COLUMNS, SaveFigures } from './SaveFigures';
+import { FIGURE_COLUMNS, ON_TIME_COLUMNS, SaveFigures } from './SaveFigures';
 import { useDurations } from './statistics';
 
 /** Below this the rounding of durations may be all that differs. */
@@ -81,6 +81,7 @@ function Compared(props: { versions: ProcessDefinition[]; first: ProcessDefiniti
               ['elementId', (row) => row.elementId],
               ['name', (row) => row.name],
               ...FIGURE_COLUMNS,
+              ...ON_TIME_COLUMNS,
             ]}
             coverage={b.data}
           />

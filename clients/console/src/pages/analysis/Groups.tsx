@@ -10,8 +10,8 @@ import { count, words } from '../../ui/format';
 import { Actions } from '../../ui/Page';
 import { Table } from '../../ui/Table';
 import { COUNTS, labelOf, total } from './charts';
-import { duration } from './figures';
-import { SaveFigures } from './SaveFigures';
+import { duration, OnTimeCell } from './figures';
+import { ON_TIME_COLUMNS, SaveFigures } from './SaveFigures';
 import { readAllGroups, type ThroughputData } from './statistics';
 
 /** Each value takes several scans. */
@@ -24,6 +24,7 @@ const CSV_COLUMNS: Columns<ThroughputGroup> = [
   ['medianMs', ({ medianMs }) => medianMs],
   ['p95Ms', ({ p95Ms }) => p95Ms],
   ['maxMs', ({ maxMs }) => maxMs],
+  ...ON_TIME_COLUMNS,
 ];
 
 /** The most frequent values, and all of them on request. */
@@ -53,13 +54,14 @@ export function Groups({ data }: { data: ThroughputData }) {
 
 /** With a bar for each median duration. */
 function GroupTable({ groups, groupBy }: { groups: ThroughputGroup[]; groupBy: string | undefined }) {
+  const hasTarget = groups.some(({ onTime }) => onTime);
   const longest = groups.reduce((most, { medianMs }) => Math.max(most, medianMs ?? 0), 1);
   return (
     <Table label="Groups">
       <thead>
         <tr>
           <th class="mono">{groupBy}</th>
-          {[...COUNTS.map(words), 'Median', 'p95'].map((name) => (
+          {[...COUNTS.map(words), 'Median', 'p95', ...(hasTarget ? ['On time'] : [])].map((name) => (
             <th key={name} class="number">
               {name}
             </th>
@@ -82,6 +84,7 @@ function GroupTable({ groups, groupBy }: { groups: ThroughputGroup[]; groupBy: s
             ))}
             <td class="number">{duration(group.medianMs)}</td>
             <td class="number">{duration(group.p95Ms)}</td>
+            {hasTarget && <OnTimeCell of={group.onTime} />}
           </tr>
         ))}
       </tbody>

@@ -9,7 +9,7 @@ import { PinButton } from '../dashboard/PinButton';
 import { nameOf } from '../instances/definitions';
 import { CoverageNote } from './CoverageNote';
 import { Elements } from './Elements';
-import { duration } from './figures';
+import { duration, shareOf } from './figures';
 
 import { hottest } from './heat';
 import { HeatChoice, HeatMap, useMeasure } from './HeatMap';
@@ -81,10 +81,12 @@ export function ProcessFigures({ subject, shown }: { subject: Subject; shown: Pr
 
 function Summary({ instances, isIncomplete }: { instances: TimeFigures; isIncomplete: boolean }) {
   const atLeast = (number: number) => `${isIncomplete ? '≥ ' : ''}${count(number)}`;
+  const { onTime } = instances;
   const figures = [
     [atLeast(instances.completed), 'completed'],
     [duration(instances.medianMs), 'median'],
     [duration(instances.p95Ms), 'p95'],
+    ...(onTime ? [[shareOf(onTime), `on time (${count(onTime.count)} of ${count(onTime.total)})`]] : []),
     [atLeast(instances.canceled), 'canceled'],
     [atLeast(instances.incidents), instances.incidents === 1 ? 'incident' : 'incidents'],
     [count(instances.active), 'active now'],

@@ -7,6 +7,11 @@ import { COLUMNS } from './figures';
 
 export const FIGURE_COLUMNS: Columns<TimeFigures> = COLUMNS.map(([field]) => [field, (row) => row[field]]);
 
+export const ON_TIME_COLUMNS: Columns<Pick<TimeFigures, 'onTime'>> = [
+  ['onTime', ({ onTime }) => onTime?.count],
+  ['withTargetTime', ({ onTime }) => onTime?.total],
+];
+
 export function SaveFigures<T>({ coverage, columns, ...props }: SaveProps<T> & { coverage: Coverage }) {
   return (
     <SaveButton<T>

@@ -5,12 +5,13 @@ import { marked, useRollouts } from '../../rollout/statuses';
 import { Section } from '../../ui/Page';
 import { Table } from '../../ui/Table';
 import type { Coverage } from './CoverageNote';
-import { COLUMNS, FigureCells } from './figures';
-import { FIGURE_COLUMNS, SaveFigures } from './SaveFigures';
+import { COLUMNS, FigureCells, OnTimeCell } from './figures';
+import { FIGURE_COLUMNS, ON_TIME_COLUMNS, SaveFigures } from './SaveFigures';
 
 export function Versions({ versions, coverage }: { versions: VersionFigures[]; coverage: Coverage }) {
   const address = useAddress();
   const rollouts = useRollouts();
+  const hasTarget = versions.some(({ onTime }) => onTime);
   return (
     <Section
       title="Instances by version"
@@ -18,7 +19,7 @@ export function Versions({ versions, coverage }: { versions: VersionFigures[]; c
         <SaveFigures<VersionFigures>
           entity="versions"
           source={() => versions}
-          columns={[['version', (row) => row.version], ['tenantId', (row) => row.tenantId], ...FIGURE_COLUMNS]}
+          columns={[['version', (row) => row.version], ['tenantId', (row) => row.tenantId], ...FIGURE_COLUMNS, ...ON_TIME_COLUMNS]}
           coverage={coverage}
         />
       }
@@ -32,6 +33,7 @@ export function Versions({ versions, coverage }: { versions: VersionFigures[]; c
                 {title}
               </th>
             ))}
+            {hasTarget && <th class="number">On time</th>}
           </tr>
         </thead>
         <tbody>
@@ -47,6 +49,7 @@ export function Versions({ versions, coverage }: { versions: VersionFigures[]; c
                 )}
               </td>
               <FigureCells figures={one} />
+              {hasTarget && <OnTimeCell of={one.onTime} />}
             </tr>
           ))}
         </tbody>

@@ -1,10 +1,19 @@
 // The columns that elements and versions share.
-import type { TimeFigures } from '../../api/types';
+import type { OnTime, TimeFigures } from '../../api/types';
 import { count, span } from '../../ui/format';
 
 export const duration = (ms: number | null | undefined) => (ms === null || ms === undefined ? '–' : span(ms));
 
-export const COLUMNS: [keyof TimeFigures, string][] = [
+/** Rounded down, so that 100 % means all. */
+export const shareOf = (onTime: OnTime) => `${Math.floor((100 * onTime.count) / onTime.total)} %`;
+
+export const OnTimeCell = ({ of }: { of: OnTime | undefined }) => (
+  <td class="number" title={of && `${count(of.count)} of ${count(of.total)}`}>
+    {of ? shareOf(of) : '–'}
+  </td>
+);
+
+export const COLUMNS: [Exclude<keyof TimeFigures, 'onTime'>, string][] = [
   ['medianMs', 'Median'],
   ['p95Ms', 'p95'],
   ['maxMs', 'Longest'],

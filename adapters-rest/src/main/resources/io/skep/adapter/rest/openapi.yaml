@@ -7048,6 +7048,7 @@ components:
         p95Ms: {type: [integer, 'null'], format: int64}
         maxMs: {type: [integer, 'null'], format: int64}
         buckets: {type: array, items: {$ref: '#/components/schemas/ThroughputBucket'}}
+        onTime: {$ref: '#/components/schemas/OnTime'}
     ThroughputBucket:
       type: object
       required: [from, started, completed, canceled, incidents]
@@ -7075,6 +7076,13 @@ components:
         variables: {type: object, additionalProperties: true}
         jobLeaseToken: {$ref: '#/components/schemas/JobLeaseToken'}
         leaseToken: {$ref: '#/components/schemas/JobLeaseToken', description: The former name of jobLeaseToken}
+    OnTime:
+      type: object
+      description: How many of the process instances that completed in the period have met the target time of their version. Omitted if none has a target time.
+      required: [count, total]
+      properties:
+        count: {type: integer, format: int64, description: Those whose duration is at most the target time.}
+        total: {type: integer, format: int64, description: Those that have a target time and a known duration.}
     TimeFigures:
       type: object
       description: >-
@@ -7089,6 +7097,7 @@ components:
         medianMs: {type: [integer, 'null'], format: int64}
         p95Ms: {type: [integer, 'null'], format: int64}
         maxMs: {type: [integer, 'null'], format: int64}
+        onTime: {$ref: '#/components/schemas/OnTime'}
     TimeFilter:
       type: object
       required: [from, to]
@@ -7277,6 +7286,7 @@ components:
         medianMs: {type: [integer, 'null'], format: int64}
         p95Ms: {type: [integer, 'null'], format: int64}
         maxMs: {type: [integer, 'null'], format: int64}
+        onTime: {$ref: '#/components/schemas/OnTime'}
     VersionStatistics:
       type: object
       required: [processDefinitionId, tenantId, processDefinitionVersion, processDefinitionKey, processDefinitionName, activeInstancesWithoutIncidentCount, activeInstancesWithIncidentCount]

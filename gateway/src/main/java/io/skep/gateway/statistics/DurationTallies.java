@@ -24,6 +24,7 @@ import io.skep.port.in.query.TimeStatistics.Coverage;
 import io.skep.port.in.query.TimeStatistics.Durations;
 import io.skep.port.in.query.TimeStatistics.OfElement;
 import io.skep.port.in.query.TimeStatistics.OfVersion;
+import io.skep.port.in.query.TimeStatistics.OnTime;
 import io.skep.port.in.query.TimeStatistics.Percentiles;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -168,7 +169,7 @@ final class DurationTallies {
     return names.isEmpty() && versions.isEmpty() && elements.isEmpty();
   }
 
-  Durations sum(Coverage coverage) {
+  Durations sum(Map<Long, OnTime> onTime, Coverage coverage) {
     return new Durations(
         instances.figures(),
         versions.entrySet().stream()
@@ -178,6 +179,7 @@ final class DurationTallies {
         elements.entrySet().stream()
             .map(each -> new OfElement(each.getKey(), each.getValue().figures(), null))
             .toList(),
+        onTime,
         coverage);
   }
 

@@ -51,6 +51,7 @@ record LongestWaits(Queries queries, TenantScope scope, TimeConditions condition
                             new OfElement(
                                 each.elementId(), each.figures(), startsMs.get(each.elementId())))
                     .toList(),
+                durations.onTime(),
                 durations.coverage()));
   }
 

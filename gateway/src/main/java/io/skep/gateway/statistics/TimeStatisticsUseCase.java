@@ -77,14 +77,19 @@ final class TimeStatisticsUseCase implements TimeStatistics {
     var conditions = new TimeConditions(selection);
     List<DurationTallies.Part> parts = tallies.parts(conditions);
     var counts = parts.stream().map(part -> count(scope, part.tally())).toList();
+    var onTime =
+        OnTimeCounts.of(queries, scope, selection)
+            .thenCompose(targets -> targets.count(selection))
+            .toCompletableFuture();
     return CompletableFuture.allOf(counts.toArray(CompletableFuture[]::new))
+        .thenCompose(_ -> onTime)
         .thenCompose(_ -> coverage(scope, selection))
         .thenApply(
             coverage -> {
               for (int i = 0; i < parts.size(); i++)
                 counts.get(i).join().forEach(parts.get(i).taker());
               if (tallies.isUnknown()) throw unknown(selection);
-              return tallies.sum(coverage);
+              return tallies.sum(onTime.join(), coverage);
             })
         .thenCompose(
             durations ->
@@ -134,7 +139,7 @@ final class TimeStatisticsUseCase implements TimeStatistics {
         by == null
             ? CompletableFuture.completedFuture(new Parts(List.of(), null))
             : parts(scope, by);
-    var groups = parts.thenCompose(found -> groups(scope, found.parts(), widthMs));
+    var groups = parts.thenCompose(found -> groups(scope, selection, found.parts(), widthMs));
     return CompletableFuture.allOf(buckets, groups)
         .thenCompose(_ -> coverage(scope, selection))
         .thenApply(
@@ -165,11 +170,16 @@ final class TimeStatisticsUseCase implements TimeStatistics {
 
   /// Counts one group after the other, so that one request does not fill the queue of searches.
   private CompletableFuture<List<Group>> groups(
-      TenantScope scope, List<VariableGroups.Part> parts, long widthMs) {
+      TenantScope scope, Selection selection, List<VariableGroups.Part> parts, long widthMs) {
+    if (parts.isEmpty()) return CompletableFuture.completedFuture(List.of());
     var groups = new ArrayList<Group>();
-    CompletableFuture<Void> counted = CompletableFuture.completedFuture(null);
+    var targets = OnTimeCounts.of(queries, scope, selection).toCompletableFuture();
+    CompletableFuture<Void> counted = CompletableFuture.allOf(targets);
     for (VariableGroups.Part part : parts)
-      counted = counted.thenCompose(_ -> group(scope, part, widthMs)).thenAccept(groups::add);
+      counted =
+          counted
+              .thenCompose(_ -> group(scope, part, targets.join(), widthMs))
+              .thenAccept(groups::add);
     return counted.thenApply(
         _ ->
             groups.stream()
@@ -178,12 +188,19 @@ final class TimeStatisticsUseCase implements TimeStatistics {
   }
 
   private CompletableFuture<Group> group(
-      TenantScope scope, VariableGroups.Part part, long widthMs) {
-    return count(scope, DurationTallies.endedInstances(new TimeConditions(part.selection())))
-        .thenCombine(
-            buckets(scope, new Series(part.selection(), widthMs)),
-            (ended, buckets) ->
-                new Group(part.kind(), part.value(), DurationTallies.durationOf(ended), buckets));
+      TenantScope scope, VariableGroups.Part part, OnTimeCounts targets, long widthMs) {
+    var ended = count(scope, DurationTallies.endedInstances(new TimeConditions(part.selection())));
+    var buckets = buckets(scope, new Series(part.selection(), widthMs));
+    var onTime = targets.count(part.selection()).toCompletableFuture();
+    return CompletableFuture.allOf(ended, buckets, onTime)
+        .thenApply(
+            _ ->
+                new Group(
+                    part.kind(),
+                    part.value(),
+                    DurationTallies.durationOf(ended.join()),
+                    OnTime.sum(onTime.join().values()),
+                    buckets.join()));
   }
 
   private static long roundWidthMs(long spanMs) {

@@ -24,6 +24,7 @@ import io.skep.port.in.query.TimeStatistics.Group;
 import io.skep.port.in.query.TimeStatistics.Grouping;
 import io.skep.port.in.query.TimeStatistics.OfElement;
 import io.skep.port.in.query.TimeStatistics.OfVersion;
+import io.skep.port.in.query.TimeStatistics.OnTime;
 import io.skep.port.in.query.TimeStatistics.Percentiles;
 import io.skep.port.in.query.TimeStatistics.Selection;
 import io.skep.port.in.query.TimeStatistics.Throughput;
@@ -96,12 +97,15 @@ public final class TimeCounts implements RouteTable.Source {
 
   private static Response response(Durations durations) {
     var out = new JsonWriter().open();
-    write(durations.instances(), out.open("instances")).close().openArray("versions");
+    write(durations.instances(), out.open("instances"));
+    write(OnTime.sum(durations.onTime().values()), out).close().openArray("versions");
     for (OfVersion version : durations.versions()) {
       out.open().key("processDefinitionKey", version.processDefinitionKey());
       if (version.version() == null) out.nothing("version");
       else out.number("version", version.version());
-      write(version.figures(), out.textOrNull("tenantId", version.tenantId())).close();
+      write(version.figures(), out.textOrNull("tenantId", version.tenantId()));
+      write(durations.onTime().getOrDefault(version.processDefinitionKey(), OnTime.NONE), out)
+          .close();
     }
     out.closeArray().openArray("elements");
     for (OfElement element : durations.elements()) {
@@ -120,6 +124,14 @@ public final class TimeCounts implements RouteTable.Source {
     return write(figures.duration(), out);
   }
 
+  private static JsonWriter write(OnTime onTime, JsonWriter out) {
+    if (onTime.total() == 0) return out;
+    return out.open("onTime")
+        .number("count", onTime.count())
+        .number("total", onTime.total())
+        .close();
+  }
+
   static JsonWriter write(@Nullable Percentiles duration, JsonWriter out) {
     return duration == null
         ? out.nothing("medianMs").nothing("p95Ms").nothing("maxMs")
@@ -133,7 +145,8 @@ public final class TimeCounts implements RouteTable.Source {
     write(throughput.buckets(), throughput, out).openArray("groups");
     for (Group group : throughput.groups()) {
       out.open().text("kind", group.kind().name()).textOrNull("value", group.value());
-      write(group.buckets(), throughput, write(group.duration(), out)).close();
+      write(group.onTime(), write(group.duration(), out));
+      write(group.buckets(), throughput, out).close();
     }
     out.closeArray();
     if (throughput.nextGroupsAfter() != null)

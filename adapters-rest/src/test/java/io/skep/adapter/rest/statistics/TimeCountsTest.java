@@ -58,7 +58,9 @@ class TimeCountsTest {
         "startDate",
         start,
         "endDate",
-        end);
+        end,
+        "duration",
+        start == null || end == null ? null : end - start);
   }
 
   private void instance(String state, Long start, Long end) {
@@ -158,6 +160,35 @@ class TimeCountsTest {
     assertFalse(answer.get("isIncomplete").asBoolean());
     String ofSecond = "{'filter':{'processDefinitionKey':'1'," + PERIOD + "}}";
     assertEquals("2 1 0 0 1000 1000 1000", row(api.json(DURATIONS, ofSecond).get("instances")));
+  }
+
+  @Test
+  void shouldCountTheCompletedInstancesThatMetTheTargetOfTheirVersion() {
+    // given durations that share a bin, and a version without a target
+    add(Entity.PROCESS_DEFINITION, version, "version", version, "targetTime", 1_001L);
+    instanceOfSize(1, 1_001);
+    instanceOfSize(2, 1_002);
+    instance("COMPLETED", null, FROM);
+    instance("TERMINATED", FROM, FROM + 1);
+    version = 2;
+    add(Entity.PROCESS_DEFINITION, version, "version", version, "targetTime", 5_000L);
+    instanceOfSize(2, 1_002);
+    version = 3;
+    add(Entity.PROCESS_DEFINITION, version, "version", version);
+    instanceOfSize(2, 1);
+
+    // when
+    JsonNode durations = api.json(DURATIONS, OF_ORDER);
+    JsonNode groups = grouped("'groupBy':'size'").get("groups");
+
+    // then
+    assertEquals("2 3", row(durations.at("/instances/onTime")));
+    assertEquals(
+        List.of("", "1 1", "1 2"),
+        durations.get("versions").valueStream().map(each -> row(each.path("onTime"))).toList());
+    assertEquals(
+        List.of("1 2", "1 1", ""),
+        groups.valueStream().map(each -> row(each.path("onTime"))).toList());
   }
 
   @Test

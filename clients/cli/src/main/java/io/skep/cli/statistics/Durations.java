@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -37,6 +38,8 @@ public final class Durations implements Runnable {
           "medianMs",
           "p95Ms",
           "maxMs",
+          "onTime",
+          "withTargetTime",
           "isIncomplete");
 
   @Parameters(paramLabel = "PROCESS", description = "Process ID")
@@ -124,6 +127,8 @@ public final class Durations implements Runnable {
         figures.hasMedianMs() ? figures.medianMs() : "",
         figures.hasP95Ms() ? figures.p95Ms() : "",
         figures.hasMaxMs() ? figures.maxMs() : "",
+        figures.hasOnTime() ? figures.onTime().count() : "",
+        figures.hasOnTime() ? figures.onTime().total() : "",
         isIncomplete);
   }
 
@@ -135,6 +140,8 @@ public final class Durations implements Runnable {
       add(table, (version.hasVersion() ? version.version() : "") + tenant, version);
     }
     if (versions.size() != 1) add(table, "all", all);
+    OnTimeColumn.addTo(
+        table, Stream.concat(versions.stream().map(VersionFigures::onTime), Stream.of(all.onTime())));
     return table;
   }
 

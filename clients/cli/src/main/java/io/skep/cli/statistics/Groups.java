@@ -25,6 +25,8 @@ final class Groups {
           "medianMs",
           "p95Ms",
           "maxMs",
+          "onTime",
+          "withTargetTime",
           "isIncomplete");
 
   private Groups() {}
@@ -67,6 +69,8 @@ final class Groups {
         group.hasMedianMs() ? group.medianMs() : "",
         group.hasP95Ms() ? group.p95Ms() : "",
         group.hasMaxMs() ? group.maxMs() : "",
+        group.hasOnTime() ? group.onTime().count() : "",
+        group.hasOnTime() ? group.onTime().total() : "",
         isIncomplete);
   }
 
@@ -87,6 +91,7 @@ final class Groups {
           group.hasP95Ms() ? TimeSpans.text(group.p95Ms()) : "",
           group.hasMaxMs() ? TimeSpans.text(group.maxMs()) : "");
     }
+    OnTimeColumn.addTo(table, groups.stream().map(ThroughputGroup::onTime));
     return table;
   }
 }

@@ -3,7 +3,9 @@ package io.skep.port.in.query;
 import io.skep.domain.search.HistoryLoss;
 import io.skep.domain.view.field.Condition;
 import io.skep.port.in.TenantScope;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -88,6 +90,19 @@ public interface TimeStatistics {
   record Figures(
       long completed, long canceled, long active, long incidents, @Nullable Percentiles duration) {}
 
+  /// How many completed instances have met the target time of their version.
+  ///
+  /// @param total the completed instances that have a target time and a known duration; 0 if none
+  record OnTime(long count, long total) {
+    public static final OnTime NONE = new OnTime(0, 0);
+
+    /// The sum of several versions or groups.
+    public static OnTime sum(Collection<OnTime> all) {
+      return new OnTime(
+          all.stream().mapToLong(OnTime::count).sum(), all.stream().mapToLong(OnTime::total).sum());
+    }
+  }
+
   /// The figures of one version of a process.
   ///
   /// @param version `null`, like the tenant, if the history has only incidents of this version
@@ -114,8 +129,13 @@ public interface TimeStatistics {
   ///
   /// @param versions those that have any figure, the newest first
   /// @param elements those that have any figure, ordered by ID
+  /// @param onTime by the keys of the versions that have a target time and completed instances
   record Durations(
-      Figures instances, List<OfVersion> versions, List<OfElement> elements, Coverage coverage) {}
+      Figures instances,
+      List<OfVersion> versions,
+      List<OfElement> elements,
+      Map<Long, OnTime> onTime,
+      Coverage coverage) {}
 
   /// How many instances have started and ended, and how many incidents were raised.
   record Bucket(long fromMs, long started, long completed, long canceled, long incidents) {
@@ -143,6 +163,7 @@ public interface TimeStatistics {
       GroupKind kind,
       @Nullable String value,
       @Nullable Percentiles duration,
+      OnTime onTime,
       List<Bucket> buckets) {}
 
   /// The counts of a period, in buckets of equal width.

@@ -124,6 +124,24 @@ class StatisticsCommandsTest {
   }
 
   @Test
+  void shouldShowTheShareOnTime() {
+    // given
+    String target =
+        "<extensionElements><zeebe:properties><zeebe:property name='skep.targetTime' value='PT1H'/></zeebe:properties></extensionElements>";
+    skep.deploy(process("quick", target, task("pay")));
+    skep.ok("complete " + skep.jobOf(skep.start("quick")));
+    skep.start("quick");
+
+    // when
+    List<String> lines = rows(skep.ok("process durations quick"));
+
+    // then
+    assertTrue(lines.stream().anyMatch(line -> line.endsWith("100% (1 of 1)")), lines::toString);
+    assertTrue(skep.ok("process durations quick --csv").contains(",1,1,false\r\n"));
+    assertFalse(skep.ok("process durations order").contains("ON TIME"));
+  }
+
+  @Test
   void shouldPrintEachTableAsCsv() {
     // given
     skep.ok("cancel " + startWithZip("'=1+1'"));
@@ -134,7 +152,7 @@ class StatisticsCommandsTest {
     String buckets = skep.ok("process throughput --csv --last=1h --to=2020-03-02 --every=1h");
 
     // then
-    assertTrue(durations.contains("\r\nversion,1,<default>,0,0,1,0,,,,false\r\n"), durations);
+    assertTrue(durations.contains("\r\nversion,1,<default>,0,0,1,0,,,,,,false\r\n"), durations);
     assertTrue(durations.contains("\r\nelement,pay,,1,2,2,1,"), durations);
     assertTrue(groups.startsWith("\uFEFFkind;value;started;"), groups);
     assertTrue(groups.contains("\r\nVALUE;\"'=1+1\";1;0;1;0;;;"), groups);
