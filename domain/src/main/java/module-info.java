@@ -17,6 +17,7 @@ module io.skep.domain {
   exports io.skep.domain.engine.admin.clustervariable;
   exports io.skep.domain.engine.admin.document;
   exports io.skep.domain.engine.admin.savedview;
+  exports io.skep.domain.engine.admin.notification;
   exports io.skep.domain.engine.admin.envelope;
   exports io.skep.domain.engine.admin.erasure;
   exports io.skep.domain.engine.admin.export;

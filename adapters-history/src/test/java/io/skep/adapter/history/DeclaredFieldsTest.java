@@ -96,6 +96,8 @@ class DeclaredFieldsTest {
       unwritten.remove("BATCH_OPERATION.description");
       // MaskPropertyTest of the whole broker depends on these.
       unwritten.removeAll(List.of("VARIABLE.sourceNames", "INCIDENT.messageVariables"));
+      // TaskChangeTimesTest gives these.
+      unwritten.removeIf(field -> field.matches("JOB.assignmentTime|.*TASK.rescheduleDate"));
       // LatestVersionsTest gives it.
       unwritten.remove("FORM.withheldProcessIds");
       // ErasureReceiptTest of the whole broker finds it.

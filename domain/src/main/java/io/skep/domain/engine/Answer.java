@@ -3,6 +3,7 @@ package io.skep.domain.engine;
 import io.skep.domain.encoding.SealedForm;
 import io.skep.domain.engine.admin.backup.ClusterIdentity;
 import io.skep.domain.engine.admin.clock.ClockSetting;
+import io.skep.domain.engine.admin.notification.NotificationProgress;
 import io.skep.domain.engine.admin.purge.PurgeCommand.SentUpTo;
 import io.skep.domain.engine.admin.savedview.SavedView;
 import io.skep.domain.engine.operation.batch.NextJob;
@@ -48,6 +49,7 @@ public sealed interface Answer extends PartitionResponse
         Answer.BackupMarked,
         Answer.ClusterIdentified,
         Answer.ClockRead,
+        Answer.NotificationProgressRead,
         Answer.TimeReset,
         Answer.Purged,
         Answer.KeyReserved,
@@ -213,6 +215,10 @@ public sealed interface Answer extends PartitionResponse
 
   /// @param nowMs the time of processes, epoch milliseconds
   record ClockRead(ClockSetting setting, long nowMs) implements Answer {}
+
+  /// @param timeMs of the command's log entry, epoch milliseconds. The test clock does not move it
+  /// @param progress empty on all partitions but the first
+  record NotificationProgressRead(long timeMs, NotificationProgress progress) implements Answer {}
 
   /// The time of a partition before and after a reset, epoch milliseconds.
   record TimeReset(long beforeMs, long nowMs) implements Answer {}

@@ -15,6 +15,7 @@ import io.skep.domain.engine.admin.export.ExportCommand;
 import io.skep.domain.engine.admin.history.EndedNoteCommand;
 import io.skep.domain.engine.admin.history.HistoryCommand;
 import io.skep.domain.engine.admin.idempotency.IdempotencyCommand;
+import io.skep.domain.engine.admin.notification.NotificationCommand;
 import io.skep.domain.engine.admin.purge.PurgeCommand;
 import io.skep.domain.engine.admin.recovery.RecoveryCommand;
 import io.skep.domain.engine.admin.savedview.SavedViewCommand;
@@ -105,6 +106,7 @@ public sealed interface Command extends PartitionRequest
         DocumentCommand,
         DirectoryCommand,
         SavedViewCommand,
+        NotificationCommand,
         RolloutCommand,
         PurgeCommand,
         GlobalListenerCommand,

@@ -22,6 +22,8 @@ import io.skep.domain.engine.admin.history.HistoryCommand;
 import io.skep.domain.engine.admin.idempotency.IdempotencyCommand;
 import io.skep.domain.engine.admin.idempotency.IdempotencyKeys;
 import io.skep.domain.engine.admin.listener.GlobalListeners;
+import io.skep.domain.engine.admin.notification.NotificationCommand;
+import io.skep.domain.engine.admin.notification.Notifications;
 import io.skep.domain.engine.admin.purge.PurgeCommand;
 import io.skep.domain.engine.admin.purge.Purges;
 import io.skep.domain.engine.admin.recovery.Recoveries;
@@ -181,6 +183,7 @@ final class Deciders {
       case ClusterVariableCommand c -> ClusterVariables.process(c, turn);
       case DocumentCommand c -> Documents.process(c, turn);
       case SavedViewCommand c -> SavedViews.process(c, turn);
+      case NotificationCommand c -> Notifications.process(c, turn);
       case DirectoryCommand c -> Directories.process(c, turn);
       case PurgeCommand c -> Purges.process(c, turn);
       case ErasureCommand c -> Erasures.process(c, turn);

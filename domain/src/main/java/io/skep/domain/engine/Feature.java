@@ -598,6 +598,9 @@ public enum Feature {
   /// A process with an invalid or misplaced target time is rejected.
   TARGET_TIMES(18),
 
+  /// Partition 1 starts notifying processes, and stores up to when their events are delivered.
+  NOTIFICATIONS(18),
+
   /// Backups in S3 refer to one object for a file that they have in common.
   SHARED_BACKUP_FILES(18),
 

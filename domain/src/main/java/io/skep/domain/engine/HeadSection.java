@@ -3,6 +3,7 @@ package io.skep.domain.engine;
 import io.skep.domain.encoding.StateReader;
 import io.skep.domain.encoding.StateWriter;
 import io.skep.domain.engine.admin.erasure.ErasureMark;
+import io.skep.domain.engine.admin.notification.NotificationProgress;
 import io.skep.domain.engine.admin.recovery.RecoveryMark;
 import io.skep.domain.engine.admin.savedview.SavedViewTable;
 import io.skep.domain.engine.admin.scale.ScaleTable.Scale;
@@ -151,6 +152,7 @@ record HeadSection(
                 (s, in) -> s.guards().read(in))
             .onlyIf(s -> !s.guards().isEmpty()),
         ofSetting(MappingFallbacks.SETTING),
+        ofSetting(NotificationProgress.SETTING),
         ofSetting(Holds.SETTING),
         ofSetting(PartialMessages.SETTING));
   }

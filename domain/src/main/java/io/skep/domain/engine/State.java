@@ -19,6 +19,7 @@ import io.skep.domain.engine.admin.erasure.ScrubTable;
 import io.skep.domain.engine.admin.history.HistoryEvent;
 import io.skep.domain.engine.admin.idempotency.IdempotencyEvent;
 import io.skep.domain.engine.admin.idempotency.IdempotencyTable;
+import io.skep.domain.engine.admin.notification.NotificationProgress;
 import io.skep.domain.engine.admin.purge.PurgeCommand;
 import io.skep.domain.engine.admin.purge.PurgeEvent.PartitionPurged;
 import io.skep.domain.engine.admin.savedview.SavedViewEvent;
@@ -392,6 +393,7 @@ public final class State {
         List.of(
             RolloutCounts.SETTING,
             MappingFallbacks.SETTING,
+            NotificationProgress.SETTING,
             Holds.SETTING,
             PartialMessages.SETTING));
     directory.purged();

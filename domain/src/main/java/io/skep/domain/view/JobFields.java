@@ -83,5 +83,8 @@ public final class JobFields {
   /// The event number of its last activation, which orders that among causes and former values.
   public static final TypedField<Long> ACTIVATION_NUMBER = FIELDS.key("activationNumber");
 
+  /// When the assignee of its user task was last changed; absent if it never was.
+  public static final TypedField<Long> ASSIGNMENT_TIME = FIELDS.date("assignmentTime");
+
   private JobFields() {}
 }

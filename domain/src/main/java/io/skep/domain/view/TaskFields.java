@@ -6,6 +6,7 @@ import static io.skep.domain.view.field.Use.SHOW;
 import static io.skep.domain.view.field.Use.SORT;
 
 import io.skep.domain.view.field.ChoiceField;
+import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.FieldList;
 import io.skep.domain.view.field.TypedField;
 import io.skep.domain.view.value.TaskImplementation;
@@ -59,6 +60,12 @@ public final class TaskFields {
   public static final TypedField<String> BUSINESS_ID =
       FIELDS.text("businessId", FILTER, SORT, SHOW);
 
+  /// When it got its assignee; absent if it has none, or if a user has claimed a native task.
+  public static final TypedField<Long> ASSIGNMENT_DATE = FIELDS.date("assignmentDate");
+
+  /// When its due date was last changed; absent if it never was.
+  public static final TypedField<Long> RESCHEDULE_DATE = FIELDS.date("rescheduleDate");
+
   /// The element instance or process instance that its element is in.
   public static final TypedField<Long> FLOW_SCOPE_KEY = FIELDS.key("flowScopeKey");
 
@@ -91,6 +98,17 @@ public final class TaskFields {
   public static final TypedField<String> POSTPONEMENTS = FIELDS.json("postponements");
 
   private TaskFields() {}
+
+  /// Holds for the tasks that can still be completed.
+  public static Condition isOpen() {
+    return STATE.in(
+        List.of(
+            UserTaskState.CREATING,
+            UserTaskState.CREATED,
+            UserTaskState.ASSIGNING,
+            UserTaskState.UPDATING,
+            UserTaskState.COMPLETING));
+  }
 
   /// The keys of the scopes whose variables a list of tasks is filtered by and shows, the innermost
   /// first.

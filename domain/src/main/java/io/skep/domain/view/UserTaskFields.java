@@ -56,5 +56,11 @@ public final class UserTaskFields {
   public static final TypedField<String> BUSINESS_ID =
       FIELDS.text("businessId", FILTER, SORT, SHOW);
 
+  /// See [TaskFields#ASSIGNMENT_DATE].
+  public static final TypedField<Long> ASSIGNMENT_DATE = FIELDS.date("assignmentDate");
+
+  /// See [TaskFields#RESCHEDULE_DATE].
+  public static final TypedField<Long> RESCHEDULE_DATE = FIELDS.date("rescheduleDate");
+
   private UserTaskFields() {}
 }

@@ -49,6 +49,7 @@ class GuardedCommandsTest {
           "ReachListeners",
           "ReceiveMessages",
           "RefuseMessage",
+          "StartNotification",
           "TakeMessage",
           "TakeOverMessage",
           "TakeOverQueued",

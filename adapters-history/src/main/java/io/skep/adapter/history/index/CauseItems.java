@@ -17,6 +17,7 @@ import io.skep.domain.engine.TurnCause.SignalStarted;
 import io.skep.domain.engine.TurnCause.SignalThrown;
 import io.skep.domain.engine.TurnCause.StartEventOccurred;
 import io.skep.domain.engine.TurnCause.ValueRepeated;
+import io.skep.domain.engine.admin.notification.NotificationCommand.StartNotification;
 import io.skep.domain.engine.operation.restart.RestartCommand.RestartProcessInstance;
 import io.skep.domain.engine.operation.transfer.ImportCommand.ImportInstance;
 import io.skep.domain.engine.process.condition.ConditionEvent.ConditionTriggered;
@@ -189,6 +190,7 @@ final class CauseItems {
     // The variables of a new instance come before the event of its creation.
     if (pending.isEmpty()
         && (command() instanceof CreateProcessInstance
+            || command() instanceof StartNotification
             || command() instanceof RestartProcessInstance))
       CommandCauses.describe(command(), cause);
     pending.add(cause);

@@ -1,6 +1,7 @@
 package io.skep.adapter.history.index;
 
 import io.skep.domain.engine.Command;
+import io.skep.domain.engine.admin.notification.NotificationCommand.StartNotification;
 import io.skep.domain.engine.operation.modification.ModificationCommand.MigrateProcessInstance;
 import io.skep.domain.engine.operation.modification.ModificationCommand.ModifyProcessInstance;
 import io.skep.domain.engine.operation.modification.ModificationCommand.ScopeVariables;
@@ -58,6 +59,7 @@ final class CommandCauses {
                 .texts(
                     "terminateAfterElementIds",
                     c.details() == null ? List.of() : c.details().lastElementIds()));
+    on(StartNotification.class, (c, to) -> to.describe(CauseType.START, c.variables()));
     on(RestartProcessInstance.class, CommandCauses::restart);
   }
 

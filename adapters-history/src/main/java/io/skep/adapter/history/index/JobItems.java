@@ -68,7 +68,9 @@ final class JobItems {
       case JobEvent.JobTimeoutUpdated(JobOrigin origin, long deadlineMs) ->
           changed(origin, timeMs).set(JobFields.DEADLINE, deadlineMs);
       case JobEvent.JobAssigned(JobOrigin origin) ->
-          changed(origin, timeMs).set(JobFields.CUSTOM_HEADERS, origin.headers().toString());
+          changed(origin, timeMs)
+              .set(JobFields.CUSTOM_HEADERS, origin.headers().toString())
+              .setTime(JobFields.ASSIGNMENT_TIME, timeMs);
       // The job never reached its worker, so the deadline no longer applies.
       case JobEvent.JobYielded(JobOrigin origin) ->
           changed(origin, timeMs).clear(JobFields.DEADLINE);

@@ -32,6 +32,16 @@ record UserTaskItems(Batch batch, ElementDictionary places, StoredItems stored) 
     if (event.step() == Step.COMPLETED || event.step() == Step.CANCELED)
       row.set(UserTaskFields.COMPLETION_DATE, timeMs);
     set(event.details(), row);
+    if (state == UserTaskState.CREATED && !isOlder) noteChanges(event, timeMs, row);
+  }
+
+  /// Keeps the times of the changes that notifications report, once no listener can deny them.
+  private static void noteChanges(UserTaskEvent event, long timeMs, Row row) {
+    if (event.changed().contains("dueDate")) row.set(UserTaskFields.RESCHEDULE_DATE, timeMs);
+    if (!event.changed().contains("assignee")) return;
+    if (event.details().assignee().isEmpty() || event.action().equals("claim"))
+      row.clear(UserTaskFields.ASSIGNMENT_DATE);
+    else row.set(UserTaskFields.ASSIGNMENT_DATE, timeMs);
   }
 
   private Row begin(UserTaskEvent event, long timeMs) {

@@ -39,6 +39,8 @@ final class TaskView {
   private static final int END = JOBS.column(JobFields.END_TIME);
   private static final int STATE = JOBS.column(JobFields.STATE);
   private static final int HEADERS = JOBS.column(JobFields.CUSTOM_HEADERS);
+  private static final int CREATED = JOBS.column(JobFields.CREATION_TIME);
+  private static final int ASSIGNED = JOBS.column(JobFields.ASSIGNMENT_TIME);
   private static final String PREFIX = "io.camunda.zeebe:";
   private static final Pattern KEY = Pattern.compile("[1-9][0-9]*");
 
@@ -98,7 +100,11 @@ final class TaskView {
     if (json == null) return task;
     JsonObject headers = JsonObject.ofCanonical(json.getBytes(UTF_8));
     String assignee = header(headers, "assignee");
-    if (!assignee.isEmpty()) task.set(TaskFields.ASSIGNEE, assignee);
+    if (!assignee.isEmpty()) {
+      task.set(TaskFields.ASSIGNEE, assignee);
+      int since = job.has(ASSIGNED) ? ASSIGNED : CREATED;
+      if (job.has(since)) task.set(TaskFields.ASSIGNMENT_DATE, job.number(since));
+    }
     task.set(TaskFields.CANDIDATE_GROUPS, names(header(headers, "candidateGroups")));
     task.set(TaskFields.CANDIDATE_USERS, names(header(headers, "candidateUsers")));
     setDate(task, TaskFields.DUE_DATE, header(headers, "dueDate"));

@@ -22,7 +22,7 @@ final class TaskRows {
           + " completionDate, followUpDate, dueDate, externalFormReference, formKey, customHeaders,"
           + " elementInstanceKey, processInstanceKey, "
           + TaskImplementation.USER_TASK.number()
-          + " AS implementation FROM user_task";
+          + " AS implementation, assignmentDate, rescheduleDate FROM user_task";
 
   private TaskRows() {}
 
@@ -49,7 +49,11 @@ final class TaskRows {
             text(otherHeaders()),
             "elementInstanceKey",
             "processInstanceKey",
-            String.valueOf(TaskImplementation.JOB.number()));
+            String.valueOf(TaskImplementation.JOB.number()),
+            number(
+                "CASE WHEN %s <> '' THEN coalesce(assignmentTime, creationTime) END"
+                    .formatted(header("assignee"))),
+            number("NULL"));
     return OF_USER_TASKS + " UNION ALL SELECT " + ofJobs + " FROM job WHERE " + IS_TASK;
   }
 
