@@ -446,6 +446,51 @@ tests:
         alertname: SkepHistoryGap
         exp_alerts: []
 
+  - name: work stays late while partition 1 changes its leader
+    interval: 1m
+    input_series:
+      - series: 'skep_overdue_tasks{instance="a",tenant="<default>",process="order"}'
+        values: "6x8 stale"
+      - series: 'skep_overdue_tasks{instance="b",tenant="<default>",process="order"}'
+        values: "_x10 6x10 stale"
+      - series: 'skep_late_instances{instance="a",tenant="<default>",process="order"}'
+        values: "2x20 stale"
+    alert_rule_test:
+      - eval_time: 14m
+        alertname: SkepTasksOverdue
+        exp_alerts: []
+      - eval_time: 16m
+        alertname: SkepTasksOverdue
+        exp_alerts:
+          - exp_labels: {severity: warning, tenant: "<default>", process: order}
+            exp_annotations:
+              summary: "Process order has overdue user tasks: 6"
+      - eval_time: 16m
+        alertname: SkepInstancesLate
+        exp_alerts:
+          - exp_labels: {severity: warning, tenant: "<default>", process: order}
+            exp_annotations:
+              summary: "Process order has instances past their target time: 2"
+      - eval_time: 25m
+        alertname: SkepInstancesLate
+        exp_alerts: []
+
+  - name: the notifying process is not deployed
+    interval: 1m
+    input_series:
+      - series: 'skep_notifications_failing{instance="a"}'
+        values: "0 1x20"
+    alert_rule_test:
+      - eval_time: 10m
+        alertname: SkepNotificationsFailing
+        exp_alerts: []
+      - eval_time: 12m
+        alertname: SkepNotificationsFailing
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: "a cannot start notifications: see /health for the cause"
+
   - name: an exporter keeps the records from before an erasure
     interval: 1m
     input_series:

@@ -298,6 +298,37 @@ groups:
         annotations:
           summary: 'The guard has rolled back {{ if ne $labels.version "0" }}version {{ $labels.version }} of process {{ end }}{{ $labels.process }}'
 
+      # ---- Late work and notifications
+
+      # Meaning: A process has had open user tasks past their due dates for 15 minutes.
+      # Action: *Needs attention* in the console links to them. To mail the assignees, set up [notifications](../docs/operate/notifications.md).
+      # The range keeps the alert firing while partition 1 changes its leader.
+      - alert: SkepTasksOverdue
+        expr: max by (job, namespace, cluster, tenant, process) (max_over_time(skep_overdue_tasks[3m])) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "Process {{ $labels.process }} has overdue user tasks: {{ $value }}"
+
+      # Meaning: A process has had instances past its [target time](../docs/operate/analysis.md#setting-a-target-time) for 15 minutes.
+      # Action: *Needs attention* in the console links to them, and each instance shows what it waits for.
+      - alert: SkepInstancesLate
+        expr: max by (job, namespace, cluster, tenant, process) (max_over_time(skep_late_instances[3m])) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "Process {{ $labels.process }} has instances past their target time: {{ $value }}"
+
+      # Meaning: For ten minutes, events could not start their [notifying process](../docs/operate/notifications.md). They are delivered
+      #   when the cause is fixed.
+      # Action: `/health` names the cause, such as a process that is paused or not deployed.
+      - alert: SkepNotificationsFailing
+        expr: skep_notifications_failing == 1
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} cannot start notifications: see /health for the cause"
+
       # ---- History
 
       # Meaning: A replica could not write its [history](../docs/reference/history-storage.md#replicas) for a minute (`skep_history_failing`). Its

@@ -33,6 +33,7 @@ import io.skep.gateway.access.DirectoryCopyModule;
 import io.skep.gateway.admin.BackupsModule;
 import io.skep.gateway.directory.DirectoryUseCasesModule;
 import io.skep.gateway.document.DocumentUseCasesModule;
+import io.skep.gateway.notification.NotifierModule;
 import io.skep.gateway.privacy.RestoredErasuresModule;
 import io.skep.gateway.savedview.SavedViewsModule;
 import io.skep.partition.BrokerUseCasesModule;
@@ -46,6 +47,7 @@ import io.skep.port.in.backup.RestoredErasures;
 import io.skep.port.in.backup.ScheduledBackups;
 import io.skep.port.in.directory.DirectoryCopy;
 import io.skep.port.in.document.DocumentImport;
+import io.skep.port.in.notification.Notifier;
 import io.skep.threads.status.StartProgress;
 import jakarta.inject.Singleton;
 
@@ -74,6 +76,7 @@ import jakarta.inject.Singleton;
       SbeModule.class,
       BackupStoreModule.class,
       RestoredErasuresModule.class,
+      NotifierModule.class,
       PendingErasuresModule.class,
       RaftModule.class,
       HttpModule.class,
@@ -122,6 +125,8 @@ interface BrokerComponent extends ConnectorPorts {
   ScheduledBackups scheduledBackups();
 
   RestoredErasures restoredErasures();
+
+  Notifier notifier();
 
   /// Needs no part of the broker to be started.
   Rehearsal rehearsal();

@@ -74,6 +74,8 @@ record Process(Steps steps, NodeStatus status, Supplier<Banner> banner, Runnable
         "documentImport",
         () -> broker.documentImport().start(),
         () -> broker.documentImport().stop());
+    if (config.notifications().isOn())
+      steps.then("notifications", () -> broker.notifier().start(), () -> broker.notifier().stop());
     return steps;
   }
 

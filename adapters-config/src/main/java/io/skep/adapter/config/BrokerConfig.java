@@ -14,6 +14,7 @@ import io.skep.adapter.config.keys.ListenerKeys;
 import io.skep.adapter.config.keys.MemberKeys;
 import io.skep.adapter.config.keys.NetworkKeys;
 import io.skep.adapter.config.keys.NetworkKeys.Api;
+import io.skep.adapter.config.keys.NotificationKeys;
 import io.skep.adapter.config.keys.PartitioningKeys;
 import io.skep.adapter.config.keys.ProcessTestKeys;
 import io.skep.adapter.config.keys.RecordKeys;
@@ -47,6 +48,7 @@ import io.skep.port.in.TransferLimit;
 import io.skep.port.in.admin.ProcessTestSettings;
 import io.skep.port.in.backup.BackupPlan;
 import io.skep.port.in.document.DocumentSettings;
+import io.skep.port.in.notification.NotificationSettings;
 import io.skep.port.in.secret.SecretSettings;
 import java.time.Duration;
 import java.util.List;
@@ -79,6 +81,7 @@ public record BrokerConfig(
     ExportSettings records,
     TracingSettings tracing,
     HistorySettings history,
+    NotificationSettings notifications,
     BackupSettings backups,
     BackupPlan backupPlan) {
 
@@ -144,6 +147,7 @@ public record BrokerConfig(
           RecordKeys.settings(configuration),
           TracingKeys.settings(configuration),
           HistoryKeys.settings(configuration),
+          NotificationKeys.settings(configuration),
           BackupKeys.settings(configuration),
           BackupKeys.plan(configuration));
     }

@@ -13,6 +13,7 @@ import io.skep.adapter.config.keys.HttpTlsKeys;
 import io.skep.adapter.config.keys.ListenerKeys;
 import io.skep.adapter.config.keys.MemberKeys;
 import io.skep.adapter.config.keys.NetworkKeys;
+import io.skep.adapter.config.keys.NotificationKeys;
 import io.skep.adapter.config.keys.OutgoingKeys;
 import io.skep.adapter.config.keys.PartitioningKeys;
 import io.skep.adapter.config.keys.PersonalDataKeys;
@@ -81,6 +82,7 @@ public final class Catalogue {
                   shared,
                   RecordKeys.ALL,
                   HistoryKeys.ALL,
+                  NotificationKeys.ALL,
                   BackupKeys.ALL,
                   RestoreKeys.ALL),
               KnownKeys.of(role));

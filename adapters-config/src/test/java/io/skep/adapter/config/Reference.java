@@ -13,6 +13,7 @@ import io.skep.adapter.config.keys.HttpTlsKeys;
 import io.skep.adapter.config.keys.ListenerKeys;
 import io.skep.adapter.config.keys.MemberKeys;
 import io.skep.adapter.config.keys.NetworkKeys;
+import io.skep.adapter.config.keys.NotificationKeys;
 import io.skep.adapter.config.keys.OutgoingKeys;
 import io.skep.adapter.config.keys.PartitioningKeys;
 import io.skep.adapter.config.keys.PersonalDataKeys;
@@ -164,6 +165,10 @@ final class Reference {
             "Connectors",
             "For standalone and embedded gateways. See [Connectors](../develop/connectors.md).\n",
             ConnectorKeys.ALL),
+        keys(
+            "Notifications",
+            "For brokers. Set the same on all. See [Notifications](../operate/notifications.md).\n",
+            NotificationKeys.ALL),
         keys(
             "Traces",
             "For brokers and gateways. See [Traces](../operate/tracing.md).\n",

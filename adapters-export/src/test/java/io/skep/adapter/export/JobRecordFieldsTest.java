@@ -44,6 +44,7 @@ class JobRecordFieldsTest {
           "lastUpdateTime",
           "endTime",
           "failureTime",
+          "assignmentTime",
           "failureCount",
           "failures",
           "nextRetryTime",

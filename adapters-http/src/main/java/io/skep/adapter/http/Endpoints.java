@@ -3,6 +3,8 @@ package io.skep.adapter.http;
 import io.skep.adapter.http.meter.ClockMeters;
 import io.skep.adapter.http.meter.ErasureMeters;
 import io.skep.adapter.http.meter.HistoryMeters;
+import io.skep.adapter.http.meter.LateWorkMeters;
+import io.skep.adapter.http.meter.NotificationMeters;
 import io.skep.adapter.http.meter.SpanMeters;
 import io.skep.http.DryRunParameter;
 import io.skep.http.Response;
@@ -51,6 +53,8 @@ final class Endpoints {
       HistoryMeters history,
       ErasureMeters erasures,
       SpanMeters spans,
+      LateWorkMeters late,
+      NotificationMeters notifications,
       TimePages times,
       SafeModePage safeMode,
       ClockMeters clock,
@@ -66,6 +70,7 @@ final class Endpoints {
         () -> {
           history.refresh();
           erasures.refresh();
+          late.refresh();
           clock.refresh();
           return metrics.page();
         },
@@ -76,7 +81,11 @@ final class Endpoints {
     at(
         () ->
             status.health(
-                exporters.problems(), backups.problem(), history.problems(), spans.problem()),
+                exporters.problems(),
+                backups.problem(),
+                history.problems(),
+                spans.problem(),
+                notifications.problem()),
         "/health",
         "/actuator/health/status",
         "/actuator/health");

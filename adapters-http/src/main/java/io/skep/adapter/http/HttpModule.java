@@ -21,6 +21,7 @@ import io.skep.port.in.admin.PartitionTimes;
 import io.skep.port.in.admin.SafeModeExit;
 import io.skep.port.in.backup.Backups;
 import io.skep.port.in.backup.ScheduledBackups;
+import io.skep.port.in.notification.Notifier;
 import io.skep.port.in.query.HistoryMoves;
 import io.skep.port.in.query.RetentionShortfalls;
 import io.skep.port.out.ConnectorMetrics;
@@ -32,9 +33,9 @@ import io.skep.port.out.secret.SecretMetrics;
 import jakarta.inject.Singleton;
 
 /// The Monitoring API and the meters that it shows. Needs [MonitoringSettings], NodeStatus,
-/// ClusterChanges and TopologyQuery, and takes [ClusterPlan], [Exporting], [ClusterClock],
-/// [ClusterPurge], [Backups] and [HistoryMoves] where there are such; offers [MonitoringServer],
-/// whose constructor Dagger finds by itself.
+/// ClusterChanges, TopologyQuery and LateWork, and takes [ClusterPlan], [Exporting],
+/// [ClusterClock], [ClusterPurge], [Backups], [Notifier] and [HistoryMoves] where there are such;
+/// offers [MonitoringServer], whose constructor Dagger finds by itself.
 @Module
 public interface HttpModule {
   @Binds
@@ -84,6 +85,9 @@ public interface HttpModule {
 
   @BindsOptionalOf
   HistoryMoves historyMoves();
+
+  @BindsOptionalOf
+  Notifier notifier();
 
   @BindsOptionalOf
   RetentionShortfalls retentionShortfalls();

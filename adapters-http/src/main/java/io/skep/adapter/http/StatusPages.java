@@ -38,12 +38,14 @@ final class StatusPages {
 
   /// @param exporters what is wrong with them. It is told, and does not make the process ill: no
   ///   restart would help, and some do that to whoever is
-  /// @param backups likewise, as are `history` and `tracing`
-  Response health(String exporters, String backups, String history, String tracing) {
+  /// @param backups likewise, as are `history`, `tracing` and `notifications`
+  Response health(
+      String exporters, String backups, String history, String tracing, String notifications) {
     var checks = new ArrayList<>(status.health().checks());
     if (!exporters.isEmpty()) checks.add(new Check("exporters", true, exporters));
     if (!backups.isEmpty()) checks.add(new Check("backups", true, backups));
     if (!tracing.isEmpty()) checks.add(new Check("tracing", true, tracing));
+    if (!notifications.isEmpty()) checks.add(new Check("notifications", true, notifications));
     List<HistoryStatus> histories = HistoryReports.of(status);
     String problems =
         Stream.concat(histories.stream().flatMap(HistoryReports::problems), Stream.of(history))

@@ -88,6 +88,10 @@ class MetricsReferenceTest {
               "Rollouts",
               "skep_rollout",
               "The leader of partition 1 reports these metrics for each rollout.\n\n"),
+          new Section(
+              "Late work and notifications",
+              "skep_(overdue|late|notifications)",
+              "The leader of partition 1 counts for the whole cluster, at most once a minute and only if it is scraped. A count appears in the\nnext scrape. It names the 200 processes with the most, and sums up the rest as `process=\"other\"`. A process without any has no series.\n\n"),
           new Section("History", "skep_(history|erasure)", ""),
           new Section("Backups and documents", "skep_(backup|documents)", ""),
           new Section("Exporters", "zeebe_exporter|skep_(exporter|records)", ""),
@@ -164,6 +168,7 @@ class MetricsReferenceTest {
     try (var node =
         new MonitoringFixture(timeout, timeout, Collections.singletonMap("gateway", null))) {
       node.status.overload();
+      node.notifications.addLateWork("order", 1);
       node.partitions.job(1, "created", "payment");
       node.partitions.element(1, "activated", "PROCESS");
       node.partitions.jobLimits(1, List.of(new LimitUsage("<default>", "payment", 1, 2, true)));

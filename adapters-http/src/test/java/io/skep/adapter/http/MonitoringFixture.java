@@ -7,6 +7,8 @@ import io.skep.adapter.http.meter.DocumentMeters;
 import io.skep.adapter.http.meter.ErasureMeters;
 import io.skep.adapter.http.meter.GatewayMeters;
 import io.skep.adapter.http.meter.HistoryMeters;
+import io.skep.adapter.http.meter.LateWorkMeters;
+import io.skep.adapter.http.meter.NotificationMeters;
 import io.skep.adapter.http.meter.PartitionMeters;
 import io.skep.adapter.http.meter.ProcessMeters;
 import io.skep.adapter.http.meter.SpanMeters;
@@ -64,6 +66,7 @@ final class MonitoringFixture implements AutoCloseable {
   final FakeClock clock = new FakeClock();
   final FakePurge purge = new FakePurge();
   final FakeExporting exporting = new FakeExporting();
+  final FakeNotifications notifications = new FakeNotifications();
   volatile long shortfallMs;
   volatile List<RetentionShortfalls.LargeInstances> large = List.of();
   List<MoveReport> moves = List.of(new MoveReport(1, 0, ""));
@@ -135,6 +138,8 @@ final class MonitoringFixture implements AutoCloseable {
                 registry, Optional.of(() -> moves), Optional.of(new Shortfalls()), status),
             new ErasureMeters(registry, status),
             new SpanMeters(registry, Optional.empty()),
+            new LateWorkMeters(registry, status, notifications),
+            new NotificationMeters(registry, Optional.of(notifications)),
             new TimePages(Optional.of(partitionId -> times.reset(partitionId))),
             new SafeModePage(Optional.of(() -> safeMode.end())),
             new ClockMeters(registry, status),

@@ -33,6 +33,7 @@ import io.skep.adapter.rest.statistics.ComparisonRoutes;
 import io.skep.adapter.rest.statistics.ElementCounts;
 import io.skep.adapter.rest.statistics.InstanceCounts;
 import io.skep.adapter.rest.statistics.JobCounts;
+import io.skep.adapter.rest.statistics.LateCounts;
 import io.skep.adapter.rest.statistics.TimeCounts;
 import io.skep.adapter.rest.statistics.UsageCounts;
 import io.skep.adapter.rest.task.StartableProcessRoutes;
@@ -97,6 +98,10 @@ public interface SearchModule {
   @Binds
   @IntoSet
   RouteTable.Source instanceCounts(InstanceCounts routes);
+
+  @Binds
+  @IntoSet
+  RouteTable.Source lateCounts(LateCounts routes);
 
   @Binds
   @IntoSet

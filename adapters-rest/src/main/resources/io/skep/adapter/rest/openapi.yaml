@@ -1328,6 +1328,16 @@ paths:
       responses:
         '200': {description: The requested data., content: {application/json: {schema: {$ref: '#/components/schemas/ProcessStatisticsPage'}}}}
         default: {$ref: '#/components/responses/Problem'}
+  /v2/process-definitions/statistics/late-instances:
+    post:
+      tags: [search]
+      operationId: countLateInstances
+      x-extension: true
+      summary: Count the running process instances that have passed their target time, by process version
+      requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/ProcessInstanceStatisticsRequest'}}}}
+      responses:
+        '200': {description: The requested data., content: {application/json: {schema: {$ref: '#/components/schemas/LateInstancesPage'}}}}
+        default: {$ref: '#/components/responses/Problem'}
   /v2/process-definitions/statistics/process-instances-by-version:
     post:
       tags: [search]
@@ -5171,6 +5181,23 @@ components:
       required: [items, page]
       properties:
         items: {type: array, items: {$ref: '#/components/schemas/ErrorPatternStatistics'}}
+        page: {$ref: '#/components/schemas/FoundPage'}
+    LateInstances:
+      type: object
+      required: [processDefinitionId, processDefinitionKey, processDefinitionName, processDefinitionVersion, tenantId, targetTime, lateInstanceCount]
+      properties:
+        processDefinitionId: {type: string}
+        processDefinitionKey: {$ref: '#/components/schemas/Key'}
+        processDefinitionName: {type: [string, 'null']}
+        processDefinitionVersion: {type: integer, format: int32}
+        tenantId: {type: string}
+        targetTime: {type: integer, format: int64, description: The property `skep.targetTime` of the version in milliseconds.}
+        lateInstanceCount: {type: integer, format: int64}
+    LateInstancesPage:
+      type: object
+      required: [items, page]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/LateInstances'}}
         page: {$ref: '#/components/schemas/FoundPage'}
     ErrorStatistics:
       type: object

@@ -4,6 +4,7 @@ import dagger.Binds;
 import dagger.Module;
 import io.skep.port.in.query.InstanceStatistics;
 import io.skep.port.in.query.JobStatistics;
+import io.skep.port.in.query.LateWork;
 import io.skep.port.in.query.TimeStatistics;
 import io.skep.port.in.query.UsageStatistics;
 import io.skep.port.in.rollout.VersionComparisons;
@@ -16,6 +17,9 @@ public interface StatisticsModule {
 
   @Binds
   InstanceStatistics instanceStatistics(InstanceStatisticsUseCase useCase);
+
+  @Binds
+  LateWork lateWork(LateWorkUseCase useCase);
 
   @Binds
   TimeStatistics timeStatistics(TimeStatisticsUseCase useCase);

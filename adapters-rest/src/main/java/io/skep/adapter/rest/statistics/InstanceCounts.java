@@ -145,7 +145,7 @@ public final class InstanceCounts implements RouteTable.Source {
   }
 
   /// @param filtered what the filter of the body is about
-  private static <T> Handler counts(
+  static <T> Handler counts(
       Entity filtered,
       BiFunction<TenantScope, Condition, CompletionStage<List<T>>> count,
       Columns<T> columns) {

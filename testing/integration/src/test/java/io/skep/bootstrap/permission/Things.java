@@ -72,6 +72,7 @@ public final class Things {
         "{instance} {task} {taskNote} {variableValue} {resource} {decisionInstance} {message} {batch} {clusterVariable} {stagedProcess} {policy}");
     run("POST /v2/messages/correlation", "{\"name\":\"ordered\"}");
     find("correlated-message-subscriptions", "", "messageKey");
+    await("POST /v2/process-definitions/statistics/late-instances", "", "lateInstanceCount");
   }
 
   /// The ids of the things here; none if the permission is given on `*` only.
