@@ -1,6 +1,15 @@
 // Reads what needs attention, as far as the user may open the page where it is resolved.
-import { get, search, unlessForbidden } from '../../api/client';
-import type { BatchOperation, Cluster, JobTypeSetting, ProcessUsage, Task, Webhooks, Workers } from '../../api/types';
+import { get, post, search, unlessForbidden } from '../../api/client';
+import type {
+  BatchOperation,
+  Cluster,
+  JobTypeSetting,
+  LateInstancesPage,
+  ProcessUsage,
+  Task,
+  Webhooks,
+  Workers,
+} from '../../api/types';
 import { to } from '../../app/address';
 import { mayOpen } from '../../app/entrance';
 import { useLive } from '../../app/live';
@@ -8,8 +17,9 @@ import { memberIds, releaseLink, type Releasing } from '../../rollout/releases';
 import { rolloutLink } from '../../rollout/statuses';
 import { describeShare } from '../../rollout/terms';
 import { batchName } from '../../ui/BatchLine';
-import { count, counted } from '../../ui/format';
+import { count, counted, engineNow, span } from '../../ui/format';
 import { troublesOf } from '../cluster/troubles';
+import { OPEN_STATES } from '../tasks/task';
 import { startTimersOf, usePausedStartTimers } from '../timers/paused';
 import { partitions, useUsage } from '../usage/usage';
 import { describeLimit, type NamedType, settingOf, useJobSettings } from '../workers/settings';
@@ -53,6 +63,7 @@ export function useFindings(rollouts: Releasing): Kind[] {
     ...useJobs(),
     ...useWebhooks(),
     ...useTasks(),
+    ...useLateWork(),
     ...useProcesses(),
     ...useOperations(),
   ];
@@ -161,6 +172,46 @@ function useTasks(): Kind[] {
     detail: `No user has this name. ${counted(tasks, 'open task')}${more}`,
   }));
   return [{ state: 'Unknown assignee', isFault: true, all: to('tasks', { who: 'all' }), findings }];
+}
+
+/** Suspended instances have a row of their own. */
+function useLateWork(): Kind[] {
+  const overdue = usePolled('tasks', (signal) => {
+    const filter = { state: { $in: OPEN_STATES }, dueDate: { $lte: new Date(engineNow()).toISOString() } };
+    return search('tasks', { filter, limit: 1, signal });
+  })?.page;
+  const late = usePolled('instances', (signal) => {
+    const sort = [{ field: 'lateInstanceCount', order: 'DESC' }];
+    const body = { filter: { state: 'ACTIVE' }, sort, page: { limit: 1000 } };
+    return post<LateInstancesPage>('process-definitions/statistics/late-instances', body, signal);
+  });
+  return [
+    {
+      state: 'Overdue',
+      isFault: true,
+      all: to('tasks', { who: 'all', period: 'overdue' }),
+      findings: overdue?.totalItems
+        ? [{ name: `${counted(overdue.totalItems, 'task')}${overdue.hasMoreTotalItems ? ' or more' : ''}` }]
+        : [],
+    },
+    {
+      state: 'Late',
+      isFault: true,
+      all: to('instances', { state: 'active' }),
+      findings: (late?.items ?? []).map((one) => ({
+        name: `${counted(one.lateInstanceCount, 'instance')} of ${one.processDefinitionName || one.processDefinitionId}`,
+        href: to('instances', {
+          process: one.processDefinitionId,
+          version: String(one.processDefinitionVersion),
+          tenant: one.tenantId,
+          state: 'active',
+          to: new Date(Date.now() - one.targetTime).toISOString(),
+        }),
+        tenantId: one.tenantId,
+        detail: `The target time of version ${one.processDefinitionVersion} is ${span(one.targetTime)}`,
+      })),
+    },
+  ];
 }
 
 function useProcesses(): Kind[] {
