@@ -63,7 +63,8 @@ final class IncidentVariablesUseCase implements IncidentVariables {
           Rejection.Reason.FORBIDDEN,
           "Expected the permission %s to set the variable '%s', which is masked for the caller, but the caller does not have it"
               .formatted(MaskedVariables.REVEAL, name));
-    if (isPersonal && value.contains(MaskedVariables.MASK_JSON))
+    boolean mayMaskCopy = guard.protectsCopies() && value.equals(MaskedVariables.MASK_JSON);
+    if (mayMaskCopy || (isPersonal && value.contains(MaskedVariables.MASK_JSON)))
       throw new QueryRejectedException(
           Rejection.Reason.INVALID_ARGUMENT,
           "Expected a new value for the variable '%s', but it is or contains the mask %s"

@@ -84,6 +84,8 @@ class RestrictedRepairTest {
     assertFalse(received.contains("HIDDEN"), received);
     assertContains(
         "contains the mask", skep.fails("incident set --all --yes --set-text iban=[masked]"));
+    var ofCopy = skep.runAs("bob", "incident set --all --yes --set-text to=[masked]");
+    assertContains("contains the mask", ofCopy.out() + ofCopy.err());
     assertContains("HIDDEN", skep.ok("incident set --all --dry-run --feel n=iban"));
     assertTrue(skep.variables(key).containsAll(List.of("iban=\"HIDDEN\"", "n=1")));
 
