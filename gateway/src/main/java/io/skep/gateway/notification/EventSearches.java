@@ -82,8 +82,8 @@ final class EventSearches {
 
   /// Blocks until all partitions have answered, and throws if one does not.
   ///
-  /// @return `null` if nothing has happened in the period. The count is 0 if there were
-  ///   incidents, but no new group
+  /// @return `null` if nothing has happened in the period. The count is 0 if there were incidents,
+  ///   but no new group
   @Nullable Notification find(NotificationEvent event, String tenantId, Period period) {
     TenantScope scope = new TenantScope(true, List.of(tenantId)).masking(settings.masked());
     return switch (event) {

@@ -35,7 +35,8 @@ final class LateWorkUseCase implements LateWork {
   @Override
   public CompletionStage<List<OverdueTasks>> overdueTasks(TenantScope scope) {
     Condition overdue =
-        Condition.all(TaskFields.isOpen(), TaskFields.DUE_DATE.compare(Operator.LESS, clock.nowMs()));
+        Condition.all(
+            TaskFields.isOpen(), TaskFields.DUE_DATE.compare(Operator.LESS, clock.nowMs()));
     List<Field> by = List.of(TaskFields.TENANT_ID, TaskFields.PROCESS_DEFINITION_ID);
     return queries
         .count(scope, new Tally(Entity.TASK, overdue, by, null))

@@ -110,7 +110,10 @@ final class TimeStatisticsUseCase implements TimeStatistics {
 
   @Override
   public CompletionStage<Throughput> throughput(
-      TenantScope scope, Selection selection, @Nullable Long bucketMs, @Nullable Grouping grouping) {
+      TenantScope scope,
+      Selection selection,
+      @Nullable Long bucketMs,
+      @Nullable Grouping grouping) {
     String problem = problemOf(selection);
     if (problem != null) return invalid(problem);
     long spanMs = selection.toMs() - selection.fromMs();
@@ -270,8 +273,7 @@ final class TimeStatisticsUseCase implements TimeStatistics {
                 selection.processDefinitionId()),
             (found, lost) ->
                 new Coverage(
-                    lost,
-                    found.hits().isEmpty() ? null : END_DATE.of(found.hits().getFirst())));
+                    lost, found.hits().isEmpty() ? null : END_DATE.of(found.hits().getFirst())));
   }
 
   private CompletableFuture<List<Tally.Group>> count(TenantScope scope, Tally tally) {

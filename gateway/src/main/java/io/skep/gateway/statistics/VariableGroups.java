@@ -52,7 +52,9 @@ record VariableGroups(Selection selection, Grouping grouping) {
 
   /// The names of the variables that are read.
   List<String> variables() {
-    return path().isEmpty() ? List.of(grouping.name()) : List.of(grouping.name(), path().getFirst());
+    return path().isEmpty()
+        ? List.of(grouping.name())
+        : List.of(grouping.name(), path().getFirst());
   }
 
   /// Counts the values of the variable with the whole name.

@@ -213,15 +213,24 @@ class DeliveriesTest {
   void shouldDescribeAnAssignedTask() {
     long key =
         task(
-            "assignee", "ada",
-            "assignmentDate", nowMs(),
-            "name", "Approve",
-            "summary", "Acme, \"urgent\"",
-            "candidateGroups", List.of("sales"),
-            "dueDate", START_MS + 86_400_000,
-            "priority", 50L,
-            "elementId", "approve",
-            "processInstanceKey", 7L);
+            "assignee",
+            "ada",
+            "assignmentDate",
+            nowMs(),
+            "name",
+            "Approve",
+            "summary",
+            "Acme, \"urgent\"",
+            "candidateGroups",
+            List.of("sales"),
+            "dueDate",
+            START_MS + 86_400_000,
+            "priority",
+            50L,
+            "elementId",
+            "approve",
+            "processInstanceKey",
+            7L);
 
     assertEquals(
         List.of(

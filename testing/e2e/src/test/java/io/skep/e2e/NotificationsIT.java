@@ -111,7 +111,12 @@ class NotificationsIT {
   /// Through a broker that runs.
   private static RestApi rest() {
     return new RestApi(
-        cluster.brokers().stream().filter(SkepProcess::isAlive).findFirst().orElseThrow().ports.rest());
+        cluster.brokers().stream()
+            .filter(SkepProcess::isAlive)
+            .findFirst()
+            .orElseThrow()
+            .ports
+            .rest());
   }
 
   private static void post(String path, String idempotencyKey, String body) {
@@ -148,7 +153,8 @@ class NotificationsIT {
 
   private static Set<String> mailedTasks() {
     var keys = new TreeSet<String>();
-    for (Mail mail : mails) LINK.matcher(mail.body).results().forEach(key -> keys.add(key.group(1)));
+    for (Mail mail : mails)
+      LINK.matcher(mail.body).results().forEach(key -> keys.add(key.group(1)));
     return keys;
   }
 
@@ -175,7 +181,8 @@ class NotificationsIT {
     SkepProcess leader =
         PATIENTLY
             .value(
-                () -> cluster.brokers().stream().filter(NotificationsIT::leadsPartitionOne).toList(),
+                () ->
+                    cluster.brokers().stream().filter(NotificationsIT::leadsPartitionOne).toList(),
                 leaders -> leaders.size() == 1,
                 leaders -> "Expected one leader, but there are " + leaders.size())
             .getFirst();
@@ -212,7 +219,10 @@ class NotificationsIT {
     PATIENTLY.until("the mail about a later incident", () -> mailsAbout("last") > 0);
     PATIENTLY.until(
         "all mails",
-        () -> search("process-instances", "{'processDefinitionId':'notify','state':'ACTIVE'}").get("items").isEmpty());
+        () ->
+            search("process-instances", "{'processDefinitionId':'notify','state':'ACTIVE'}")
+                .get("items")
+                .isEmpty());
 
     // then
     assertEquals(1, mailsAbout("flood"));

@@ -76,7 +76,8 @@ class AuditEntriesTest {
 
   /// The callers here have tokens, so [OwnPasswordTest] observes the change of a password.
   static Stream<Row> rows() {
-    return Row.all().stream().filter(row -> row.failsInTable() && !row.call().endsWith("/password"));
+    return Row.all().stream()
+        .filter(row -> row.failsInTable() && !row.call().endsWith("/password"));
   }
 
   @ParameterizedTest(name = "{0}")

@@ -165,7 +165,8 @@ class NotificationsTest {
 
     // when: a summary shows the value, and the engine's warning quotes it
     for (int i = 0; i < reads.size(); i++) {
-      String secret = "DE" + Long.toString(random.nextLong(1L << 50, 1L << 60), 36).toUpperCase(Locale.ROOT);
+      String secret =
+          "DE" + Long.toString(random.nextLong(1L << 50, 1L << 60), 36).toUpperCase(Locale.ROOT);
       secrets.add(secret);
       deploy(DEFAULT, "masked" + i, random.nextBoolean(), reads.get(i), reads.get(i) + " * 2", "");
       create(DEFAULT, "masked" + i, "{'payerIban':'%s'}".formatted(secret));

@@ -60,7 +60,8 @@ class PastWaitReasonsTest {
       send(broker, failure, "{'retries':1,'errorMessage':'Closed'}");
       send(broker, "POST " + instance + "/cancellation", "{}");
       String reasons = "GET " + instance + "/wait-reasons?";
-      String at = reasons + "elementInstanceKeys=" + job.get("elementInstanceKey").asText() + "&at=";
+      String at =
+          reasons + "elementInstanceKeys=" + job.get("elementInstanceKey").asText() + "&at=";
 
       // when
       var first = send(broker, at + created, "").json();

@@ -163,8 +163,7 @@ public final class TimeCounts implements RouteTable.Source {
           .number("completed", bucket.completed())
           .number("canceled", bucket.canceled())
           .number("incidents", bucket.incidents());
-      if (of.isIncomplete(bucket))
-        out.bool("isIncomplete", true);
+      if (of.isIncomplete(bucket)) out.bool("isIncomplete", true);
       out.close();
     }
     return out.closeArray();

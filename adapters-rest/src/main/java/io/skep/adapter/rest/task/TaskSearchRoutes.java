@@ -46,7 +46,8 @@ public final class TaskSearchRoutes implements RouteTable.Source {
   private final UserNames userNames;
 
   @Inject
-  public TaskSearchRoutes(Queries queries, Inbox inbox, Postponements postponements, UserNames userNames) {
+  public TaskSearchRoutes(
+      Queries queries, Inbox inbox, Postponements postponements, UserNames userNames) {
     this.postponements = postponements;
     this.userNames = userNames;
     this.queries = queries;
@@ -83,7 +84,9 @@ public final class TaskSearchRoutes implements RouteTable.Source {
               inbox.withUnknownAssignee(request.tenants(), hasUnknownAssignee),
               TaskSearchRoutes::and);
     if (isPostponed != null)
-      narrowed = narrowed.thenCombine(postponements.postponed(request.caller().name(), isPostponed), TaskSearchRoutes::and);
+      narrowed =
+          narrowed.thenCombine(
+              postponements.postponed(request.caller().name(), isPostponed), TaskSearchRoutes::and);
     return narrowed.thenCompose(all -> page(request, all));
   }
 

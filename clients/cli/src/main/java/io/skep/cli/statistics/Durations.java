@@ -141,7 +141,8 @@ public final class Durations implements Runnable {
     }
     if (versions.size() != 1) add(table, "all", all);
     OnTimeColumn.addTo(
-        table, Stream.concat(versions.stream().map(VersionFigures::onTime), Stream.of(all.onTime())));
+        table,
+        Stream.concat(versions.stream().map(VersionFigures::onTime), Stream.of(all.onTime())));
     return table;
   }
 

@@ -166,9 +166,7 @@ public final class ExportCsv implements Runnable {
     out.write(csv.head(Stream.concat(COLUMNS.stream(), variables.stream()).toList()));
     var pages =
         new Search("process-instances")
-                .matching(selection)
-                .sorted("endDate", "ASC")
-                .stream(server, ProcessInstance::new)
+            .matching(selection).sorted("endDate", "ASC").stream(server, ProcessInstance::new)
                 .gather(Gatherers.windowFixed(INSTANCES_AT_ONCE))
                 .iterator();
     long count = 0;

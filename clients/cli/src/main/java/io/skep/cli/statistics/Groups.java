@@ -76,8 +76,7 @@ final class Groups {
 
   static Table table(List<ThroughputGroup> groups) {
     var table =
-        new Table(
-            "VALUE", "STARTED", "COMPLETED", "CANCELED", "INCIDENTS", "MEDIAN", "P95", "MAX");
+        new Table("VALUE", "STARTED", "COMPLETED", "CANCELED", "INCIDENTS", "MEDIAN", "P95", "MAX");
     for (var group : groups) {
       ThroughputBucket counts = counts(group);
       String rest = group.kind().equals("MISSING") ? "not set" : "other values";

@@ -61,7 +61,8 @@ class NotificationsTest {
     Answer ofFormerLeader = start("notify", 0, 120);
 
     // then
-    assertEquals(List.of(new Answer.Done(-1), new Answer.Done(-1)), List.of(repeated, ofFormerLeader));
+    assertEquals(
+        List.of(new Answer.Done(-1), new Answer.Done(-1)), List.of(repeated, ofFormerLeader));
     assertEquals(key, partition.element("notify").key());
     assertEquals("{\"notification\":1}", partition.variables(key));
     assertEquals(100, markMs());
