@@ -59,7 +59,11 @@ function Watch({ name }: { name: string }) {
   const before = useRef<Found<Task> | null>(null);
   async function read(signal: AbortSignal) {
     const hasAccount = user().name !== null;
-    const filter = { state: { $in: OPEN_STATES }, isPostponed: false, ...(hasAccount ? { isForMe: true } : { assignee: name }) };
+    const filter = {
+      state: { $in: OPEN_STATES },
+      isPostponed: false,
+      ...(hasAccount ? { isForMe: true } : { assignee: name }),
+    };
     const sort = [{ field: 'creationDate', order: 'DESC' } as const];
     const now = await search<Task>('tasks', { filter, sort, limit: MOST_TASKS, signal });
     const fresh = before.current && !isLooking() ? arrivals(before.current, now) : [];

@@ -38,7 +38,17 @@ export async function userOf(me: CurrentUser): Promise<User> {
   const name = username ?? clientId ?? '';
   const displayName = me.displayName ?? name;
   const { groupOverage, canChangePassword } = me;
-  return { name, displayName, roles, groups, groupOverage, canChangePassword, tenants, components: authorizedComponents, authorizations };
+  return {
+    name,
+    displayName,
+    roles,
+    groups,
+    groupOverage,
+    canChangePassword,
+    tenants,
+    components: authorizedComponents,
+    authorizations,
+  };
 }
 
 const INCLUDED_IN: Record<Role, string[]> = {

@@ -48,7 +48,9 @@ export function DiagramFrame({ container, view, leastHeight, isSelectable, isBus
     <div
       ref={frame}
       class={`diagram ${isSelectable ? 'selectable' : ''}`}
-      style={height ? { height: `${height}px`, flex: 'none' } : { minHeight: `min(${leastHeight ?? 0}px, 100dvh - 200px)` }}
+      style={
+        height ? { height: `${height}px`, flex: 'none' } : { minHeight: `min(${leastHeight ?? 0}px, 100dvh - 200px)` }
+      }
       data-scheme={scheme}
       aria-busy={isBusy}
       hidden={hidden}

@@ -71,7 +71,8 @@ export const de: Strings = {
     rejectedToken: 'Der Server hat dieses Token abgelehnt. Es ist möglicherweise abgelaufen.',
     draftsLeft: (names) =>
       `Beim Abmelden werden Ihre Entwürfe im Editor gelöscht: ${names}. Laden Sie sie vorher herunter, um sie zu behalten.`,
-    inputLeft: 'Beim Abmelden wird gelöscht, was Sie in Aufgaben und Notizen eingegeben, aber noch nicht übermittelt haben.',
+    inputLeft:
+      'Beim Abmelden wird gelöscht, was Sie in Aufgaben und Notizen eingegeben, aber noch nicht übermittelt haben.',
     deleteDrafts: 'Löschen und abmelden',
     stillIn: (reason) => `Sie sind weiterhin angemeldet. ${reason}`,
   },
@@ -238,22 +239,29 @@ export const de: Strings = {
       'a variable as name=value, or with != > >= < <=': 'eine Variable als name=wert oder mit != > >= < <=',
       'the name of one variable before the operator': 'vor dem Operator den Namen einer Variablen',
       'a value without * after {operator}': 'nach {operator} einen Wert ohne *',
-      'a value after the operator, or "" for an empty text': 'nach dem Operator einen Wert oder "" für einen leeren Text',
+      'a value after the operator, or "" for an empty text':
+        'nach dem Operator einen Wert oder "" für einen leeren Text',
       'a number or a text after {operator}': 'nach {operator} eine Zahl oder einen Text',
-      'a number that cannot be read as thousands, such as 1500 or 1.5': 'eine Zahl, deren Punkt kein Tausenderpunkt sein kann, etwa 1500 oder 1.5',
+      'a number that cannot be read as thousands, such as 1500 or 1.5':
+        'eine Zahl, deren Punkt kein Tausenderpunkt sein kann, etwa 1500 oder 1.5',
       'a list or an object in valid JSON': 'eine Liste oder ein Objekt in gültigem JSON',
-      'a quoted text as in JSON, with \\\\ for a backslash': 'einen Text in Anführungszeichen wie in JSON, mit \\\\ für einen Backslash',
+      'a quoted text as in JSON, with \\\\ for a backslash':
+        'einen Text in Anführungszeichen wie in JSON, mit \\\\ für einen Backslash',
       'one entry per condition, with one value each': 'eine Eingabe pro Bedingung, mit je einem Wert',
-      'a date or a time as it is stored, such as 2026-03-01 or 2026-03-01T12:00': 'ein Datum oder eine Zeit in der gespeicherten Form, etwa 2026-03-01 oder 2026-03-01T12:00',
+      'a date or a time as it is stored, such as 2026-03-01 or 2026-03-01T12:00':
+        'ein Datum oder eine Zeit in der gespeicherten Form, etwa 2026-03-01 oder 2026-03-01T12:00',
       'a value without line breaks or invisible characters': 'einen Wert ohne Zeilenumbrüche und unsichtbare Zeichen',
-      'a number without separators and with a decimal point, such as 1000 or 2.5': 'eine Zahl ohne Tausendertrennzeichen und mit Punkt statt Komma, etwa 1000 oder 2.5',
-      'straight double quotes around the whole value, or no quotes': 'gerade doppelte Anführungszeichen um den ganzen Wert, oder keine',
+      'a number without separators and with a decimal point, such as 1000 or 2.5':
+        'eine Zahl ohne Tausendertrennzeichen und mit Punkt statt Komma, etwa 1000 oder 2.5',
+      'straight double quotes around the whole value, or no quotes':
+        'gerade doppelte Anführungszeichen um den ganzen Wert, oder keine',
       'one of the operators = != > >= < <=': 'einen der Operatoren = != > >= < <=',
       'a value without enclosing or unbalanced parentheses': 'einen Wert ohne umschließende oder einzelne Klammern',
       'a value, not a placeholder or an escape that the shell has left as it is': 'einen Wert statt eines Platzhalters',
       'true, false or null in lower case': 'true, false oder null in Kleinbuchstaben',
       'a number such as 1000, -5 or 0.5': 'eine Zahl wie 1000, -5 oder 0.5',
-      'a number such as 1000 or 2.5, a date such as 2026-03-01, or a word': 'eine Zahl wie 1000 oder 2.5, ein Datum wie 2026-03-01 oder ein Wort',
+      'a number such as 1000 or 2.5, a date such as 2026-03-01, or a word':
+        'eine Zahl wie 1000 oder 2.5, ein Datum wie 2026-03-01 oder ein Wort',
       'a value, not a pattern': 'einen Wert statt eines Musters',
       'one number without a unit, such as 1000 or 2.5': 'eine Zahl ohne Einheit, etwa 1000 oder 2.5',
     },

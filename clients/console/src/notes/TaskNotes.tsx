@@ -30,7 +30,11 @@ export function TaskNotes({ task, author, mayWork, draft }: TaskNotesProps) {
   return (
     <details class="notes-of-task" open={notes.length > 0 || draft.text !== undefined}>
       <summary>{t.notes.title(notes.length)}</summary>
-      <Notes notes={notes} changes={task.completionDate ? undefined : changes} subject={(note) => (isOwn(note) ? '' : t.notes.ofOtherTask)} />
+      <Notes
+        notes={notes}
+        changes={task.completionDate ? undefined : changes}
+        subject={(note) => (isOwn(note) ? '' : t.notes.ofOtherTask)}
+      />
     </details>
   );
 }

@@ -16,7 +16,8 @@ const ALL = 1000;
  */
 export function useNotes(instanceKey: string, source: string, filter: Record<string, string> = {}, query = '') {
   const { data } = useLive(
-    (signal) => unlessForbidden(post<Found<Note>>(`${source}/search${query}`, { filter, page: { limit: ALL } }, signal), null),
+    (signal) =>
+      unlessForbidden(post<Found<Note>>(`${source}/search${query}`, { filter, page: { limit: ALL } }, signal), null),
     [source, JSON.stringify(filter)],
     {
       // The server reports a note of a task as a change of that task.

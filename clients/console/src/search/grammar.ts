@@ -52,11 +52,7 @@ export function variableFilter(term: string): VariableFilter {
   const [typed, operator] = [trim(before), sign === '==' ? '=' : sign];
   const refusal: Refusal = (expected, advice = '') =>
     new Error(t.comparison.unreadable(term, t.comparison.expected[expected].replace('{operator}', operator)) + advice);
-  if (!typed)
-    throw refusal(
-      'a variable as name=value, or with != > >= < <=',
-      t.comparison.quoteInShell,
-    );
+  if (!typed) throw refusal('a variable as name=value, or with != > >= < <=', t.comparison.quoteInShell);
   if (operator !== '=' && operator !== '!=' && !ORDERS[operator])
     throw refusal('a variable as name=value, or with != > >= < <=');
   const name = typed.startsWith('"') ? unquote(typed, refusal) : typed;

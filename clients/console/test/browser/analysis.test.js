@@ -246,7 +246,9 @@ test('should pin filtered and grouped charts to the dashboard', async () => {
   await expectRows(page, 'Groups', ['"large"|2|2', '"small"|2|2'], 3);
   await expectHeat(page, ['2', '4', '4', '4']);
   await region('<i>Starts').locator('.u-legend').getByText('"large"').waitFor();
-  await region('Sizes').getByRole('link', { name: /^Parcel · / }).waitFor();
+  await region('Sizes')
+    .getByRole('link', { name: /^Parcel · / })
+    .waitFor();
   await expectAccessible(page);
   await button('Move later', region('Sizes')).click();
   await hasTitles(['Heat', 'Sizes', '<i>Starts']);

@@ -42,7 +42,10 @@ const skep = useConsole({
       'later.bpmn': process('later', invoice),
       'refund.bpmn': process('refund', '=iban'),
       'payment.form': PAYMENT,
-      'payment.bpmn': process('payment', invoice).replace('<zeebe:userTask/>', '$&<zeebe:formDefinition formId="payment"/>'),
+      'payment.bpmn': process('payment', invoice).replace(
+        '<zeebe:userTask/>',
+        '$&<zeebe:formDefinition formId="payment"/>',
+      ),
       'twice.bpmn': process('twice', invoice).replace('</process>', `${APPROVAL}</process>`),
     });
     await broker.api('POST', 'groups', { groupId: 'accounting', name: 'Accounting' });

@@ -237,7 +237,11 @@ test('should draw embedded icons only, and keep the words of labels whole', asyn
 });
 
 test('should open a tall model with all of it in view', async () => {
-  const parts = [part('start', 'Start', 'startEvent', 60, 100), service('top', 'Top', 220, 100), service('low', 'Low', 220, 1100)];
+  const parts = [
+    part('start', 'Start', 'startEvent', 60, 100),
+    service('top', 'Top', 220, 100),
+    service('low', 'Low', 220, 1100),
+  ];
   const flows = [
     { from: 'start', to: 'top' },
     { from: 'top', to: 'low' },
@@ -249,7 +253,9 @@ test('should open a tall model with all of it in view', async () => {
 
   await drawn(page);
   await until(async () => {
-    const [frame, low] = await Promise.all(['.diagram', '[data-element-id=low]'].map((one) => page.locator(one).boundingBox()));
+    const [frame, low] = await Promise.all(
+      ['.diagram', '[data-element-id=low]'].map((one) => page.locator(one).boundingBox()),
+    );
     return low.y + low.height <= Math.min(frame.y + frame.height, 900);
   });
   await screenshots(page, 'instance-tall');

@@ -25,7 +25,10 @@ let between;
 async function prepare(broker) {
   const run = (id, variables) =>
     broker.api('POST', 'process-instances', { processDefinitionId: id, variables, awaitCompletion: true });
-  await deploy(broker, { 'old.bpmn': model('old'), 'order.bpmn': model('order').replace(/<bpmn:process [^>]*>/, `$&${TARGET}`) });
+  await deploy(broker, {
+    'old.bpmn': model('old'),
+    'order.bpmn': model('order').replace(/<bpmn:process [^>]*>/, `$&${TARGET}`),
+  });
   for (let made = 0; made < 15; made++) await run('old');
   const ended = Date.now();
   await until(() => Date.now() > ended + 1);
@@ -163,7 +166,10 @@ test('should show the share on time of a process with a target time', async () =
   const page = await skep.open('#/analysis?process=order&group=customer.zip');
 
   await page.getByRole('list', { name: 'Instances' }).getByText('100 % on time (14 of 14)').waitFor();
-  await page.getByRole('row', { name: /"01067"/ }).getByTitle('3 of 3').waitFor();
+  await page
+    .getByRole('row', { name: /"01067"/ })
+    .getByTitle('3 of 3')
+    .waitFor();
   await page.getByLabel('Process', { exact: true }).selectOption('old');
   await page.getByText('≥ 10').waitFor();
   assert.equal(await page.getByText(/on time/i).count(), 0);

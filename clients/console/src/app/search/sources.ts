@@ -110,11 +110,7 @@ function textSources(text: string): Source[] {
     all: list(showAll.variables, to('instances', { value: text })),
     resultOf: (one, signal) => variableResult(one, text, signal),
   });
-  const errors = (state: unknown) => ({
-    kind: incidents,
-    ...by('errorMessage', { state }),
-    newest: 'creationTime',
-  });
+  const errors = (state: unknown) => ({ kind: incidents, ...by('errorMessage', { state }), newest: 'creationTime' });
   // The views of the inbox that have each task once.
   const taskSources = Object.entries(t.filters.who)
     .filter(([who]) => !['me', '', 'mine'].includes(who))

@@ -19,7 +19,12 @@ export function Versions({ versions, coverage }: { versions: VersionFigures[]; c
         <SaveFigures<VersionFigures>
           entity="versions"
           source={() => versions}
-          columns={[['version', (row) => row.version], ['tenantId', (row) => row.tenantId], ...FIGURE_COLUMNS, ...ON_TIME_COLUMNS]}
+          columns={[
+            ['version', (row) => row.version],
+            ['tenantId', (row) => row.tenantId],
+            ...FIGURE_COLUMNS,
+            ...ON_TIME_COLUMNS,
+          ]}
           coverage={coverage}
         />
       }

@@ -12,7 +12,8 @@ type Count = (typeof COUNTS)[number];
 const LOOKS = [undefined, 'dashed', 'dotted'] as const;
 const MOST_LABEL_CHARS = 40;
 
-export const total = (buckets: ThroughputBucket[], name: Count) => buckets.reduce((sum, bucket) => sum + bucket[name], 0);
+export const total = (buckets: ThroughputBucket[], name: Count) =>
+  buckets.reduce((sum, bucket) => sum + bucket[name], 0);
 
 export const flowOf = ({ buckets }: ThroughputData) =>
   COUNTS.slice(0, 3)

@@ -11,7 +11,11 @@ const MOST_BUCKETS = 100;
 
 export const STANDARD_PERIOD = '7d';
 export const DATES: DateField[] = [
-  { field: 'time', label: 'Time', periods: ['1h', 'today', 'yesterday', '24h', '7d', '30d', '90d', '365d', ...CALENDAR] },
+  {
+    field: 'time',
+    label: 'Time',
+    periods: ['1h', 'today', 'yesterday', '24h', '7d', '30d', '90d', '365d', ...CALENDAR],
+  },
 ];
 
 export interface Period {

@@ -76,7 +76,7 @@ export type ThroughputData = NonNullable<ReturnType<typeof useThroughput>['data'
 export async function readAllGroups({ filter, groupBy }: ThroughputData, signal?: AbortSignal) {
   const request = { filter, groupBy, bucketMs: Date.parse(filter.to) - Date.parse(filter.from) };
   const groups: ThroughputGroup[] = [];
-  for (let groupsAfter: string | undefined = ''; groupsAfter !== undefined; ) {
+  for (let groupsAfter: string | undefined = ''; groupsAfter !== undefined;) {
     const path = 'process-definitions/statistics/throughput';
     const page: Throughput = await post<Throughput>(path, { ...request, groupsAfter }, signal);
     groups.push(...(page.groups ?? []));

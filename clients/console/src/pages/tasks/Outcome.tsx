@@ -34,7 +34,9 @@ export function Attachments({ variables }: { variables: Variables }) {
 }
 
 export function VariableList({ title, variables, isOpen }: { title: string; variables: Variables; isOpen: boolean }) {
-  const all = Object.entries(variables).map(([name, value]) => [name, withoutOverrides(JSON.stringify(value))] as const);
+  const all = Object.entries(variables).map(
+    ([name, value]) => [name, withoutOverrides(JSON.stringify(value))] as const,
+  );
   return (
     <details class="task-variables" open={isOpen}>
       <summary>

@@ -100,37 +100,37 @@ function StartForm({ process, onStarted }: { process: StartableProcess; onStarte
 
   return (
     <>
-    <Dialog
-      title={t.start.named(name)}
-      confirm={t.start.confirm}
-      done={t.start.started(name)}
-      disabled={!version}
-      wide
-      onConfirm={start}
-      onDecline={hasEntered || businessId ? () => setAsking(true) : undefined}
-    >
-      {!version && <Unread error={error} />}
-      {form && (
-        <div ref={around}>
-          <FormView
-            schema={form.schema}
-            handle={filled}
-            onChange={() => setEntered(true)}
-            onSubmit={() => around.current?.closest('form')?.requestSubmit()}
-          />
-        </div>
-      )}
-      {version && !form && (
-        <>
-          <p>{t.start.noForm}</p>
-          <VariablesEditor handle={editor} onChange={() => setEntered(true)} />
-        </>
-      )}
-      <Field label={t.field.businessId} hint={t.start.businessIdHint}>
-        <input value={businessId} onInput={(event) => setBusinessId(event.currentTarget.value)} />
-      </Field>
-    </Dialog>
-    {isAsking && <DiscardQuestion onDiscard={close} onClose={() => setAsking(false)} />}
+      <Dialog
+        title={t.start.named(name)}
+        confirm={t.start.confirm}
+        done={t.start.started(name)}
+        disabled={!version}
+        wide
+        onConfirm={start}
+        onDecline={hasEntered || businessId ? () => setAsking(true) : undefined}
+      >
+        {!version && <Unread error={error} />}
+        {form && (
+          <div ref={around}>
+            <FormView
+              schema={form.schema}
+              handle={filled}
+              onChange={() => setEntered(true)}
+              onSubmit={() => around.current?.closest('form')?.requestSubmit()}
+            />
+          </div>
+        )}
+        {version && !form && (
+          <>
+            <p>{t.start.noForm}</p>
+            <VariablesEditor handle={editor} onChange={() => setEntered(true)} />
+          </>
+        )}
+        <Field label={t.field.businessId} hint={t.start.businessIdHint}>
+          <input value={businessId} onInput={(event) => setBusinessId(event.currentTarget.value)} />
+        </Field>
+      </Dialog>
+      {isAsking && <DiscardQuestion onDiscard={close} onClose={() => setAsking(false)} />}
     </>
   );
 }

@@ -34,7 +34,11 @@ export function TaskActions({ task }: { task: Task }) {
         </Button>
       )}
       {task.assignee && (
-        <Button disabled={disabled} busy={busy} onClick={() => run(t.field.unassigned, () => unlessOvertaken(task, unassign(task)))}>
+        <Button
+          disabled={disabled}
+          busy={busy}
+          onClick={() => run(t.field.unassigned, () => unlessOvertaken(task, unassign(task)))}
+        >
           {task.assignee === me() ? t.task.unassign : t.task.unassignUser(displayName(task.assignee))}
         </Button>
       )}

@@ -26,7 +26,8 @@ interface Props {
   selection?: Selection;
 }
 
-const valueOf = (task: Row, name: string) => (task.shown.has(name) ? withoutOverrides(task.shown.get(name)!) : undefined);
+const valueOf = (task: Row, name: string) =>
+  task.shown.has(name) ? withoutOverrides(task.shown.get(name)!) : undefined;
 
 const Marks = ({ task }: { task: Row }) => (
   <>

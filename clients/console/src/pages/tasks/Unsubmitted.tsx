@@ -12,7 +12,10 @@ import { draftSubject } from './task';
 import type { Typed } from './Work';
 
 function valuesOf({ form, edits }: Typed) {
-  const rows = [...Object.entries(edits?.changed ?? {}), ...(edits?.added ?? []).map((one) => [one.name, one] as const)];
+  const rows = [
+    ...Object.entries(edits?.changed ?? {}),
+    ...(edits?.added ?? []).map((one) => [one.name, one] as const),
+  ];
   return form ?? Object.fromEntries(rows.map(([name, { text }]) => [name, text]));
 }
 
