@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.skep.adapter.bpmn.ResourceReader;
+import io.skep.adapter.bpmn.description.DescriptionScan;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Answer.ResourcesDeployed;
 import io.skep.domain.engine.EngineFixture;
@@ -42,7 +42,7 @@ class TargetTimeCheckTest {
 
     // then
     assertInstanceOf(ResourcesDeployed.class, answer);
-    assertEquals(expectedMs, TargetTime.of(new ResourceReader().describe(file), "order"));
+    assertEquals(expectedMs, TargetTime.of(DescriptionScan.of(file), "order"));
   }
 
   @ParameterizedTest
