@@ -27,7 +27,8 @@ public final class Aggregates implements Journal.Undoable {
   /// it.
   private static final long REPLACED = -2;
 
-  /// How many values stay in memory after a visit, because the next instance often has the same.
+  /// How many values, and how many callers, stay in memory after a visit, because the next instance
+  /// often has the same.
   private static final int KEPT_VALUES = 4;
 
   private final Journal journal;
@@ -50,6 +51,7 @@ public final class Aggregates implements Journal.Undoable {
   private final StateWriter writer = new StateWriter();
   private final Queue<Given> early = new ArrayDeque<>();
   private final Queue<Aggregate> visitedValues = new ArrayDeque<>();
+  private final Queue<Aggregate> visitedInstances = new ArrayDeque<>();
   private int openVisits;
   private Contents contents;
   private Archive archive = Archive.EMPTY;
@@ -259,6 +261,7 @@ public final class Aggregates implements Journal.Undoable {
     contents.forEachKey(aggregate, absent::disown);
     if (!aggregate.kind().isDefinition()) returned++;
     if (openVisits > 0 && aggregate.kind() == Kind.VALUE) visitedValues.add(aggregate);
+    if (openVisits > 0 && aggregate.kind() == Kind.INSTANCE) visitedInstances.add(aggregate);
     stay(aggregate);
     return true;
   }
@@ -437,7 +440,7 @@ public final class Aggregates implements Journal.Undoable {
   // ---- for those who look at everything
 
   /// Looks at one between two turns. If it is absent, it is in memory only meanwhile, and so are
-  /// the values that its variables refer to.
+  /// the values and other instances that are read for it.
   ///
   /// @param look is not called if there is none with this key
   public void visit(long key, Consumer<Aggregate> look) {
@@ -451,9 +454,15 @@ public final class Aggregates implements Journal.Undoable {
       openVisits--;
     }
     if (wasAbsent) leaveVisited(aggregate);
-    while (visitedValues.size() > KEPT_VALUES) {
-      Aggregate value = visitedValues.remove();
-      if (value.list == unchanged) leaveVisited(value);
+    keepNewest(visitedValues);
+    // An enclosing visit may still be using an instance.
+    if (openVisits == 0) keepNewest(visitedInstances);
+  }
+
+  private void keepNewest(Queue<Aggregate> visited) {
+    while (visited.size() > KEPT_VALUES) {
+      Aggregate oldest = visited.remove();
+      if (oldest.list == unchanged) leaveVisited(oldest);
     }
   }
 
