@@ -152,7 +152,7 @@ class DirectoryCallersTest implements DirectoryCopy {
     assertFalse(access.tenants(caller(basic("bob", "two"))).masked().has("email"));
     assertTrue(access.tenants(caller(basic("cy", "three"))).masked().has("email"));
     assertEquals(
-        new MaskGuard(new MaskedVariables(List.of("email")), Overwrite.ALLOW),
+        new MaskGuard(new MaskedVariables(List.of("email")), Overwrite.ALLOW, false),
         access.tenants(caller(basic("bob", "two"))).guard());
     assertEquals(
         Overwrite.REJECT, access.tenants(caller(basic("cy", "three"))).guard().overwrite());

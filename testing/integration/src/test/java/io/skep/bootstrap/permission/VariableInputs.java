@@ -18,7 +18,8 @@ import java.util.TreeSet;
 /// result.activateElements.variables`.
 public final class VariableInputs {
   /// These select variables and set none.
-  private static final Set<String> SELECTORS = Set.of("filter", "fetchVariable", "fetchVariables");
+  private static final Set<String> SELECTORS =
+      Set.of("filter", "instanceFilter", "fetchVariable", "fetchVariables");
 
   /// No schema describes `/v1`, so each of its commands needs a write unless it is listed here.
   private static final String V1_WITHOUT_VARIABLES =
