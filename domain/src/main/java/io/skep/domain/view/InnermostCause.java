@@ -11,7 +11,8 @@ final class InnermostCause {
   /// Java, Node.js and .NET put the root cause last. Java indents only the causes of suppressed
   /// exceptions, which are not part of the chain.
   private static final Pattern CAUSE_LINE =
-      Pattern.compile("(?:[Cc]aused by:|\\s*+\\[cause]:|\\s*+--->)\\s*+(?=\\S)");
+      Pattern.compile(
+          "(?:[Cc]aused by:|\\s*+\\[cause]:|\\s++cause:(?= \\w*Error\\b)|\\s*+--->)\\s*+(?=\\S)");
 
   /// An exception's default message is the class and message of its cause.
   private static final Pattern WRAPPER =

@@ -18,6 +18,7 @@ final class VaryingParts {
           "\\bORA-\\d{5}\\b",
           "(?i:\\b(?:utf|sha|u?int|float|base|ipv|oauth|http|psycopg|urllib|boto)-?\\d{1,3}\\b)",
           "\\b(?:x509|S3)\\b",
+          "\\b[A-Z][A-Za-z]*+\\d\\w*(?:Error|Exception)\\b",
           "[\"'](?i:error|code|type|reason|status|(?:status|error)_?code)[\"']: ?(?:[\"'][A-Za-z_]++[\"']|\\d{1,5}\\b)");
 
   /// Quoted names that come from a model or from source code, and the keys of a JSON object.
@@ -42,7 +43,7 @@ final class VaryingParts {
 
   /// The path of a URL, the key in an error of PostgreSQL, and a user.
   private static final String LABELED_TEXT =
-      "(?<textLabel>https?://[\\w.-]++(?::\\d++)?+[/?]|\\)=\\(|\\b(?i:customer|user|username)=)"
+      "(?<textLabel>(?:https?:|(?<= ))//[\\w.-]++(?::\\d++)?+[/?]|\\)=\\(|\\b(?i:customer|user|username)=)"
           + "(?:(?<=\\()[^)]*+|(?:[^\\s\"'<>]*[^\\s\"'<>:,.;)])?)";
 
   private static final String NAME =
@@ -62,7 +63,13 @@ final class VaryingParts {
       "(?<![\\p{L}\\p{N}._%+-])(?<address>[\\p{L}\\p{N}._%+-]++@[\\w-]++(?:\\.[\\w-]++)*+"
           + "|(?<![:/])(?:/[\\p{L}\\p{N}._%@~+-]++){2,}+(?:\\?\\S++)?"
           + "|[A-Z]:\\\\[^\\s'\":]++"
+          + "|(?:[\\p{L}\\p{N}_-]++/)++[\\p{L}\\p{N}_-]++\\.[a-z]\\w{1,3}\\b(?![./]\\w|:\\d)"
           + "|[\\p{L}\\p{N}_/-]++\\.(?:pdf|csv|xlsx?|docx?|png|jpe?g)\\b)";
+
+  /// A bcrypt hash, and Base64, which the characters `+` and `/` would split into several words.
+  private static final String ENCODED =
+      "(?<encoded>\\$2[aby]\\$\\d\\d\\$[\\w./]{53}"
+          + "|(?<![\\w+/.-])(?=[A-Za-z+/]*+\\d)(?=[a-z\\d+/]*+[A-Z])[A-Za-z\\d+/]{32,}+={0,2}+(?![\\w-]|\\.\\w))";
 
   /// The words in dates and amounts.
   private static final String BESIDE_NUMBER =
@@ -80,6 +87,7 @@ final class VaryingParts {
               LABELED_ID,
               LABELED_TEXT,
               PERSON,
+              ENCODED,
               ADDRESS,
               BESIDE_NUMBER,
               "[\\p{L}\\p{N}_-]++"));
@@ -124,6 +132,7 @@ final class VaryingParts {
     if (part.group("idLabel") != null) return part.group("idLabel") + "#";
     if (part.group("textLabel") != null) return part.group("textLabel") + "…";
     if (part.group("personLabel") != null) return part.group("personLabel") + "…";
+    if (part.group("encoded") != null) return "#";
     if (part.group("address") != null) return "…";
     return part.group("besideNumber") != null || isId(part.group()) ? "#" : part.group();
   }

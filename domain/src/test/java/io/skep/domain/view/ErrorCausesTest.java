@@ -74,6 +74,9 @@ class ErrorCausesTest {
           open /var/in/lovelace.xml: no such file                 | open …: no such file
           Due on Tue Jan 5 11:36:36 CET 2027, 1'200.50 CHF open   | Due on # open
           400: {"error":"Declined","name":"Ada","status": 402}    | #: {"error":"Declined","name":"…","status": 402}
+          Failed to upload in/Apcpmv.mp3: S3UploadError           | Failed to upload …: S3UploadError
+          Max retries with url: //shop.example/find?q=ada+l       | Max retries with url: //shop.example/…
+          <HostId>ku8Tuqb+beRZcqlEtLZ/l/qG6QV4RP+mhiLabcd=</HostId> | <HostId>#</HostId>
           Can't reach 'Ada', and won't retry                      | Can't reach '…', and won't retry
           """)
   void shouldReplaceTheValuesOfAnInstance(String message, String cause) {
@@ -113,6 +116,20 @@ class ErrorCausesTest {
             Caused by: java.io.IOException: Disk full
             \tSuppressed: java.io.IOException: Close failed
             \tCaused by: java.io.IOException: Stream closed
+            """));
+  }
+
+  @Test
+  void shouldReadACauseThatNodePrintsAsAProperty() {
+    assertEquals(
+        "Error: connect ECONNREFUSED #",
+        ErrorPatterns.causeOf(
+            """
+            TypeError: fetch failed
+                at Object.fetch (node:internal/deps/undici/undici:11576:11) {
+              cause: Error: connect ECONNREFUSED 127.0.0.1:1337
+                  at TCPConnectWrap.afterConnect (node:net:1495:16)
+            }
             """));
   }
 
