@@ -1,7 +1,8 @@
 package io.skep.domain.search;
 
-import java.text.Normalizer;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -11,8 +12,8 @@ public final class Words {
   /// Latin letters with accents end before this code point.
   private static final int END_OF_LATIN = 0x1F00;
 
-  /// Letters with a stroke, which Unicode does not decompose, each followed by its base letter.
-  private static final String STROKED = "øołlđdħh";
+  /// The Unicode name of a letter with an accent or a stroke.
+  private static final Pattern ACCENTED = Pattern.compile("LATIN SMALL LETTER ([A-Z]) WITH ");
 
   private static final int[] BASE_LETTERS =
       IntStream.range(0, END_OF_LATIN).map(Words::baseLetter).toArray();
@@ -46,10 +47,8 @@ public final class Words {
   }
 
   private static int baseLetter(int point) {
-    if (point < 0x80 || !Character.isLetter(point)) return point;
-    int first = Normalizer.normalize(Character.toString(point), Normalizer.Form.NFD).charAt(0);
-    if (first < 0x80) return first;
-    int stroked = STROKED.indexOf(first);
-    return stroked < 0 ? point : STROKED.charAt(stroked + 1);
+    if (!Character.isLetter(point)) return point;
+    Matcher name = ACCENTED.matcher(Character.getName(point));
+    return name.lookingAt() ? Character.toLowerCase(name.group(1).charAt(0)) : point;
   }
 }
