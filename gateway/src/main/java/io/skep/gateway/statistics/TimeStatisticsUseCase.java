@@ -17,6 +17,7 @@ import io.skep.domain.search.Search;
 import io.skep.domain.search.Tally;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.IncidentFields;
+import io.skep.domain.view.VariableFields;
 import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Field;
 import io.skep.domain.view.field.Operator;
@@ -128,15 +129,30 @@ final class TimeStatisticsUseCase implements TimeStatistics {
     if (grouping != null && grouping.name().isBlank())
       return invalid("Expected the name of a variable in groupBy, but it is blank");
     VariableGroups by = grouping == null ? null : new VariableGroups(selection, grouping);
-    for (String name : by == null ? List.<String>of() : by.variables()) {
-      // Otherwise all instances would seem to have rare values.
-      if (scope.masked().has(name)) {
-        return CompletableFuture.failedStage(
-            new ReadForbiddenException(
-                List.of(MaskedVariables.REVEAL), "masked variable '%s'".formatted(name)));
-      }
-    }
+    if (by == null || scope.masked().isEmpty()) return throughput(scope, selection, widthMs, by);
+    return requireShown(scope, by).thenCompose(_ -> throughput(scope, selection, widthMs, by));
+  }
 
+  /// Fails if a value is masked, because its instance would seem to have a rare value or none.
+  private CompletionStage<Void> requireShown(TenantScope scope, VariableGroups by) {
+    for (String name : by.variables())
+      if (scope.masked().has(name)) return CompletableFuture.failedStage(masked(name));
+    return queries
+        .search(scope, by.hidden())
+        .thenAccept(
+            found -> {
+              if (!found.hits().isEmpty())
+                throw masked(requireNonNull(VariableFields.NAME.of(found.hits().getFirst())));
+            });
+  }
+
+  private static ReadForbiddenException masked(String name) {
+    return new ReadForbiddenException(
+        List.of(MaskedVariables.REVEAL), "masked variable '%s'".formatted(name));
+  }
+
+  private CompletionStage<Throughput> throughput(
+      TenantScope scope, Selection selection, long widthMs, @Nullable VariableGroups by) {
     var buckets = buckets(scope, new Series(selection, widthMs));
     CompletableFuture<Parts> parts =
         by == null

@@ -8,10 +8,13 @@ import static io.skep.domain.view.VariableFields.IS_TRUNCATED;
 import static io.skep.domain.view.VariableFields.NAME;
 import static io.skep.domain.view.VariableFields.SCOPE_KEY;
 import static io.skep.domain.view.VariableFields.VALUE;
+import static io.skep.domain.view.VariableFields.VARIABLE_KEY;
 import static java.util.Objects.requireNonNull;
 
 import io.skep.domain.search.JsonMembers;
 import io.skep.domain.search.NumberTexts;
+import io.skep.domain.search.Page;
+import io.skep.domain.search.Search;
 import io.skep.domain.search.Tally;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.field.Condition;
@@ -55,6 +58,18 @@ record VariableGroups(Selection selection, Grouping grouping) {
     return path().isEmpty()
         ? List.of(grouping.name())
         : List.of(grouping.name(), path().getFirst());
+  }
+
+  /// Finds a variable that is read, and whose value is hidden from the caller: no condition on the
+  /// value holds for it. Unlike [#variables], this also finds a mapped copy of a masked variable.
+  Search hidden() {
+    Condition isRead = NAME.in(variables());
+    Condition isShown = Condition.all(isRead, IS_TRUNCATED.exists(true));
+    Condition isHidden =
+        new Condition.Unrelated(
+            new Condition.Related(Entity.VARIABLE, VARIABLE_KEY, VARIABLE_KEY, isShown));
+    Condition condition = Condition.all(isRead, ranInPeriod(), isHidden);
+    return new Search(Entity.VARIABLE, condition, List.of(), Page.first(1), false);
   }
 
   /// Counts the values of the variable with the whole name.

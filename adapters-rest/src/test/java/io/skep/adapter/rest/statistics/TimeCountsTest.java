@@ -280,7 +280,8 @@ class TimeCountsTest {
     return key;
   }
 
-  private void variable(long instanceKey, long scopeKey, String name, String json) {
+  private void variable(
+      long instanceKey, long scopeKey, String name, String json, String... sources) {
     api.with(
         Entity.VARIABLE,
         instanceKey + 1_000_000 * ++variables,
@@ -290,6 +291,8 @@ class TimeCountsTest {
         json,
         "isTruncated",
         false,
+        "sourceNames",
+        sources.length == 0 ? null : List.of(sources),
         "scopeKey",
         scopeKey,
         "processInstanceKey",
@@ -409,6 +412,29 @@ class TimeCountsTest {
     // then
     assertEquals(403, assertThrows(Problem.class, this::groupsBySize).status());
     assertEquals(0, api.json(THROUGHPUT, ofSize).at("/buckets/0/started").asInt());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"customer", "customer.zip"})
+  void shouldNotGroupByAMappedCopyOfAMaskedVariable(String name) {
+    // given a copy in the scope of an element, which no grouping reads
+    String grouping = "'groupBy':'" + name + "'";
+    long key = instanceOfCustomer("{\"zip\":8001}");
+    variable(key, key + 5_000, "customer", "{\"zip\":3000}", "person");
+    api.masking("person");
+    assertEquals(1, grouped(grouping).get("groups").size());
+
+    // when a call activity passes a copy to an instance
+    long called = spread(++number);
+    instance(called, "COMPLETED", FROM, FROM + 5);
+    variable(called, called, "customer", "{\"zip\":3000}", "person");
+
+    // then
+    var problem = assertThrows(Problem.class, () -> grouped(grouping));
+    assertEquals(403, problem.status());
+    assertTrue(problem.getMessage().contains("masked variable 'customer'"), problem::getMessage);
+    api.masking("other");
+    assertEquals(2, grouped(grouping).get("groups").size());
   }
 
   @Test
