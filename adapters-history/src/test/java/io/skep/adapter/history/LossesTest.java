@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.skep.adapter.history.sql.Statements;
 import io.skep.adapter.history.store.Losses;
 import io.skep.adapter.history.store.Schema;
+import io.skep.adapter.history.store.rows.EarlierRelease;
 import io.skep.domain.engine.ModelBuilder;
 import io.skep.domain.engine.operation.batch.BatchCommand.ContinueBatches;
 import io.skep.domain.engine.operation.batch.BatchCommand.CreateBatch;
@@ -27,6 +28,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The history reports in which periods it lacks instances.
 @Timeout(60)
@@ -136,17 +139,19 @@ class LossesTest {
     }
   }
 
-  @Test
-  void shouldAssumeThatAnEarlierReleaseHasRemovedOlderInstances() throws SQLException {
+  /// @param hasTable whether that release got its files from an upgraded replica
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldAssumeThatAnEarlierReleaseHasRemovedOlderInstances(boolean hasTable) throws Exception {
     // given
     Ended oldest = run();
     run();
     fixture.all(Entity.PROCESS_INSTANCE);
     fixture.close();
+    EarlierRelease.downgrade(fixture.history().database(1));
     try (Connection file =
         DriverManager.getConnection("jdbc:sqlite:" + directory.resolve("partition-1.db"))) {
-      Statements.execute(file, "DROP TABLE loss");
-      Statements.execute(file, "DELETE FROM progress WHERE id = 16");
+      if (!hasTable) Statements.execute(file, "DROP TABLE loss");
     }
 
     // when

@@ -65,7 +65,7 @@ public final class Retention {
   /// Earlier releases did not record what they removed. They removed the oldest instances first, so
   /// any instance may be missing that ended before the oldest one in the files.
   public void recordInherited(Contents files) throws SQLException {
-    if (Progress.ARE_LOSSES_RECORDED.exists(files.live())) return;
+    if (Progress.ARE_LOSSES_RECORDED.read(files.live()) == 1) return;
     if (files.timeMs() > 0) {
       var oldest = new ExpiredRows(files).instances(Long.MAX_VALUE, 0, !isMoving, 1).rows();
       losses().expired(oldest.isEmpty() ? files.timeMs() : oldest.getFirst().endMs() - 1, isMoving);

@@ -38,8 +38,7 @@ record Coverage(boolean isIncomplete, List<HistoryLoss> losses, String oldestEnd
     String to = Output.zonedTime(last.to());
     return switch (first.cause()) {
       case "RETENTION" ->
-          "Incomplete: instances that ended by %s are beyond the retention, and are not counted"
-              .formatted(to);
+          "Incomplete: the retention may have removed instances that ended by %s".formatted(to);
       case "DELETION" ->
           "Incomplete: deleted instances that ran %s %s are not counted"
               .formatted(

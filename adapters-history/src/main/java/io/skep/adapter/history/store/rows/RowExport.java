@@ -83,6 +83,8 @@ public final class RowExport {
     }
     indexValues();
     RunCatalog.dropTables(copy);
+    // Those releases do not record what they remove from the copy.
+    Progress.ARE_LOSSES_RECORDED.write(copy, 0);
     Statements.execute(copy, "PRAGMA user_version = " + Schema.ROWS_VERSION);
   }
 
