@@ -25,6 +25,15 @@ public record Csv(@Nullable ZoneId germanZone) {
   private static final Pattern FORMULA =
       Pattern.compile("[\\s\\p{Z}]*[-=+@|%\\t\\r\\n\\uFF1D\\uFF0B\\uFF0D\\uFF20]");
 
+  /// A spreadsheet that expects the other separator ignores the quotes, and begins a new cell
+  /// within the text. These patterns find the places at which that cell would be a formula.
+  private static final Pattern AFTER_SEMICOLON = formulaAfter(';');
+
+  private static final Pattern AFTER_COMMA = formulaAfter(',');
+
+  /// A formula needs one of these characters to call a function or a program.
+  private static final Pattern CALL = Pattern.compile("[(|]");
+
   /// Texts that a spreadsheet would convert to a number, date or truth value.
   private static final Pattern CONVERTIBLE =
       Pattern.compile(
@@ -37,6 +46,13 @@ public record Csv(@Nullable ZoneId germanZone) {
 
   /// Spreadsheets round numbers with more digits.
   private static final int MAX_DIGITS = 15;
+
+  /// Beyond this many decimal places or added zeros, a number keeps its exponent.
+  private static final int MAX_SCALE = 100;
+
+  private static Pattern formulaAfter(char separator) {
+    return Pattern.compile("(?<=[" + separator + "\\t\\r\\n])(?=[ \"]*+[-=+@])");
+  }
 
   /// The first line. For a spreadsheet, a byte order mark declares UTF-8.
   public String head(List<String> names) {
@@ -53,10 +69,10 @@ public record Csv(@Nullable ZoneId germanZone) {
   private String cell(Object value) {
     return switch (value) {
       case Long number -> cell(BigDecimal.valueOf(number));
-      case BigDecimal number when germanZone == null -> number.toPlainString();
+      case BigDecimal number when germanZone == null -> digits(number);
       case BigDecimal number when number.precision() > MAX_DIGITS && number.scale() <= 0 ->
-          text(number.toPlainString());
-      case BigDecimal number -> number.toPlainString().replace('.', ',');
+          text(digits(number));
+      case BigDecimal number -> digits(number).replace('.', ',');
       case Boolean flag when germanZone != null -> flag ? "WAHR" : "FALSCH";
       case Instant time when germanZone != null -> GERMAN_TIME.format(time.atZone(germanZone));
       case String text -> text(text);
@@ -64,10 +80,16 @@ public record Csv(@Nullable ZoneId germanZone) {
     };
   }
 
+  private static String digits(BigDecimal number) {
+    return Math.abs((long) number.scale()) > MAX_SCALE ? number.toString() : number.toPlainString();
+  }
+
   /// An apostrophe keeps a spreadsheet from running or converting a text.
   private String text(String text) {
     String shown =
         CONTROLS.matcher(text).replaceAll(found -> quoteReplacement(Controls.shown(found.group())));
+    if (CALL.matcher(shown).find())
+      shown = (germanZone == null ? AFTER_SEMICOLON : AFTER_COMMA).matcher(shown).replaceAll("'");
     boolean isAtRisk =
         FORMULA.matcher(shown).lookingAt()
             || (germanZone != null && CONVERTIBLE.matcher(shown).matches());

@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -30,6 +31,22 @@ class CsvTest {
   void shouldKeepATextFromBeingRunAsAFormula(String text) {
     for (Csv csv : List.of(STANDARD, GERMAN))
       assertEquals("\"'" + text + "\"\r\n", csv.line(List.of(text)));
+  }
+
+  @Test
+  void shouldHideNoFormulaFromASpreadsheetThatExpectsTheOtherSeparator() {
+    List<String> cells = List.of("a;=SUM(1),-2+cmd|x\n @A1", "a;-1,-2");
+
+    assertEquals("\"a;'=SUM(1),-2+cmd|x\n' @A1\",\"a;-1,-2\"\r\n", STANDARD.line(cells));
+    assertEquals("\"a;=SUM(1),'-2+cmd|x\n' @A1\";\"a;-1,-2\"\r\n", GERMAN.line(cells));
+  }
+
+  @Test
+  void shouldKeepTheExponentOfAnExtremeNumber() {
+    List<BigDecimal> cells = Stream.of("1e3", "1.5e9999", "-1e-9999").map(BigDecimal::new).toList();
+
+    assertEquals("1000,1.5E+9999,-1E-9999\r\n", STANDARD.line(cells));
+    assertEquals("1000;1,5E+9999;-1E-9999\r\n", GERMAN.line(cells));
   }
 
   @ParameterizedTest

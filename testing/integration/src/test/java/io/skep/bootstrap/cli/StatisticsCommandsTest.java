@@ -102,7 +102,8 @@ class StatisticsCommandsTest {
 
   /// Starts an instance of `order` whose variable `customer` has the member `zip`.
   private String startWithZip(Object json) {
-    String body = "{'processDefinitionId':'order','variables':{'customer':{'zip':%s}}}";
+    String body =
+        "{'processDefinitionId':'order','tenantId':'<default>','variables':{'customer':{'zip':%s}}}";
     return skep.post("/v2/process-instances", body.formatted(json))
         .get("processInstanceKey")
         .asText();
