@@ -5,7 +5,9 @@ import static io.skep.gateway.notification.Notification.number;
 import static io.skep.gateway.notification.Notification.text;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
+import static java.util.stream.Collectors.toSet;
 
+import io.skep.domain.access.MaskedVariables;
 import io.skep.domain.engine.admin.notification.Notifications;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.search.Hits;
@@ -21,6 +23,7 @@ import io.skep.domain.view.field.Field;
 import io.skep.domain.view.field.Hit;
 import io.skep.domain.view.field.Operator;
 import io.skep.domain.view.field.TypedField;
+import io.skep.domain.view.value.IncidentErrorType;
 import io.skep.domain.view.value.IncidentState;
 import io.skep.gateway.statistics.TargetTimes;
 import io.skep.port.in.TenantScope;
@@ -32,12 +35,13 @@ import io.skep.port.in.query.Queries;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Finds the events of a period in the history. It searches like a user of one tenant who may read
-/// all processes but no masked values, so a notification shows what the console shows that user.
+/// Finds the events of a period in the history. A notification shows what the console shows a user
+/// of one tenant who may read all processes but no masked values.
 final class EventSearches {
   private static final List<Field> OF_TASK =
       List.of(
@@ -146,12 +150,41 @@ final class EventSearches {
             period.endsAfter(IncidentFields.CREATION_TIME),
             isOfOtherProcess(IncidentFields.PROCESS_DEFINITION_ID),
             new Condition.Unrelated(tagged));
-    List<JsonObject> groups =
-        await(statistics.incidentGroups(scope, filter)).stream()
+    // The masks would merge all faults with hidden messages at an element into one group.
+    List<IncidentGroup> begun =
+        await(statistics.incidentGroups(scope.masking(MaskedVariables.NONE), filter)).stream()
             .filter(group -> requireNonNullElse(group.firstMs(), 0L) >= period.fromMs())
-            .map(EventSearches::itemOf)
             .toList();
-    return new Notification(groups.size(), groups);
+    List<IncidentGroup> shown =
+        begun.isEmpty() || scope.masked().isEmpty()
+            ? begun
+            : masked(begun, await(statistics.incidentGroups(scope, Condition.all(recent, filter))));
+    return new Notification(shown.size(), shown.stream().map(EventSearches::itemOf).toList());
+  }
+
+  /// The masked form of new groups. One whose messages are hidden is shown as the group of all
+  /// hidden messages at its element, because its own cause and ID depend on masked values.
+  ///
+  /// @param recent the groups of the period's incidents, with masks
+  private static List<IncidentGroup> masked(List<IncidentGroup> begun, List<IncidentGroup> recent) {
+    Set<Fault> visible = recent.stream().map(Fault::of).collect(toSet());
+    Set<Fault> faults =
+        begun.stream()
+            .map(Fault::of)
+            .map(fault -> visible.contains(fault) ? fault : fault.hidden())
+            .collect(toSet());
+    return recent.stream().filter(group -> faults.contains(Fault.of(group))).toList();
+  }
+
+  /// What identifies an incident group within a tenant.
+  private record Fault(String processId, String elementId, IncidentErrorType type, String cause) {
+    static Fault of(IncidentGroup group) {
+      return new Fault(group.processId(), group.elementId(), group.errorType(), group.cause());
+    }
+
+    Fault hidden() {
+      return new Fault(processId, elementId, type, MaskedVariables.MASKED_MESSAGE);
+    }
   }
 
   private static JsonObject itemOf(IncidentGroup group) {
