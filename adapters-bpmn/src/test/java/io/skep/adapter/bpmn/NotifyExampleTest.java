@@ -125,11 +125,14 @@ class NotifyExampleTest {
   @Test
   void shouldHandleTheLargestNotificationWithinTheLimitsOfExpressions() {
     String items =
-        IntStream.range(0, 1_000).mapToObj(i -> task(i, "'user" + i + "'")).collect(joining(","));
+        IntStream.range(0, 1_000)
+            .mapToObj(i -> task(i, "'a.user.with.a.rather.long.name" + i + "'"))
+            .collect(joining(","))
+            .replace("Approve", "x".repeat(390));
 
     List<String> mails = mails("TASK_ASSIGNED", 1_000, items);
 
     assertEquals(1_000, mails.size());
-    assertTrue(mails.getLast().contains("user999@example.com"), mails.getLast());
+    assertTrue(mails.getLast().contains("name999@example.com"), mails.getLast());
   }
 }
