@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.skep.bootstrap.BrokerWithCallers.Answer;
 import io.skep.bootstrap.BrokerWithCallers.Api;
 import io.skep.bootstrap.MaskProbes.Probe;
@@ -20,9 +21,11 @@ import io.skep.domain.access.ResourceType;
 import io.skep.domain.access.TaskProperty;
 import io.skep.domain.access.caller.Caller;
 import io.skep.domain.access.caller.Role;
+import io.skep.harness.Await;
 import io.skep.harness.ClusterSpec;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -31,14 +34,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Two clusters whose data differ only in masked values give equal answers to every caller who sees
-/// masks, also about mapped copies and the warnings in incidents. If their answers to a caller with
-/// `REVEAL` differ, the audit log gets an entry. `-Dsearches=` sets the number of generated
-/// searches.
+/// masks, also about mapped copies and the warnings in incidents, and they send equal
+/// notifications. If their answers to a caller with `REVEAL` differ, the audit log gets an entry.
+/// `-Dsearches=` and `-Dmodels=` set the numbers of generated searches and models.
 @Tag("slow")
 @Tag("access")
 class MaskPropertyTest {
@@ -107,6 +111,29 @@ class MaskPropertyTest {
 
   private static final Pattern CURSORS = Pattern.compile("Cursor\":\"[^\"]*");
 
+  private static final String[] NOTIFYING = {
+    "skep.personalData.variables=" + String.join(",", MASKED.patterns()),
+    "skep.broker.notifications.interval=1s",
+    "skep.broker.notifications.taskAssigned=notify",
+    "skep.broker.notifications.taskOverdue=notify",
+    "skep.broker.notifications.instanceLate=notify",
+    "skep.broker.notifications.newIncidentGroup=notify"
+  };
+
+  /// Their types differ too, because the cause of an incident keeps the type of a quoted value.
+  private static final List<String> SECRETS =
+      List.of("'secret%d'", "{'base':'secret%d'}", "['secret%d',true]");
+
+  /// The searches that can show a copy, a summary or a warning.
+  private static final List<Probe> OF_COPIES =
+      Stream.of(
+              "variables/search",
+              "tasks/search",
+              "incidents/search",
+              "incidents/statistics/process-instances-by-error")
+          .map(path -> new Probe("/v2/" + path, "{'page':{'limit':1000}}"))
+          .toList();
+
   @TempDir Path directory;
 
   private static Grants.Builder grants() {
@@ -133,12 +160,55 @@ class MaskPropertyTest {
         });
   }
 
-  private BrokerWithCallers start(String name) throws IOException {
+  @Test
+  void shouldShowAndNotifyAlikeHoweverAModelCopiesAMaskedValue() {
+    Seeds.of(
+        1,
+        random -> {
+          try (BrokerWithCallers first = start("first", NOTIFYING);
+              BrokerWithCallers second = start("second", NOTIFYING)) {
+            checkCopies(new Copies(first), new Copies(second), random);
+          }
+        });
+  }
+
+  private static void checkCopies(Copies first, Copies second, SplittableRandom random) {
+    // given: every fourth model copies a variable that is not masked, and so must show it
+    int models = Integer.getInteger("models", 24);
+    for (int i = 0; i < models; i++) {
+      String variable = i % 4 == 0 ? "grade" : random.nextBoolean() ? "salary" : "payerIban";
+      String model = CopyingModel.of("p" + i, variable, random.nextInt(5), random);
+      for (Copies side : List.of(first, second)) {
+        String secret =
+            SECRETS.get(random.nextInt(SECRETS.size())).formatted(random.nextInt(1_000));
+        side.run("p" + i, model, variable, i % 4 == 0 ? "'public'" : secret);
+      }
+    }
+
+    // then
+    for (Probe probe : OF_COPIES) {
+      assertNotEquals(read(first.root, probe), read(second.root, probe), probe::toString);
+      String shown = read(first.reader, probe);
+      assertEquals(shown, read(second.reader, probe), probe::toString);
+      assertFalse(shown.contains("secret"), shown);
+    }
+    List<String> events = first.notifiedEvents(4 * models);
+    assertEquals(events, second.notifiedEvents(4 * models));
+    assertEquals(List.of(), events.stream().filter(event -> event.contains("secret")).toList());
+    int plain = Math.ceilDiv(models, 4);
+    assertEquals(2 * plain, events.stream().filter(event -> event.contains("public")).count());
+    assertEquals(
+        3 * (models - plain),
+        events.stream().filter(event -> event.contains(MaskedVariables.MASK)).count());
+  }
+
+  private BrokerWithCallers start(String name, String... more) throws IOException {
     return new BrokerWithCallers(
         ClusterSpec.in(directory.resolve(name))
             .inMemory()
             .partitions(1)
-            .with(PersonalDataInputs.ENGINE_REST, "camunda.mcp.enabled=true"),
+            .with(PersonalDataInputs.ENGINE_REST, "camunda.mcp.enabled=true")
+            .with(more),
         null);
   }
 
@@ -189,6 +259,51 @@ class MaskPropertyTest {
     text = TIMES.matcher(text).replaceAll("");
     if (!POSITIONS.matcher(text).find()) return text;
     return CURSORS.matcher(POSITIONS.matcher(text).replaceAll("")).replaceAll("");
+  }
+
+  /// One cluster that runs [CopyingModel]s.
+  private static final class Copies {
+    private static final String NOTIFY =
+        """
+        <definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" targetNamespace="x">
+          <process id="notify" isExecutable="true"><startEvent id="start"/></process>
+        </definitions>""";
+
+    final Api root;
+    final Api reader;
+
+    Copies(BrokerWithCallers broker) {
+      root = broker.revealing(new Caller("clerk", Set.of(Role.ADMINISTER), List.of()), MASKED);
+      reader = broker.as(READERS.getFirst(), MASKED);
+    }
+
+    void run(String processId, String model, String variable, String value) {
+      root.upload("deployments", "resources", Map.of("a.bpmn", model)).json();
+      String start = "{'processDefinitionId':'%s','variables':{'%s':%s}}";
+      root.post("process-instances", start.formatted(processId, variable, value)).json();
+    }
+
+    /// Deploys the notifying process, which would have shifted the keys, and waits for the events.
+    List<String> notifiedEvents(int count) {
+      root.upload("deployments", "resources", Map.of("a.bpmn", NOTIFY)).json();
+      return Await.within(Duration.ofMinutes(1))
+          .value(
+              this::events,
+              events -> events.size() == count,
+              events -> "Expected %d events, but got %s".formatted(count, events));
+    }
+
+    /// The items of all notifications, as their process receives them but without times.
+    private List<String> events() throws IOException {
+      var events = new ArrayList<String>();
+      for (JsonNode variable : root.search("variables", "{'name':'notification'}").items()) {
+        JsonNode whole = root.get("variables/" + variable.get("variableKey").asText()).json();
+        JsonNode notification = new ObjectMapper().readTree(whole.get("value").asText());
+        for (JsonNode item : notification.get("items"))
+          events.add(notification.get("event") + TIMES.matcher(item.toString()).replaceAll(""));
+      }
+      return events.stream().sorted().toList();
+    }
   }
 
   /// One cluster. Its last order has ended, the task of the first one has a draft, and a payout has

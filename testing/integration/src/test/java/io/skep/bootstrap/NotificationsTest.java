@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.skep.domain.Seeds;
 import io.skep.harness.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -14,17 +13,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.SplittableRandom;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// All four events on a broker with three partitions, tenants and masks. The notifying process
-/// causes each of them too, in itself and in the process that it calls.
+/// All four events on a broker with three partitions and tenants. The notifying process causes each
+/// of them too, in itself and in the process that it calls.
 @Tag("slow")
 @Tag("access")
 class NotificationsTest {
@@ -44,9 +40,8 @@ class NotificationsTest {
           <sequenceFlow id='c' sourceRef='fork' targetRef='broken'/>
           <userTask id='task'><extensionElements>
             %s<zeebe:assignmentDefinition assignee='ada'/><zeebe:taskSchedule dueDate='2020-01-01T00:00:00Z'/>
-            <zeebe:properties><zeebe:property name='skep.summary' value='=%s'/></zeebe:properties>
           </extensionElements></userTask>
-          <serviceTask id='broken'><extensionElements><zeebe:taskDefinition type='=%s'/></extensionElements></serviceTask>
+          <serviceTask id='broken'><extensionElements><zeebe:taskDefinition type='=missing'/></extensionElements></serviceTask>
           %s
         </process>
       </definitions>""";
@@ -59,7 +54,6 @@ class NotificationsTest {
     broker =
         new BrokerWithPasswords(
             directory,
-            "skep.personalData.variables=*Iban",
             "skep.broker.notifications.interval=1s",
             "skep.broker.notifications.taskAssigned=notify",
             "skep.broker.notifications.taskOverdue=notify",
@@ -70,13 +64,11 @@ class NotificationsTest {
         () -> broker.send("root", "GET /actuator/health", "").body().contains("'notify'"));
     broker.send("root", "POST /v2/tenants", "{'tenantId':'other','name':'Other'}").json();
     broker.send("root", "PUT /v2/tenants/other/users/root", "");
-    deploy(DEFAULT, "called", true, "1", "missing", "");
+    deploy(DEFAULT, "called", true, "");
     deploy(
         DEFAULT,
         "notify",
         true,
-        "1",
-        "missing",
         "<sequenceFlow id='d' sourceRef='fork' targetRef='call'/><callActivity id='call'><extensionElements>"
             + "<zeebe:calledElement processId='called' propagateAllParentVariables='false'/></extensionElements></callActivity>");
   }
@@ -86,21 +78,18 @@ class NotificationsTest {
     if (broker != null) broker.close();
   }
 
-  private static void deploy(
-      String tenantId, String id, boolean isNative, String summary, String jobType, String more) {
+  private static void deploy(String tenantId, String id, boolean isNative, String more) {
     String kind = isNative ? "<zeebe:userTask/>" : "";
-    broker.deployModel("root", tenantId, MODEL.formatted(id, kind, summary, jobType, more)).json();
+    broker.deployModel("root", tenantId, MODEL.formatted(id, kind, more)).json();
   }
 
-  private static void create(String tenantId, String processId, String variables) {
-    String body =
-        "{'processDefinitionId':'%s','tenantId':'%s','variables':%s}"
-            .formatted(processId, tenantId, variables);
+  private static void create(String tenantId, String processId) {
+    String body = "{'processDefinitionId':'%s','tenantId':'%s'}".formatted(processId, tenantId);
     broker.send("root", "POST /v2/process-instances", body).json();
   }
 
   /// An event, as the notifying process has received it.
-  private record Item(String event, String processId, JsonNode json) {}
+  private record Item(String event, String processId) {}
 
   private static List<Item> delivered() {
     String body = "{'filter':{'name':'notification'},'page':{'limit':1000}}";
@@ -109,7 +98,7 @@ class NotificationsTest {
       JsonNode notification = parse(variable.get("value").asText());
       String event = notification.get("event").asText();
       for (JsonNode item : notification.get("items"))
-        all.add(new Item(event, item.get("processDefinitionId").asText(), item));
+        all.add(new Item(event, item.get("processDefinitionId").asText()));
     }
     return all;
   }
@@ -133,13 +122,13 @@ class NotificationsTest {
   @Test
   void shouldDeliverEachEventOnceAndNoneOfOtherTenantsOrOfTheNotifyingProcess() {
     // given
-    deploy("other", "foreign", true, "1", "missing", "");
-    create("other", "foreign", "{}");
+    deploy("other", "foreign", true, "");
+    create("other", "foreign");
 
     // when: the events of the later process show that those of the first notifications are past
     for (String process : List.of("native", "job", "later")) {
-      deploy(DEFAULT, process, !process.equals("job"), "1", "missing", "");
-      create(DEFAULT, process, "{}");
+      deploy(DEFAULT, process, !process.equals("job"), "");
+      create(DEFAULT, process);
       awaitAllOf(process);
     }
 
@@ -156,43 +145,9 @@ class NotificationsTest {
   }
 
   @Test
-  void shouldShowNoMaskedValueInAnyNotification() {
-    // given
-    var random = new SplittableRandom(Seeds.first());
-    List<String> reads =
-        List.of("payerIban", "[payerIban][1]", "upper case(payerIban)", "{a: payerIban}.a");
-    var secrets = new ArrayList<String>();
-
-    // when: a summary shows the value, and the engine's warning quotes it
-    for (int i = 0; i < reads.size(); i++) {
-      String secret =
-          "DE" + Long.toString(random.nextLong(1L << 50, 1L << 60), 36).toUpperCase(Locale.ROOT);
-      secrets.add(secret);
-      deploy(DEFAULT, "masked" + i, random.nextBoolean(), reads.get(i), reads.get(i) + " * 2", "");
-      create(DEFAULT, "masked" + i, "{'payerIban':'%s'}".formatted(secret));
-    }
-    deploy(DEFAULT, "plain", true, "supplier", "missing", "");
-    create(DEFAULT, "plain", "{'supplier':'Acme','payerIban':'DE44'}");
-
-    // then
-    for (int i = 0; i < reads.size(); i++) {
-      List<Item> items = awaitAllOf("masked" + i);
-      assertFalse(items.toString().contains(secrets.get(i)), items::toString);
-      assertEquals(List.of("[masked]", "[masked]"), summaries(items).toList());
-    }
-    assertEquals(List.of("Acme", "Acme"), summaries(awaitAllOf("plain")).toList());
-  }
-
-  private static Stream<String> summaries(List<Item> items) {
-    return items.stream()
-        .filter(item -> item.json.has("summary"))
-        .map(item -> item.json.get("summary").asText());
-  }
-
-  @Test
   void shouldCountLateWorkInTheStatisticsAndTheMetrics() {
-    deploy(DEFAULT, "counted", true, "1", "missing", "");
-    create(DEFAULT, "counted", "{}");
+    deploy(DEFAULT, "counted", true, "");
+    create(DEFAULT, "counted");
     awaitAllOf("counted");
 
     JsonNode late =
