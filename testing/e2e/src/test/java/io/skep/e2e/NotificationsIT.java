@@ -3,7 +3,6 @@ package io.skep.e2e;
 import static io.skep.e2e.RestApi.patiently;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.harness.Await;
@@ -29,6 +28,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.subethamail.smtp.auth.EasyAuthenticationHandlerFactory;
 import org.subethamail.smtp.server.SMTPServer;
 
 /// Three brokers run the example `notify.bpmn`, which mails to SubEthaSMTP on loopback.
@@ -58,6 +58,7 @@ class NotificationsIT {
   private record Mail(String subject, String body) {}
 
   private static final List<Mail> mails = new CopyOnWriteArrayList<>();
+  private static final List<String> logins = new CopyOnWriteArrayList<>();
 
   @TempDir static Path directory;
   private static SMTPServer smtp;
@@ -65,10 +66,15 @@ class NotificationsIT {
 
   @BeforeAll
   static void start() throws IOException {
+    Path secrets = Files.createDirectory(directory.resolve("secrets"));
+    Files.writeString(secrets.resolve("SMTP"), "s3cret");
     smtp =
         SMTPServer.port(0)
             .bindAddress(InetAddress.ofLiteral("127.0.0.1"))
             .hostName("mail.test")
+            .authenticationHandlerFactory(
+                new EasyAuthenticationHandlerFactory(
+                    (username, password, _) -> logins.add(username + ":" + password)))
             .messageHandler((_, _, _, data) -> mails.add(parse(data)))
             .build();
     smtp.start();
@@ -80,17 +86,23 @@ class NotificationsIT {
                         "skep.broker.notifications.interval=1s",
                         "skep.broker.notifications.taskOverdue=notify",
                         "skep.broker.notifications.newIncidentGroup=notify",
+                        "camunda.secrets.stores.file.default.path=" + secrets,
                         "skep.connectors.enabled=true",
                         "skep.connectors.email.enabled=true",
                         "skep.connectors.http.allowedHosts=127.0.0.1:" + smtp.getPortAllocated()))
             .start();
+    post("/v2/cluster-variables/global", "settings", "{\"name\":\"MAIL\",\"value\":{}}");
+    deploy(Files.readString(SkepProcess.home().resolve("examples/notifications/notify.bpmn")));
+  }
+
+  /// @param username as JSON
+  private static void sendMailsAs(String username) {
     String settings =
         """
-        {"name": "MAIL", "value": {"host": "127.0.0.1", "port": %d, "encryption": "NONE", "from": "skep@mail.test",
+        {"value": {"host": "127.0.0.1", "port": %d, "encryption": "NONE", "username": %s, "from": "skep@mail.test",
           "team": "team@mail.test", "domain": "mail.test", "console": "http://skep.test/"}}"""
-            .formatted(smtp.getPortAllocated());
-    post("/v2/cluster-variables/global", "settings", settings);
-    deploy(Files.readString(SkepProcess.home().resolve("examples/notifications/notify.bpmn")));
+            .formatted(smtp.getPortAllocated(), username);
+    patiently(() -> rest().send("PUT", "/v2/cluster-variables/global/MAIL", settings).json());
   }
 
   @AfterAll
@@ -166,7 +178,8 @@ class NotificationsIT {
 
   @Test
   void shouldDeliverEachOverdueTaskOnceAndMailItWhenTheLeaderIsKilled() {
-    // given: the tasks become overdue over 25 seconds
+    // given: the tasks become overdue over 25 seconds, and the last ones begin after the failure
+    sendMailsAs("null");
     deploy(
         MODEL.formatted(
             "review",
@@ -174,7 +187,7 @@ class NotificationsIT {
             """
             <zeebe:userTask/><zeebe:assignmentDefinition assignee='="user" + string(modulo(n, 7))'/>
             <zeebe:taskSchedule dueDate='=now() + duration("PT1S") * floor(n / 20)'/>"""));
-    for (int first = 1; first <= TASKS; first += 50) create("review", first, first + 49);
+    for (int first = 1; first <= TASKS - 50; first += 50) create("review", first, first + 49);
     PATIENTLY.until("the first mail", () -> !mailedTasks().isEmpty());
 
     // when
@@ -186,9 +199,8 @@ class NotificationsIT {
                 leaders -> leaders.size() == 1,
                 leaders -> "Expected one leader, but there are " + leaders.size())
             .getFirst();
-    int mailedBefore = mailedTasks().size();
     leader.kill();
-    assertTrue(mailedBefore < TASKS, "Expected to kill the leader before the last delivery");
+    create("review", TASKS - 49, TASKS);
     PATIENTLY.until("a mail about each task", () -> mailedTasks().size() >= TASKS);
     leader.start();
 
@@ -199,11 +211,18 @@ class NotificationsIT {
     assertEquals(TASKS, tasks.size());
     assertEquals(List.copyOf(tasks), deliveredTasks());
     assertEquals(tasks, mailedTasks());
+    System.out.printf(
+        "%d tasks in %d notifications and %d mails, which list %d%n",
+        tasks.size(),
+        search("variables", "{'name':'notification'}").get("items").size(),
+        mails.size(),
+        mails.stream().mapToLong(mail -> LINK.matcher(mail.body).results().count()).sum());
   }
 
   @Test
   void shouldSendOneMailForTenThousandIncidentsOfOneCause() {
     // given
+    sendMailsAs("\"skep\"");
     String withoutType = "<zeebe:taskDefinition type='=missing'/>";
     deploy(MODEL.formatted("flood", "serviceTask", withoutType));
     deploy(MODEL.formatted("last", "serviceTask", withoutType));
@@ -226,6 +245,7 @@ class NotificationsIT {
 
     // then
     assertEquals(1, mailsAbout("flood"));
+    assertEquals(Set.of("skep:s3cret"), Set.copyOf(logins));
   }
 
   private static long mailsAbout(String processId) {
