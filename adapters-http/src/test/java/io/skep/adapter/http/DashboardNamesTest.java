@@ -158,6 +158,7 @@ class DashboardNamesTest {
     monitoring.large = List.of(new LargeInstances("<default>", "poll", 1));
     partitions.jobLimits(1, List.of(new LimitUsage("<default>", "payment", 1, 2, true)));
     partitions.rollouts(List.of(new RolloutState("<default>", "order", 2, 0.05, false)));
+    monitoring.notifications.addLateWork("order", 1);
     monitoring.gateway.started("CompleteJob");
     monitoring.gateway.ended("CompleteJob", "OK", 1);
     var history = new HistoryStatus(1, HistoryState.READY, 1, 1, List.of(), "");
