@@ -244,7 +244,7 @@ public final class EngineSurvey {
 
   /// The state does not have the failed expression, which may have read any variable in scope.
   private Event incident(IncidentCreated created, ElementInstance holder) {
-    if (!created.type().isOfExpression()) return created;
+    if (created.jobKey() != 0 || !created.type().mayQuoteVariables()) return created;
     var names = new LinkedHashSet<String>();
     for (long key = holder.key(); key != 0; key = state.elements().get(key).scopeKey()) {
       VariableScope scope = state.variables().get(key);

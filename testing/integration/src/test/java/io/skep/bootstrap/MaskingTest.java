@@ -21,6 +21,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// What a caller learns of variables that are masked.
 @Tag("slow")
@@ -115,6 +117,39 @@ class MaskingTest {
       String shown = text(operator, call);
       assertFalse(shown.contains("secret-"), call);
       assertTrue(shown.contains(MaskedVariables.MASK), call);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "<callActivity id='t'><extensionElements><zeebe:calledElement processId='=email'/></extensionElements></callActivity>",
+        "<businessRuleTask id='t'><extensionElements><zeebe:calledDecision decisionId='=email' resultVariable='r'/></extensionElements></businessRuleTask>",
+        "<endEvent id='t'><errorEventDefinition errorRef='error'/></endEvent>"
+      })
+  void shouldMaskAMessageThatNamesWhatWasComputedFromAMaskedVariable(
+      String element, @TempDir Path directory) throws IOException {
+    try (var own = new BrokerWithCallers(directory)) {
+      // given
+      Api root = own.as(new Caller("root", Set.of(Role.ADMINISTER), List.of()));
+      var caller = new Caller("ada", Set.of(Role.OPERATE), List.of());
+      Api masked = own.as(caller, new MaskedVariables(List.of("email")));
+      String model =
+          MODEL.substring(0, MODEL.indexOf("<userTask")).replace("first", "t")
+              + element
+              + "</process><error id='error' errorCode='=email'/></definitions>";
+      root.upload("deployments", "resources", Map.of("order.bpmn", model)).json();
+
+      // when
+      root.post(
+              "process-instances", "{'processDefinitionId':'order','variables':{'email':'secret'}}")
+          .json();
+
+      // then
+      assertTrue(text(root, "POST incidents/search").contains("secret"));
+      String shown = text(masked, "POST incidents/search");
+      assertFalse(shown.contains("secret"), shown);
+      assertTrue(shown.contains(MaskedVariables.MASKED_MESSAGE), shown);
     }
   }
 

@@ -89,7 +89,7 @@ final class DryRuns {
   private static String messageOf(Effect incident, MaskedVariables masked) {
     boolean mayQuote =
         Stream.of(IncidentType.values())
-            .anyMatch(type -> type.isOfExpression() && type.name().equals(incident.name()));
+            .anyMatch(type -> type.mayQuoteVariables() && type.name().equals(incident.name()));
     return mayQuote && !masked.isEmpty() ? MaskedVariables.MASKED_MESSAGE : incident.detail();
   }
 }

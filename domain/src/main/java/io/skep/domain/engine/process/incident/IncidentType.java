@@ -34,6 +34,20 @@ public enum IncidentType implements Numbered {
     return this == IO_MAPPING_ERROR || this == EXTRACT_VALUE_ERROR;
   }
 
+  /// Whether the engine's message can quote a variable: it describes a failed expression, or names
+  /// an ID or error code that an expression may have computed.
+  public boolean mayQuoteVariables() {
+    return switch (this) {
+      case CALLED_ELEMENT_ERROR,
+          CALLED_DECISION_ERROR,
+          FORM_NOT_FOUND,
+          RESOURCE_NOT_FOUND,
+          UNHANDLED_ERROR_EVENT ->
+          true;
+      default -> isOfExpression();
+    };
+  }
+
   @Override
   public int number() {
     return number;

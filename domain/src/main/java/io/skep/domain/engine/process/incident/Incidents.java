@@ -16,6 +16,7 @@ import io.skep.domain.engine.process.incident.IncidentEvent.*;
 import io.skep.domain.engine.process.job.Job;
 import io.skep.domain.engine.process.job.JobEvent.JobRetriesUpdated;
 import io.skep.domain.engine.process.job.Jobs;
+import io.skep.domain.engine.process.variable.MappedSources;
 import io.skep.domain.expression.Evaluation;
 import io.skep.domain.expression.Expression;
 import io.skep.domain.expression.ValueType;
@@ -89,11 +90,25 @@ public final class Incidents {
   /// Stops an element instance where it is.
   public static void raise(ElementInstance self, IncidentType type, String message, Turn turn) {
     var created = new IncidentCreated(turn.nextKey(), type, message, self.key(), 0, self.place());
-    turn.append(
+    raise(
         type.isOfExpression()
             ? created.quoting(turn.evaluator().lastVariables(self, turn.state()))
-            : created);
-    RolloutCounting.incidentRaised(self.place(), turn);
+            : created,
+        turn);
+  }
+
+  /// Stops an element instance with a message that quotes the results of expressions, such as the
+  /// ID of a process that is not deployed.
+  public static void raiseQuoting(
+      ElementInstance self, IncidentType type, String message, List<Expression> quoted, Turn turn) {
+    List<String> read = quoted.stream().flatMap(each -> each.variables().stream()).toList();
+    var created = new IncidentCreated(turn.nextKey(), type, message, self.key(), 0, self.place());
+    raise(created.quoting(MappedSources.including(read, self, turn.state())), turn);
+  }
+
+  private static void raise(IncidentCreated created, Turn turn) {
+    turn.append(created);
+    RolloutCounting.incidentRaised(created.place(), turn);
   }
 
   /// Stops a gateway none of whose flows can be taken.

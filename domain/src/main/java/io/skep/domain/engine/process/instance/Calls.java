@@ -38,7 +38,8 @@ public final class Calls {
     ProcessDefinition called = ReleaseBindings.process(processId, activity.binding(), self, turn);
     String problem = problemOf(self, activity, processId, called, turn);
     if (problem != null) {
-      Incidents.raise(self, IncidentType.CALLED_ELEMENT_ERROR, problem, turn);
+      Incidents.raiseQuoting(
+          self, IncidentType.CALLED_ELEMENT_ERROR, problem, List.of(activity.processId()), turn);
       return;
     }
     InstanceDetails details = details(self, activity, turn);

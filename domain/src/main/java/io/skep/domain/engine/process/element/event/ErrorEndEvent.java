@@ -11,6 +11,7 @@ import io.skep.domain.engine.process.element.model.Node;
 import io.skep.domain.engine.process.incident.IncidentType;
 import io.skep.domain.engine.process.incident.Incidents;
 import io.skep.domain.expression.Expression;
+import java.util.List;
 
 /// An end event that throws an error. It is terminated together with the scope that catches the
 /// error. An uncaught error raises an incident.
@@ -25,7 +26,8 @@ public record ErrorEndEvent(Node node, Expression code) implements Element {
     Catcher catcher = Catcher.of(self, ErrorDefinition.class, thrown, turn);
     if (catcher == null) {
       String problem = Catcher.describeUncaught(self, thrown, "", turn);
-      Incidents.raise(self, IncidentType.UNHANDLED_ERROR_EVENT, problem, turn);
+      Incidents.raiseQuoting(
+          self, IncidentType.UNHANDLED_ERROR_EVENT, problem, List.of(code), turn);
       return;
     }
     String message = Camunda7Errors.messageOf(self, turn);

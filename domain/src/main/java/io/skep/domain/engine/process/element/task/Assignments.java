@@ -124,11 +124,12 @@ final class Assignments {
         ReleaseBindings.resource(ResourceKind.FORM, id, form.binding(), self, turn);
     if (found != null) return found.key();
     stopped = true;
-    Incidents.raise(
+    Incidents.raiseQuoting(
         self,
         IncidentType.FORM_NOT_FOUND,
         "Expected to find a form with id '%s'%s, but there is none. Deploy it, and resolve the incident."
             .formatted(id, form.binding().describe()),
+        List.of(form.reference()),
         turn);
     return -1;
   }

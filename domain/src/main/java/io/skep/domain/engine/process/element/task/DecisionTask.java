@@ -44,11 +44,12 @@ public record DecisionTask(
     }
     DecisionDefinition decision = ReleaseBindings.decision(id, bound, self, turn);
     if (decision == null) {
-      Incidents.raise(
+      Incidents.raiseQuoting(
           self,
           IncidentType.CALLED_DECISION_ERROR,
           "Expected to evaluate decision '%s', but no decision found for id '%s'%s"
               .formatted(id, id, bound.describe()),
+          versionTag == null ? List.of(decisionId) : List.of(decisionId, versionTag),
           turn);
       return;
     }

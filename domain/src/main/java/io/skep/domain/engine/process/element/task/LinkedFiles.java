@@ -53,11 +53,12 @@ final class LinkedFiles {
     DeployedResource found =
         ReleaseBindings.resource(linked.kind(), id, linked.binding(), self, turn);
     if (found == null)
-      Incidents.raise(
+      Incidents.raiseQuoting(
           self,
           IncidentType.RESOURCE_NOT_FOUND,
           "Expected to find a resource with id '%s'%s, but there is none. Deploy it, and resolve the incident."
               .formatted(id, linked.binding().describe()),
+          List.of(linked.id()),
           turn);
     return found;
   }
