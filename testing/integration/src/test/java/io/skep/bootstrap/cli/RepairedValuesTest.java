@@ -145,6 +145,20 @@ class RepairedValuesTest {
   }
 
   @Test
+  void shouldNotRetryAJobWhoseTypeIsOutdated() {
+    // given
+    failing(job("").replace("type='t'", "type='=carrier'"), "-s carrier=t");
+
+    // then
+    for (String mode : List.of("--dry-run", "--yes"))
+      assertContains("it keeps the type", refused(REPAIR + "-s carrier=ups " + mode));
+    String warning = skep.run("incident set --all --dry-run -s carrier=ups").err();
+    assertContains("the job keeps the type", warning);
+    skep.ok(REPAIR + "--yes -s weight=2");
+    assertEquals("t", received().get("carrier").asText());
+  }
+
+  @Test
   void shouldPredictAFailedMappingAndKeepTheValue() {
     // given
     String key = failing(MAPPED, CUSTOMER + " -s amount=50");

@@ -10,10 +10,15 @@ import io.skep.domain.engine.process.element.ElementEvent.FollowUpsLeft;
 import io.skep.domain.engine.process.element.ElementEvent.StepsQueued;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.lifecycle.InputMappings;
+import io.skep.domain.engine.process.element.task.JobTask;
 import io.skep.domain.engine.process.incident.IncidentEvent.IncidentCreated;
+import io.skep.domain.engine.process.incident.IncidentType;
 import io.skep.domain.engine.process.job.Job;
 import io.skep.domain.engine.process.job.JobEvent.JobCreated;
+import io.skep.domain.engine.process.variable.MappedSources;
 import io.skep.domain.expression.Evaluation;
+import io.skep.domain.expression.ValueType;
+import io.skep.domain.json.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -53,11 +58,11 @@ public record RepairRun(
     if (turn.state().incidents().get(incidentKey) == null)
       return new Result("", List.of("The new value triggers an event that ends the incident."), 0);
     List<KeptCopy> copies = KeptCopy.allOf(elementOf(incident), accepted, turn);
-    if (!update.retries()) return new Result("", warnings(copies, incident), 0);
+    if (!update.retries()) return new Result("", warnings(copies, incident, accepted), 0);
     for (Command each : Batches.resolve(incidentKey, accepted.withCurrentInputs(), turn.state()))
       if (commands.apply(each) instanceof Rejection rejection)
         return rejected(rejection, elementOf(incident), accepted);
-    return retried(incident, copies);
+    return retried(incident, copies, accepted);
   }
 
   private ElementInstance elementOf(IncidentCreated incident) {
@@ -75,7 +80,7 @@ public record RepairRun(
     return Result.failed(rejection.message());
   }
 
-  private Result retried(IncidentCreated incident, List<KeptCopy> copies) {
+  private Result retried(IncidentCreated incident, List<KeptCopy> copies, Accepted accepted) {
     for (IncidentCreated again : raised(incident))
       if (again.elementInstanceKey() == incident.elementInstanceKey())
         return failed(
@@ -91,7 +96,27 @@ public record RepairRun(
           "Expected the worker to receive the new value, but %s: set '%s' instead, or set '%s' without a retry"
               .formatted(first.describe(), first.copy(), first.source()));
     }
-    return new Result("", warnings(copies, incident), job == null ? 0 : job.key());
+    if (keepsJobType(incident, accepted))
+      return Result.failed(
+          "Expected the job to reach the worker for the new value, but it keeps the type that it got from '%s': set the variable without a retry, and restart the element '%s' with a modification"
+              .formatted(accepted.path(), incident.place().element().id()));
+    return new Result("", warnings(copies, incident, accepted), job == null ? 0 : job.key());
+  }
+
+  /// Whether the incident's job would get another type from the updated variable if it were new.
+  private boolean keepsJobType(IncidentCreated incident, Accepted accepted) {
+    Job job =
+        incident.type() == IncidentType.JOB_NO_RETRIES
+            ? turn.state().jobs().get(incident.jobKey())
+            : null;
+    if (job == null || !(incident.place().element() instanceof JobTask task)) return false;
+    ElementInstance self = elementOf(incident);
+    List<String> read = MappedSources.including(task.jobType().variables(), self, turn.state());
+    return read.contains(accepted.path().variable())
+        && turn.evaluator().evaluateWithoutEffect(task.jobType(), self, List.of())
+            instanceof Evaluation.Value type
+        && type.type() == ValueType.STRING
+        && !Json.unquote(type.json()).equals(job.type());
   }
 
   /// @param detail may quote any variable
@@ -120,9 +145,12 @@ public record RepairRun(
     return null;
   }
 
-  private List<String> warnings(List<KeptCopy> copies, IncidentCreated incident) {
+  private List<String> warnings(
+      List<KeptCopy> copies, IncidentCreated incident, Accepted accepted) {
     var warnings = new ArrayList<String>();
     for (KeptCopy each : copies) warnings.add("Afterward, %s.".formatted(each.describe()));
+    if (keepsJobType(incident, accepted))
+      warnings.add("Afterward, the job keeps the type that it got from the former value.");
     for (IncidentCreated each : raised(incident))
       warnings.add(
           "Afterward, the element '%s' gets an incident.".formatted(each.place().element().id()));
