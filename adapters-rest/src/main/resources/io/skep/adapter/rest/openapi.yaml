@@ -4627,7 +4627,7 @@ components:
       required: [currentPassword, newPassword]
       properties:
         currentPassword: {type: string}
-        newPassword: {type: string, description: 1 to 1024 characters}
+        newPassword: {type: string, description: 8 to 1024 characters}
     CurrentUserTenant:
       type: object
       required: [tenantId, name, description]

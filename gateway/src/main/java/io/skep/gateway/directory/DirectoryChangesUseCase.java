@@ -44,6 +44,7 @@ import org.jspecify.annotations.Nullable;
 /// permission, the configured format of IDs, and the users file. Passwords are sent only as hashes.
 final class DirectoryChangesUseCase implements DirectoryChanges {
   private static final int MAX_PASSWORD_LENGTH = 1_024;
+  private static final int MIN_OWN_PASSWORD_LENGTH = 8;
 
   private final DirectoryCalls calls;
   private final DirectoryGuard guard;
@@ -117,6 +118,10 @@ final class DirectoryChangesUseCase implements DirectoryChanges {
                 "Expected a user who has signed in with a password, but the caller has none that Skep manages");
           String username = self.name();
           checkNotInFile(username, "change", Reason.INVALID_STATE);
+          if (newPassword.length() < MIN_OWN_PASSWORD_LENGTH)
+            throw invalid(
+                "Expected a new password of at least %d characters, but it is shorter"
+                    .formatted(MIN_OWN_PASSWORD_LENGTH));
           return guard
               .checkPassword(username, currentPassword)
               .thenCompose(_ -> hash(newPassword))

@@ -32,7 +32,8 @@ class OwnPasswordTest {
       assertEquals(201, broker.send("root", "POST /v2/users", user).status());
       assertTrue(broker.send("kim", ME, "").json().get("canChangePassword").asBoolean());
       assertEquals(403, change(broker, "a guess", "größer: besser"));
-      assertEquals(400, change(broker, PASSWORD, " "));
+      assertEquals(400, change(broker, PASSWORD, " ".repeat(8)));
+      assertEquals(400, change(broker, PASSWORD, "1234567"));
 
       // when
       assertEquals(204, change(broker, PASSWORD, "größer: besser"));
