@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.domain.engine.operation.batch.BatchWork;
 import io.skep.domain.engine.operation.batch.VariableUpdate;
 import io.skep.port.in.query.IncidentSummary;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -32,12 +33,21 @@ final class RepairDescription {
             .flatMap(name -> body.path(name).propertyStream())
             .map(Map.Entry::getKey)
             .filter(name -> !UNNAMED.contains(name))
+            .map(RepairDescription::inWords)
             .distinct()
             .collect(joining(", "));
     return action(work)
         + (places.isEmpty() ? "" : " at " + places)
         + (incidents.elements().size() > MOST_ELEMENTS ? " and other elements" : "")
         + (properties.isEmpty() ? "" : ", selected by " + properties);
+  }
+
+  /// Turns `processDefinitionId` into `process`, and `errorType` into `error type`.
+  private static String inWords(String property) {
+    return property
+        .replaceFirst("(?<=^process|^tenant|^element)(Definition)?Id$", "")
+        .replaceAll("(?=[A-Z])", " ")
+        .toLowerCase(Locale.ROOT);
   }
 
   private static String action(BatchWork work) {

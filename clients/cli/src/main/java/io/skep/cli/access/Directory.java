@@ -48,7 +48,7 @@ public final class Directory implements Runnable {
       members(OwnerArgument.holder(what));
       return;
     }
-    String none = "There are no " + what;
+    String none = "There are no %s that you may read".formatted(what);
     switch (what) {
       case "users" -> {
         var answer = sortedBy("username").ask(server, UserPage::new);

@@ -1,11 +1,13 @@
 package io.skep.cli.connection;
 
 import io.skep.api.model.ModelElement;
+import io.skep.api.model.ProcessInstance;
 import io.skep.cli.output.EarlierName;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /// Labels elements in tables as `Name (id)`. The ID stays, because options such as `--element` take
 /// it. Scripts that use an [EarlierName] get only the ID.
@@ -29,6 +31,17 @@ public final class ElementLabels {
     return name.isBlank() || name.equalsIgnoreCase(elementId)
         ? elementId
         : "%s (%s)".formatted(name.strip().replaceAll("\\s+", " "), elementId);
+  }
+
+  /// The labels of an instance's elements; only their IDs if the caller may not read the instance.
+  public UnaryOperator<String> ofInstance(String processInstanceKey) {
+    if (!isWanted) return id -> id;
+    try {
+      var instance = new ProcessInstance(server.get("/process-instances/" + processInstanceKey));
+      return id -> of(instance.processDefinitionKey(), id);
+    } catch (Problem.Refusal _) {
+      return id -> id;
+    }
   }
 
   private Map<String, String> read(String processDefinitionKey) {

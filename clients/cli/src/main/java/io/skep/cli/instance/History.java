@@ -10,6 +10,7 @@ import io.skep.api.model.Incident;
 import io.skep.api.model.ProcessInstance;
 import io.skep.api.model.Variable;
 import io.skep.api.model.VariableValue;
+import io.skep.cli.connection.ElementLabels;
 import io.skep.cli.connection.InstanceLookup;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
@@ -47,12 +48,18 @@ public final class History implements Runnable {
     ObjectNode answer = Json.object();
     ArrayNode items = answer.putArray("items");
     var table = new Table("TIME", "WHAT", "NAME", "DETAILS");
+    var labels = new ElementLabels(server, output);
     for (Timeline.Entry entry : timeline.inOrder()) {
       ObjectNode item = items.addObject();
       item.put("time", entry.time().isEmpty() ? null : entry.time());
       item.put("kind", entry.kind()).put("name", entry.name()).put("details", entry.details());
       item.set("item", entry.item());
-      table.wholeRow(Output.time(entry.time()), entry.kind(), entry.name(), entry.details());
+      // After a migration, an element may belong to an earlier version.
+      String name =
+          entry.kind().equals("element") || entry.kind().equals("incident")
+              ? labels.of(entry.item().path("processDefinitionKey").asText(), entry.name())
+              : entry.name();
+      table.wholeRow(Output.time(entry.time()), entry.kind(), name, entry.details());
     }
     if (!output.tookJson(answer)) output.table(table);
   }

@@ -107,7 +107,7 @@ public final class Instance implements Runnable {
           "%nThe instance has over %d active elements. This shows the oldest, and those with incidents.",
           READ_ELEMENTS);
     showVariables(variables, active);
-    showNotes(notes.stream().filter(note -> !isReason(note)).toList());
+    showNotes(notes.stream().filter(note -> !isReason(note)).toList(), label);
     if (explanation != null) showExplanation(explanation);
   }
 
@@ -135,10 +135,10 @@ public final class Instance implements Runnable {
     output.lines(2, reason.text());
   }
 
-  private void showNotes(List<Note> notes) {
+  private void showNotes(List<Note> notes, UnaryOperator<String> label) {
     if (notes.isEmpty()) return;
     output.say("");
-    showFirst(notes, some -> output.table(NoteTable.of(some)));
+    showFirst(notes, some -> output.table(NoteTable.of(some, label)));
   }
 
   private void showExplanation(InstanceExplanation explanation) {

@@ -46,6 +46,6 @@ public final class ShowIncident implements Runnable {
             .toList();
     if (notes.isEmpty()) return;
     output.say("");
-    output.table(NoteTable.of(notes));
+    output.table(NoteTable.of(notes, _ -> explained.elementName()));
   }
 }

@@ -1,8 +1,10 @@
 package io.skep.cli.note;
 
 import io.skep.api.model.NotePage;
+import io.skep.cli.connection.ElementLabels;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
+import java.util.function.UnaryOperator;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -23,6 +25,11 @@ public final class ListNotes implements Runnable {
   @Override
   public void run() {
     var page = NoteOwner.find(key, server).search().limit(NoteTable.ALL).ask(server, NotePage::new);
-    output.page(page, page.page(), NoteTable.of(page.items()), "No notes");
+    UnaryOperator<String> label =
+        page.items().isEmpty()
+            ? id -> id
+            : new ElementLabels(server, output)
+                .ofInstance(page.items().getFirst().processInstanceKey());
+    output.page(page, page.page(), NoteTable.of(page.items(), label), "No notes");
   }
 }

@@ -8,6 +8,7 @@ import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
 import io.skep.cli.output.Table;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /// Reads and formats notes.
 public final class NoteTable {
@@ -31,23 +32,24 @@ public final class NoteTable {
     }
   }
 
-  public static Table of(List<Note> notes) {
+  /// @param label gives the text for an element ID
+  public static Table of(List<Note> notes, UnaryOperator<String> label) {
     var table = new Table("NOTE", "ADDED", "AUTHOR", "ON", "TEXT");
     for (Note note : notes)
       table.wholeRow(
           note.noteKey(),
           Output.time(note.creationTime()),
           note.author(),
-          subject(note),
+          subject(note, label),
           note.text());
     return table;
   }
 
-  private static String subject(Note note) {
+  private static String subject(Note note, UnaryOperator<String> label) {
     return switch (note.type()) {
       case "PROCESS_INSTANCE" -> "instance";
-      case "INCIDENT" -> "incident at " + note.elementId();
-      case "USER_TASK" -> "task " + note.elementId();
+      case "INCIDENT" -> "incident at " + label.apply(note.elementId());
+      case "USER_TASK" -> "task " + label.apply(note.elementId());
       default -> Output.words(note.type());
     };
   }

@@ -64,6 +64,7 @@ class DailyCommandsTest {
 
     assertContains("Charge the card (pay)", skep.ok("job list"));
     assertContains("Charge the card (pay)", skep.ok("instance show " + instance));
+    assertContains("Charge the card (pay)", skep.ok("instance history " + instance));
     assertFalse(skep.ok("jobs").contains("Charge"));
   }
 

@@ -106,7 +106,7 @@ class IncidentSelectionTest {
 
     // then
     assertContains(
-        "\n  Set name and retry at mail in shop, selected by errorMessage\n",
+        "\n  Set name and retry at mail in shop, selected by error message\n",
         skep.ok("operation show " + skep.single("operation list", "batchOperationKey")) + "\n");
   }
 
