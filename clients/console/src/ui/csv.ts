@@ -37,12 +37,18 @@ function textOf(value: unknown) {
   return typeof value === 'object' ? JSON.stringify(value) : String(value);
 }
 
+/** A spreadsheet that expects the other separator ignores the quotes, and starts new cells inside a text. */
+function withoutInnerFormulas(text: string, german?: German) {
+  const starts = german ? /(?<=[,\t\r\n])(?=[ "]*[-=+@])/g : /(?<=[;\t\r\n])(?=[ "]*[-=+@])/g;
+  return /[(|]/.test(text) ? text.replace(starts, "'") : text;
+}
+
 /** One cell. An apostrophe keeps a spreadsheet from running a text as a formula, or a German one from converting it. */
 export function cell(value: unknown, german?: German) {
   if (value === null || value === undefined) return '';
   const written = german && germanValue(value, german);
   if (written) return written;
-  const text = textOf(value);
+  const text = withoutInnerFormulas(textOf(value), german);
   const isNumber = typeof value === 'number' || /^-?\d{1,15}(\.\d+)?$/.test(text);
   const isAtRisk = german ? FORMULA.test(text) || CONVERTIBLE.test(text) : !isNumber && FORMULA.test(text);
   const safe = isAtRisk ? `'${text}` : text;

@@ -17,6 +17,12 @@ test('should keep text from being run as a formula', () => {
     assert.match(cell(formula), /^"?'/, formula);
 });
 
+test('should keep a spreadsheet that expects the other separator from finding a formula', () => {
+  assert.equal(cell('a;=SUM(1)'), `"a;'=SUM(1)"`);
+  assert.equal(cell('a,=SUM(1)', { isUtc: true }), `"a,'=SUM(1)"`);
+  assert.equal(cell('a;-1'), '"a;-1"');
+});
+
 test('should keep numbers as numbers', () => {
   assert.deepEqual([cell(-5), cell('-5.25'), cell(0), cell(null), cell(undefined)], ['-5', '-5.25', '0', '', '']);
 });
