@@ -42,7 +42,7 @@ async function save<T>({ entity, source, columns, warning }: SaveProps<T>) {
   const file = new Blob(['\uFEFF', text], { type: 'text/csv;charset=utf-8' });
   const time = new Date().toISOString().slice(0, 19).replaceAll(':', '');
   download(`${entity}-${time}${lack ? '-incomplete' : ''}.csv`, file);
-  notify(lack || t.common.rowsSaved(rows.length));
+  notify(lack || t.common.rowsSaved(rows.length), Boolean(lack));
 }
 
 export function SaveButton<T>(props: SaveProps<T>) {

@@ -42,7 +42,7 @@ const skep = useConsole({ prepare, settings: ['--skep.broker.history.keepInstanc
 const button = (scope, name) => scope.getByRole('button', { name, exact: true });
 const region = (page, name) => page.getByRole('region', { name });
 const note = (scope) => scope.locator('.analysis-incomplete');
-const warning = (scope) => note(scope).filter({ hasText: 'beyond the retention' });
+const warning = (scope) => note(scope).filter({ hasText: 'The retention may have removed' });
 
 async function saved(page, scope) {
   const [download] = await Promise.all([page.waitForEvent('download'), button(scope, 'Save as CSV').click()]);
@@ -146,7 +146,10 @@ test('should save ended instances in the chosen format, and mark a file that lac
   const page = await skep.open(list, GERMAN_PHONE);
 
   const german = await saved(page, page);
-  await page.getByText(/The file is incomplete.*beyond the retention/).waitFor();
+  await page
+    .getByRole('alert')
+    .getByText(/The file is incomplete.*The retention may have removed/)
+    .waitFor();
   await picture(page, 'reports-instances-de');
   await page.goto(`${skep.broker.url}${list}&date=endDate&from=${between}`);
   await page.reload();

@@ -8,7 +8,7 @@ export type Coverage = Pick<Durations, 'isIncomplete' | 'losses' | 'oldestEndDat
 function reason({ cause, from }: HistoryLoss, { to }: HistoryLoss) {
   switch (cause) {
     case 'RETENTION':
-      return `Instances that ended by ${when(to)} are beyond the retention.`;
+      return `The retention may have removed instances that ended by ${when(to)}.`;
     case 'DELETION':
       return `Instances that ran ${from ? `between ${when(from)} and` : 'before'} ${when(to)} were deleted.`;
     case 'GAP':
