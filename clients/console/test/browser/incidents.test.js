@@ -208,14 +208,20 @@ test('should retry only the incidents that a list is filtered by, and show the n
       }
   const [charge] = (await api('POST', 'incidents/search', { filter: { elementId: 'charge' } })).items;
   await api('POST', `incidents/${charge.incidentKey}/notes`, { text: 'Do not retry' });
-  const page = await skep.open('#/instances?error=smtp+451');
+  const page = await skep.open('#/');
+  // Overview counts the three instances, not their six incidents.
+  const shop = page.getByRole('region', { name: 'Processes' }).getByRole('listitem').filter({ hasText: 'Shop' });
+  await shop.getByRole('link', { name: '3 with an incident', exact: true }).waitFor();
+  await page.goto(`${skep.broker.url}#/instances?error=smtp+451`);
   const dialog = page.getByRole('dialog');
   const elements = dialog.getByRole('list', { name: 'Incidents by element' }).getByRole('listitem');
   const open = (elementId) => total('incidents', { state: 'ACTIVE', elementId });
 
+  await until(async () => (await page.locator('tbody .why').count()) === 3);
+  assert.deepEqual(await page.locator('tbody .why').allInnerTexts(), Array(3).fill('SMTP 451 temporary failure'));
   await page.getByLabel('Select this page').check();
   await button(page, 'Retry incidents').click();
-  await button(dialog, 'Retry 3 incidents').waitFor();
+  await dialog.getByText(/^error message contains .smtp 451/).waitFor();
   assert.deepEqual(await elements.allInnerTexts(), ['3 at Send mail in shop']);
   assert.equal(await dialog.getByText('Do not retry').count(), 0);
   await screenshots(page, 'instances-retry');

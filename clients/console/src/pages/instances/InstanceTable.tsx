@@ -10,6 +10,7 @@ import { State } from '../../ui/State';
 import { SortHead, Table } from '../../ui/Table';
 import { Time } from '../../ui/Time';
 import { columnsOf, readValues, textOf } from './columns';
+import { type Filter, incidentFilters } from './filters';
 import { useRestarts } from './related';
 import { useWaits } from './waits';
 
@@ -17,27 +18,32 @@ export const NEWEST_FIRST = '-startDate';
 
 export interface InstanceTableProps {
   items: ProcessInstance[];
+  /** The filter that has found the items. */
+  list: Filter;
   isChosen: (key: string) => boolean;
   onChoose: (keys: string[], isChosen: boolean) => void;
 }
 
-/** The message of an incident of each instance. One with many incidents must not crowd out the others. */
-async function readErrors(keys: string[], signal: AbortSignal) {
+/** For each instance, the message of an incident that the list is about. One with many must not crowd out the others. */
+async function readErrors(keys: string[], wanted: (Filter | null)[], signal: AbortSignal) {
   const errors = new Map<string, string>();
-  for (let left = keys; left.length; left = left.filter((key) => !errors.has(key))) {
-    const filter = { state: 'ACTIVE', processInstanceKey: { $in: left } };
-    const { items, page } = await search<Incident>('incidents', { filter, signal });
-    for (const one of items) errors.set(one.processInstanceKey, one.errorMessage);
-    if (items.length >= page.totalItems) break;
-  }
+  const unknown = () => keys.filter((key) => !errors.has(key));
+  for (const conditions of wanted)
+    for (let left = unknown(); left.length; left = unknown()) {
+      const filter = { ...conditions, state: 'ACTIVE', processInstanceKey: { $in: left } };
+      const { items, page } = await search<Incident>('incidents', { filter, signal });
+      for (const one of items) errors.set(one.processInstanceKey, one.errorMessage);
+      if (items.length >= page.totalItems) break;
+    }
   return errors;
 }
 
-export function InstanceTable({ items, isChosen, onChoose }: InstanceTableProps) {
+export function InstanceTable({ items, list, isChosen, onChoose }: InstanceTableProps) {
   const columns = columnsOf(useAddress().query);
   const keys = items.map((one) => one.processInstanceKey);
   const stopped = items.filter((one) => one.hasIncident).map((one) => one.processInstanceKey);
-  const errors = useLive((signal) => readErrors(stopped, signal), [String(stopped)], {
+  const wanted = incidentFilters(list);
+  const errors = useLive((signal) => readErrors(stopped, wanted, signal), [String(stopped), JSON.stringify(wanted)], {
     concerns: about('incidents'),
     keep: true,
   }).data;

@@ -139,6 +139,7 @@ export default function InstancesPage() {
       ) : keys.length ? (
         <section>
           <InstanceTable
+            list={found.used}
             items={found.items}
             isChosen={(key) => isSelected(selection, key)}
             onChoose={(some, isOn) => select(toggled(selection, some, isOn))}

@@ -58,6 +58,9 @@ async function plan(selection: Filter, list: Filter) {
 export async function askToRetry({ filter, onBegun }: Selected, list: Filter, withCurrentInputs: boolean) {
   const { incidents, text, begin } = await plan(filter, list);
   const number = counted(incidents.count, 'incident');
+  // A selection of rows has only their keys, but these conditions of the list still apply.
+  const { errorMessage, incidentErrorPattern, incidentErrorHashCode, incidentElementId } = list;
+  const conditions = { errorMessage, incidentErrorPattern, incidentErrorHashCode, incidentElementId, ...filter };
   show(
     <Dialog
       title={withCurrentInputs ? 'Retry with current inputs' : 'Retry incidents'}
@@ -72,7 +75,7 @@ export async function askToRetry({ filter, onBegun }: Selected, list: Filter, wi
           : 'Jobs keep the results of their input mappings.'}
       </p>
       <SelectedIncidents incidents={incidents} />
-      <FilterReading filter={filter} />
+      <FilterReading filter={conditions} />
     </Dialog>,
   );
 }
