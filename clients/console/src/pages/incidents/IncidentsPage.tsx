@@ -20,7 +20,7 @@ import { SavedViews } from '../../views/SavedViews';
 import { GroupActions } from './GroupActions';
 import { GroupPage } from './GroupPage';
 import { DATES, elementOf, type Filter, incidentFilter, linesOf, processOf, readGroups } from './groups';
-import { Repairs } from './Repairs';
+import { Repairs, topicOf } from './Repairs';
 
 const SORT = '-firstOccurrence';
 const NEW_MS = 3_600_000;
@@ -104,17 +104,17 @@ function GroupTable({ groups, filter }: { groups: IncidentGroup[]; filter: Filte
       <thead>
         <tr>
           <th>Cause</th>
-          <SortHead field="processDefinitionName" standard={SORT}>
+          <SortHead field="processDefinitionName" standard={SORT} class="wide-only">
             Where
           </SortHead>
           <SortHead field="incidentCount" standard={SORT} class="number">
             Open
           </SortHead>
           <th class="wide-only">Last 24 hours</th>
-          <SortHead field="firstOccurrence" standard={SORT}>
+          <SortHead field="firstOccurrence" standard={SORT} class="wide-only">
             First
           </SortHead>
-          <SortHead field="lastOccurrence" standard={SORT}>
+          <SortHead field="lastOccurrence" standard={SORT} class="wide-only">
             Last
           </SortHead>
           <th>Actions</th>
@@ -133,8 +133,12 @@ function GroupTable({ groups, filter }: { groups: IncidentGroup[]; filter: Filte
                   </span>
                 )}
                 {more && <p class="quiet">{more}</p>}
+                <p class="quiet phone-only">
+                  {topicOf(group).place}
+                  <OfTenant id={group.tenantId} />
+                </p>
               </td>
-              <td class="wraps user-text">
+              <td class="wraps user-text wide-only">
                 {elementOf(group)}
                 <p class="quiet">
                   {processOf(group)}
@@ -145,10 +149,10 @@ function GroupTable({ groups, filter }: { groups: IncidentGroup[]; filter: Filte
               <td class="wide-only">
                 <Trend hours={group.trend} />
               </td>
-              <td>
+              <td class="wide-only">
                 <Time iso={group.firstOccurrence} />
               </td>
-              <td>
+              <td class="wide-only">
                 <Time iso={group.lastOccurrence} />
               </td>
               <td>

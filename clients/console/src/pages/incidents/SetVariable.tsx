@@ -135,8 +135,8 @@ function Preview({ preview }: { preview: IncidentVariablePreview }) {
         <Table label="Sample of the changes">
           <thead>
             <tr>
-              <th>Instance</th>
-              <th>Scope</th>
+              <th class="wide-only">Instance</th>
+              <th class="wide-only">Scope</th>
               <th>Old value</th>
               <th>New value</th>
               {hasJobs && <th>The worker receives</th>}
@@ -145,8 +145,10 @@ function Preview({ preview }: { preview: IncidentVariablePreview }) {
           <tbody>
             {changes.slice(0, SAMPLE).map((one) => (
               <tr key={one.incidentKey}>
-                <td>{one.processInstanceKey}</td>
-                <td class="user-text">{one.scopeKey === one.processInstanceKey ? 'Process' : one.scopeElementId}</td>
+                <td class="wide-only">{one.processInstanceKey}</td>
+                <td class="user-text wide-only">
+                  {one.scopeKey === one.processInstanceKey ? 'Process' : one.scopeElementId}
+                </td>
                 <td class="wraps user-text">
                   {one.oldValue === null ? <span class="quiet">Not set</span> : <code>{one.oldValue}</code>}
                 </td>
