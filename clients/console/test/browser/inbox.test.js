@@ -330,7 +330,7 @@ test('should not let a name reverse the amount after it', async () => {
   await page.locator('.form-prose').getByText('An Acme').waitFor();
 
   const text = await page.locator('main').textContent();
-  assert.match(text, /Acme, 1297.5 EUR.*An Acme: 1297.5 EUR.*Betrag für Acme \(100/);
+  assert.match(text, /Acme, 1297.5 EUR.*An Acme: 1297.5 EUR.*Betrag für Acme \(100/s);
   assert.doesNotMatch(text, /\u202e/);
 });
 

@@ -99,7 +99,10 @@ test('should list the instances with an error pattern, and retry them', async ()
   await fail('pay-pack', 1, () => ' ');
   const page = await open('#/');
 
-  await page.getByRole('link', { name: /^32\s+with an incident/ }).waitFor();
+  await page
+    .locator('.figures')
+    .getByRole('link', { name: /^32\s+with an incident/ })
+    .waitFor();
   assert.match(await csvOf(page, page.getByRole('region', { name: 'Processes' })), /pay,Payment,34,32,/);
   await expectAccessible(page);
   await screenshots(page, 'overview');
