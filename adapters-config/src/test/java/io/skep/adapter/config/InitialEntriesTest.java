@@ -165,12 +165,12 @@ class InitialEntriesTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "users[1].password=hush | the field username",
-        "groups[1].name=x | the field group-id",
+        "users[1].password=hush | The field username is missing",
+        "groups[1].name=x | The field group-id is missing",
         "roles[0].role-id=two words | id-validation-pattern",
         "mapping-rules[0].claim-name=$[?(@.a)] | JSONPath",
         "default-roles.admins.users=ada | one of admin,",
-        "authorizations[0].permissions= | the field permissions",
+        "authorizations[0].permissions= | The field permissions is missing",
         "authorizations[0].permissions=READ | a permission on PROCESS_DEFINITION",
         "authorizations[0].owner-type=TEAM | one of USER,",
         "authorizations[0].resource-property-name=assignee | either a resourceId or",

@@ -190,8 +190,8 @@ class SignInKeysTest {
     "token-uri=inside, token-uri",
     "client-authentication-method=client_secret_post, client-secret",
     "authorize-request.additional-parameters.state=a, authorize-request.additional-parameters must not contain 'state'",
-    "authorize-request.additional-parameters.Redirect_URI=a, authorize-request.additional-parameters not to",
-    "authorize-request.additional-parameters=response_mode=form_post, authorize-request.additional-parameters not to",
+    "authorize-request.additional-parameters.Redirect_URI=a, authorize-request.additional-parameters must not contain",
+    "authorize-request.additional-parameters=response_mode=form_post, authorize-request.additional-parameters must not contain",
     "authorize-request.additional-parameters=a%26state=b, authorize-request.additional-parameters must consist",
     "redirect-uri=/back, redirect-uri",
     "client-authentication-method=private_key_jwt, assertion.keystore.path"

@@ -91,7 +91,7 @@ class ZoneKeysTest {
           """
           zone: west          | zone: south           | one of the zones [east, west, north]
           zone: west          | name: other           | camunda.cluster.zone for the scheme ZONE_AWARE
-          scheme: ZONE_AWARE  | scheme: ROUND_ROBIN   | scheme to be ZONE_AWARE
+          scheme: ZONE_AWARE  | scheme: ROUND_ROBIN   | scheme must be ZONE_AWARE
           node-id: 1          | node-id: 3            | less than 3, the number of brokers in zone 'west'
           size: 7             | size: 8               | 7, the number of brokers in all zones
           factor: 3           | factor: 2             | 3, the number of replicas in all zones
