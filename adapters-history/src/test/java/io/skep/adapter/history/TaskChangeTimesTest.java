@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.EngineFixture;
 import io.skep.domain.engine.ModelBuilder;
+import io.skep.domain.engine.admin.envelope.Envelopes;
 import io.skep.domain.engine.admin.notification.NotificationCommand.StartNotification;
 import io.skep.domain.engine.admin.notification.NotificationProgress.Mark;
 import io.skep.domain.engine.process.element.task.Assignment;
@@ -96,6 +97,18 @@ class TaskChangeTimesTest {
     aSecondLater(new AssignUserTask(key, "bob", true, "claim"));
 
     assertNull(secondsOf(TaskFields.ASSIGNMENT_DATE));
+  }
+
+  @Test
+  void shouldTellAClaimFromAnAssignmentByItsCaller() {
+    long key = start(process().userTask("approve", TO_ADA));
+
+    aSecondLater(Envelopes.named(new AssignUserTask(key, "bob", true, ""), "bob"));
+    assertNull(secondsOf(TaskFields.ASSIGNMENT_DATE));
+
+    aSecondLater(new AssignUserTask(key, "", true, ""));
+    aSecondLater(Envelopes.named(new AssignUserTask(key, "eve", false, ""), "bob"));
+    assertEquals(3, secondsOf(TaskFields.ASSIGNMENT_DATE));
   }
 
   @Test

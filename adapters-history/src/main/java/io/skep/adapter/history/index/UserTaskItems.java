@@ -39,9 +39,16 @@ record UserTaskItems(Batch batch, ElementDictionary places, StoredItems stored) 
   private static void noteChanges(UserTaskEvent event, long timeMs, Row row) {
     if (event.changed().contains("dueDate")) row.set(UserTaskFields.RESCHEDULE_DATE, timeMs);
     if (!event.changed().contains("assignee")) return;
-    if (event.details().assignee().isEmpty() || event.action().equals("claim"))
+    if (event.details().assignee().isEmpty() || isClaim(event))
       row.clear(UserTaskFields.ASSIGNMENT_DATE);
     else row.set(UserTaskFields.ASSIGNMENT_DATE, timeMs);
+  }
+
+  /// Whether users have assigned a task to themselves. Without a known caller, the action decides.
+  private static boolean isClaim(UserTaskEvent event) {
+    return event.username().isEmpty()
+        ? event.action().equals("claim")
+        : event.username().equals(event.details().assignee());
   }
 
   private Row begin(UserTaskEvent event, long timeMs) {

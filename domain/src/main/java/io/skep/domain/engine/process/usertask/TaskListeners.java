@@ -41,7 +41,8 @@ public final class TaskListeners {
     UserTaskEvent begun = event(task, begun(step.event()), step);
     turn.append(begun.step() == Step.COMPLETING ? begun.by(turn.sender().username()) : begun);
     if (callFirst(task, step, turn)) return false;
-    finish(task.key(), step, turn);
+    boolean isCallersAssignment = begun.step() == Step.ASSIGNING && !step.action().isEmpty();
+    finish(task.key(), step, isCallersAssignment ? turn.sender().username() : "", turn);
     return true;
   }
 
@@ -188,7 +189,7 @@ public final class TaskListeners {
       step = step.with(UserTaskUpdate.correction(step.to(), result.corrections(), turn).result());
       turn.append(event(task, Step.CORRECTED, step));
     }
-    if (!call(task, step, step.listener() + 1, turn)) finish(task.key(), step, turn);
+    if (!call(task, step, step.listener() + 1, turn)) finish(task.key(), step, "", turn);
   }
 
   private static void deny(UserTask task, UserTaskTransition step, String reason, Turn turn) {
@@ -230,14 +231,14 @@ public final class TaskListeners {
     UserTask task = turn.state().userTasks().get(self.part(PartKind.USER_TASK));
     if (task == null || task.waiting() == null) return;
     UserTaskTransition step = task.waiting();
-    if (!callFirst(task, step, turn)) finish(task.key(), step, turn);
+    if (!callFirst(task, step, turn)) finish(task.key(), step, "", turn);
   }
 
-  private static void finish(long key, UserTaskTransition step, Turn turn) {
+  private static void finish(long key, UserTaskTransition step, String username, Turn turn) {
     UserTask task = turn.state().userTasks().get(key);
     if (!task.details().assignee().equals(step.to().assignee()))
       TaskPostponements.endAll(task, turn);
-    turn.append(event(task, done(step.event()), step));
+    turn.append(event(task, done(step.event()), step).by(username));
     if (step.setting() != null)
       key =
           Variables.set(

@@ -14,7 +14,8 @@ import java.util.List;
 /// @param variables the variables that were sent with the completion
 /// @param createdAtMs when the task was created, epoch milliseconds; 0 if that is not known
 /// @param deniedReason why a listener has denied the step; empty if none has, or it gave no reason
-/// @param username the completing user, for `COMPLETING`; empty for other steps or if unknown
+/// @param username the completing user for `COMPLETING`, and the caller for an `ASSIGNED` that no
+///   listener has delayed; empty for other steps or if unknown
 public record UserTaskEvent(
     long key,
     Step step,
