@@ -99,6 +99,16 @@ class NotifyExampleTest {
   }
 
   @Test
+  void shouldMailTheTeamIfAnAssigneeMakesNoMailAddress() {
+    String items = String.join(",", task(1, "'Ada King'"), task(2, "'a@x.org,b@y.org'"));
+
+    List<String> mails = mails("TASK_OVERDUE", 2, items);
+
+    assertEquals(1, mails.size());
+    assertTrue(mails.getFirst().contains("'to':'team@example.com','subject':'Overdue tasks: 2'"));
+  }
+
+  @Test
   void shouldMailLateInstancesAndIncidentGroupsToTheTeam() {
     assertEquals(
         List.of(
