@@ -116,9 +116,9 @@ public record WaitReason(Code code, String text, List<String> details, @Nullable
   }
 
   /// A token at one of these joining gateways; an empty list if they are not known.
-  public static WaitReason join(List<String> gatewayIds) {
-    if (gatewayIds.isEmpty()) return JOINING_GATEWAY;
-    String gateways = String.join(" or ", gatewayIds);
+  public static WaitReason join(List<String> gatewayLabels) {
+    if (gatewayLabels.isEmpty()) return JOINING_GATEWAY;
+    String gateways = String.join(" or ", gatewayLabels);
     return of(Code.JOINING_GATEWAY, "a branch that has not arrived at joining gateway " + gateways);
   }
 

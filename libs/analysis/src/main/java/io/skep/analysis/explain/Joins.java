@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 /// @param model `null` if the caller may not read it
 record Joins(@Nullable ModelDescription model, HistoryReader reader) {
 
-  /// The IDs of the joining gateways that have run less often than an element before them. After a
-  /// splitting gateway, that includes those of branches that it did not take.
+  /// The joining gateways, as `Name (id)` or `id`, that have run less often than an element before
+  /// them. After a splitting gateway, that includes those of branches that it did not take.
   List<String> waitingIn(long processInstanceKey, long scopeKey) {
     if (model == null) return List.of();
     Condition completed =
@@ -37,8 +37,13 @@ record Joins(@Nullable ModelDescription model, HistoryReader reader) {
     for (var source : runs.entrySet())
       for (String target : model.flowTargets().getOrDefault(source.getKey(), List.of()))
         if (runs.getOrDefault(target, 0L) < source.getValue() && isJoin(target, model))
-          waiting.add(target);
+          waiting.add(labelOf(target, model));
     return List.copyOf(waiting);
+  }
+
+  private static String labelOf(String id, ModelDescription model) {
+    String name = model.names().get(id);
+    return name == null ? id : "%s (%s)".formatted(name.strip().replaceAll("\\s+", " "), id);
   }
 
   private static boolean isJoin(String id, ModelDescription model) {

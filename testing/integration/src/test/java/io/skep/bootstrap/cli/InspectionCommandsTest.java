@@ -86,7 +86,7 @@ class InspectionCommandsTest {
     skep.deploy(
         Models.definitions(
             "order",
-            "<startEvent id='start'/><exclusiveGateway id='split' default='split-join'/><task id='never'/><parallelGateway id='join'/>"
+            "<startEvent id='start'/><exclusiveGateway id='split' default='split-join'/><task id='never'/><parallelGateway id='join' name='Both done'/>"
                 + "<sequenceFlow id='no' sourceRef='split' targetRef='never'><conditionExpression>=false</conditionExpression></sequenceFlow>"
                 + flow("start", "split")
                 + flow("split", "join")
@@ -95,7 +95,7 @@ class InspectionCommandsTest {
 
     assertContains(
         "skep instance modify " + key + " --activate GATEWAY", skep.ok("instance " + key));
-    assertWaitsFor("a branch that has not arrived at joining gateway join", key);
+    assertWaitsFor("a branch that has not arrived at joining gateway Both done (join)", key);
   }
 
   @Test
