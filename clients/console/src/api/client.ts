@@ -118,7 +118,8 @@ export async function request(method: string, path: string, options: CallOptions
     });
   } catch (error) {
     if (isUnknown(error) && isSameUser()) credentials.refused();
-    if (error instanceof Problem && error.status === 501) notThere.set(name, error);
+    // With a body, the server may lack only a part of it, such as an operator of a filter during an upgrade.
+    if (error instanceof Problem && error.status === 501 && !options.body) notThere.set(name, error);
     throw error;
   }
 }

@@ -139,6 +139,21 @@ test('should find notes, words in another order, and names without their accents
   await until(() => hashOf(page) === `#/instance/${keys['EXP-2003']}`);
 });
 
+test('should still find a text while the server cannot search for words', async () => {
+  const page = await open('#/operations');
+  await page.route('**/search', (route) =>
+    route.request().postData().includes('$containsWords')
+      ? route.fulfill({ status: 501, json: { title: 'Not implemented' } })
+      : route.fallback(),
+  );
+  await button(page, 'Search').click();
+
+  assert.deepEqual(await resultsFor(page, 'muller'), []);
+
+  assert.deepEqual(await resultsFor(page, 'müller'), ['customer.name: Ada MÜLLER EXP-2001 · Expense report Variable']);
+  assert.equal(await page.getByRole('alert').count(), 0);
+});
+
 test('should show what is found while a source is slow, and never take a failure for no results', async () => {
   const page = await open('#/operations');
   let answer;

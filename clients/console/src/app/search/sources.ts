@@ -1,5 +1,5 @@
 // Where the global search looks. It asks only for what is on a page that the user may open.
-import { get, search, searchAll, unlessForbidden } from '../../api/client';
+import { get, search, searchAll, unlessForbidden, unlessMissing } from '../../api/client';
 import type * as api from '../../api/types';
 import { lookUp, t } from '../../i18n/strings';
 import { taskFilter } from '../../pages/tasks/filter';
@@ -76,7 +76,7 @@ async function variableResult(instance: api.ProcessInstance, text: string, signa
       .items[0];
   const read = async (whole: boolean) =>
     (await first({ $containsIgnoreCase: text }, whole)) ??
-    (mayBeLoose(text) ? await first({ $containsWords: text }, whole) : undefined);
+    (mayBeLoose(text) ? await unlessMissing(first({ $containsWords: text }, whole), undefined) : undefined);
   let variable = await read(false);
   if (variable?.isTruncated && !contains(variable.value, text)) variable = await read(true);
   const own = instances.resultOf(instance, text);
