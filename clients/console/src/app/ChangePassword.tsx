@@ -19,7 +19,13 @@ async function change(form: HTMLFormElement) {
   await signInWithPassword(username, newPassword);
 }
 
-const NEW = { type: 'password', autocomplete: 'new-password', pattern: '.*\\S.*', required: true } as const;
+const NEW = {
+  type: 'password',
+  autocomplete: 'new-password',
+  pattern: '.*\\S.*',
+  minLength: 8,
+  required: true,
+} as const;
 
 export const ChangePassword = () => (
   <Dialog title={t.password.change} confirm={t.password.change} done={t.password.changed} onConfirm={change}>

@@ -49,7 +49,7 @@ export const de: Strings = {
     current: 'Aktuelles Passwort',
     new: 'Neues Passwort',
     repeated: 'Neues Passwort wiederholen',
-    hint: 'Wählen Sie ein langes Passwort. Auf Ihren anderen Geräten werden Sie abgemeldet.',
+    hint: 'Verwenden Sie mindestens 8 Zeichen. Auf Ihren anderen Geräten werden Sie abgemeldet.',
     differs: 'Die beiden neuen Passwörter stimmen nicht überein.',
     wrong: 'Das aktuelle Passwort ist falsch.',
     changed: 'Passwort geändert',

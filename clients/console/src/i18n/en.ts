@@ -53,7 +53,7 @@ export const en = {
     current: 'Current password',
     new: 'New password',
     repeated: 'Repeat the new password',
-    hint: 'Use a long password. The change signs you out on your other devices.',
+    hint: 'Use at least 8 characters. The change signs you out on your other devices.',
     differs: 'The two new passwords differ.',
     wrong: 'The current password is incorrect.',
     changed: 'Password changed',
