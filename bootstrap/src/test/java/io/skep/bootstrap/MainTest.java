@@ -94,7 +94,7 @@ class MainTest {
 
   private static boolean lists(String help, String word, String verb) {
     return help.lines()
-        .anyMatch(line -> line.matches("  (\\w+, )?%s[ ,].*%s.*".formatted(word, verb)));
+        .anyMatch(line -> line.matches("  (\\w+, )*%s[ ,].*%s.*".formatted(word, verb)));
   }
 
   @ParameterizedTest

@@ -47,12 +47,12 @@ public record CommandLine(Task task, Role role, List<Path> configFiles, List<Str
       Servers take their configuration with --config FILE. Clients take --address URL and --json.
       %s
       Servers and tools:
-        broker, gateway      Runs a broker with an embedded gateway, or a standalone gateway
-        config, restore      Shows the configuration, or restores a backup into an empty data directory
-        user, bench          Prints an entry for the users file, or runs a load test
-        login, logout        Signs in at the identity provider, or signs out; whoami shows your user
-        version, completion  Shows the version, or prints a completion script for bash and zsh
-        help [NOUN] [VERB]   Shows the verbs of a noun, or the options of a command, like --help or -h
+        broker, gateway        Runs a broker with an embedded gateway, or a standalone gateway
+        config, restore        Shows the configuration, or restores a backup into an empty directory
+        user, bench            Prints an entry for the users file, or runs a load test
+        login, logout, whoami  Signs in at the identity provider, signs out, or shows your user
+        version, completion    Shows the version, or prints a completion script for bash and zsh
+        help [NOUN] [VERB]     Shows the verbs of a noun, or a command's options, like --help or -h
       """;
 
   private static final String RESTORE_HELP =
