@@ -27,27 +27,6 @@ import picocli.CommandLine.Spec;
 final class Completion implements Runnable {
   private static final int MAX_PROCESSES = 5_000;
 
-  /// Follows the library's script, whose function it calls for everything but a process ID.
-  private static final String WITH_PROCESSES =
-      """
-
-      function _complete_skep_or_process() {
-        local current="${COMP_WORDS[$COMP_CWORD]}" id
-        if [[ "$current" != -* ]]; then
-          case "${COMP_WORDS[*]:1:$((COMP_CWORD - 1))}" in
-            %s|*" --process"|*" --to-process")
-              COMPREPLY=()
-              while IFS= read -r id; do
-                if [[ "$id" == "$current"* ]]; then COMPREPLY+=("$id"); fi
-              done < <("${COMP_WORDS[0]}" completion --process-ids 2>/dev/null)
-              return 0;;
-          esac
-        fi
-        _complete_skep "$@"
-      }
-      complete -F _complete_skep_or_process -o default skep
-      """;
-
   enum Shell {
     BASH,
     ZSH
@@ -93,7 +72,30 @@ final class Completion implements Runnable {
             .map(each -> '"' + each.qualifiedName().substring("skep ".length()) + '"')
             .collect(Collectors.joining("|"));
     for (String name : CommandNames.OF_THE_PROGRAM) line.addSubcommand(name, CommandSpec.create());
-    return AutoComplete.bash("skep", line) + WITH_PROCESSES.formatted(takingProcess);
+    return AutoComplete.bash("skep", line) + withProcesses(takingProcess);
+  }
+
+  /// Follows the library's script, whose function it calls for everything but a process ID.
+  private static String withProcesses(String takingProcess) {
+    return """
+
+      function _complete_skep_or_process() {
+        local current="${COMP_WORDS[$COMP_CWORD]}" id
+        if [[ "$current" != -* ]]; then
+          case "${COMP_WORDS[*]:1:$((COMP_CWORD - 1))}" in
+            %s|*" --process"|*" --to-process")
+              COMPREPLY=()
+              while IFS= read -r id; do
+                if [[ "$id" == "$current"* ]]; then COMPREPLY+=("$id"); fi
+              done < <("${COMP_WORDS[0]}" completion --process-ids 2>/dev/null)
+              return 0;;
+          esac
+        fi
+        _complete_skep "$@"
+      }
+      complete -F _complete_skep_or_process -o default skep
+      """
+        .formatted(takingProcess);
   }
 
   private static Stream<CommandLine> below(CommandLine parent) {

@@ -1,6 +1,5 @@
 package io.skep.partition.jobs;
 
-import static io.skep.partition.replica.SimulatedPartition.create;
 import static io.skep.partition.replica.SimulatedPartition.oneTask;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -34,7 +33,7 @@ class PushedJobsMetricTest {
     var partition = new SimulatedPartition(world, 1, 0);
     partition.elect(0);
     partition.deploy(oneTask());
-    partition.run(create("order"));
+    partition.run(SimulatedPartition.create("order"));
     long key = partition.jobs("work").getFirst().key();
     partition.run(new FailJob(key, 1, 0, "", JsonObject.empty()));
 

@@ -17,6 +17,8 @@ public record NotificationProgress(List<Mark> marks) {
       ClusterSetting.of(
           "notifications", new NotificationProgress(List.of()), FORM::write, FORM::read);
 
+  /// The progress of one type of event in one tenant.
+  ///
   /// @param untilMs earlier events have been delivered, epoch milliseconds
   public record Mark(String tenantId, String event, long untilMs) {
     private boolean isOf(String otherTenantId, String otherEvent) {
