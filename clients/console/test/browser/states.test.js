@@ -276,6 +276,7 @@ test('should show failed and paused operations and paused exporters on Overview'
   // A batch operation of this size ends before it can be paused, and this broker has no exporter.
   await patch('batch-operations/search', ({ items }) => {
     for (const one of items) if ([keys.deletion, keys.erasure].includes(one.batchOperationKey)) one.state = 'SUSPENDED';
+    items.find((one) => one.batchOperationKey === keys.failed).description = 'Set address at ship';
   });
   await patch('workers?minutes=1', ({ items }) => {
     items.find((one) => one.jobType === 'refund').isAskedFor = false;
@@ -294,7 +295,7 @@ test('should show failed and paused operations and paused exporters on Overview'
   await row(/^Paused\s*Batch operation: erase/).waitFor();
   await expectAccessible(page);
   await page.unrouteAll({ behavior: 'wait' });
-  await row(/^Failed\s*Batch operation: modify/)
+  await row(/^Failed\s*Batch operation: modify.*failed: Set address at ship/)
     .getByRole('link')
     .click();
   await page.waitForURL(new RegExp(`operations\\?key=${keys.failed}`));

@@ -250,7 +250,7 @@ function useOperations(): Kind[] {
   const finding = (one: BatchOperation, items: number, what: string): Finding => ({
     name: `Batch operation: ${batchName(one).toLowerCase()}`,
     href: to('operations', { key: one.batchOperationKey }),
-    detail: `${count(items)} of ${count(one.operationsTotalCount)} ${what}`,
+    detail: `${count(items)} of ${count(one.operationsTotalCount)} ${what}${one.description ? `: ${one.description}` : ''}`,
   });
   const all = to('operations');
   const paused = batches.filter((one) => one.state === 'SUSPENDED');
