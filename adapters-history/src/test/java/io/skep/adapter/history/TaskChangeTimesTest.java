@@ -100,7 +100,7 @@ class TaskChangeTimesTest {
   }
 
   @Test
-  void shouldTellAClaimFromAnAssignmentByItsCaller() {
+  void shouldDistinguishAClaimFromAnAssignmentByItsCaller() {
     long key = start(process().userTask("approve", TO_ADA));
 
     aSecondLater(Envelopes.named(new AssignUserTask(key, "bob", true, ""), "bob"));

@@ -19,19 +19,6 @@ final class CopyingModel {
           "get or else(%s, 0)",
           "(for each in [%s] return each)[1]");
 
-  private static final String TASKS =
-      """
-      <startEvent id="ID-start"/><parallelGateway id="ID-fork"/>
-      <sequenceFlow id="ID-a" sourceRef="ID-start" targetRef="ID-fork"/>
-      <sequenceFlow id="ID-b" sourceRef="ID-fork" targetRef="review"/>
-      <sequenceFlow id="ID-c" sourceRef="ID-fork" targetRef="pay"/>
-      <userTask id="review"><extensionElements>
-        %s<zeebe:assignmentDefinition assignee="clerk"/><zeebe:taskSchedule dueDate="2020-01-01T00:00:00Z"/>
-        <zeebe:properties><zeebe:property name="skep.summary" value="=string(%s)"/></zeebe:properties>
-      </extensionElements></userTask>
-      <serviceTask id="pay"><extensionElements>%s</extensionElements></serviceTask>
-      """;
-
   private final String processId;
   private final SplittableRandom random;
   private final StringBuilder processes = new StringBuilder();
@@ -94,12 +81,23 @@ final class CopyingModel {
 
   private String tasksOf(String variable) {
     String failing = "<zeebe:taskDefinition type=\"=(%s) * 2\"/>";
-    return TASKS.formatted(
-        random.nextBoolean() ? "<zeebe:userTask/>" : "",
-        copyOf(variable),
-        random.nextBoolean()
-            ? failing.formatted(copyOf(variable))
-            : failing.formatted("own") + input(copyOf(variable), "own"));
+    return """
+      <startEvent id="ID-start"/><parallelGateway id="ID-fork"/>
+      <sequenceFlow id="ID-a" sourceRef="ID-start" targetRef="ID-fork"/>
+      <sequenceFlow id="ID-b" sourceRef="ID-fork" targetRef="review"/>
+      <sequenceFlow id="ID-c" sourceRef="ID-fork" targetRef="pay"/>
+      <userTask id="review"><extensionElements>
+        %s<zeebe:assignmentDefinition assignee="clerk"/><zeebe:taskSchedule dueDate="2020-01-01T00:00:00Z"/>
+        <zeebe:properties><zeebe:property name="skep.summary" value="=string(%s)"/></zeebe:properties>
+      </extensionElements></userTask>
+      <serviceTask id="pay"><extensionElements>%s</extensionElements></serviceTask>
+      """
+        .formatted(
+            random.nextBoolean() ? "<zeebe:userTask/>" : "",
+            copyOf(variable),
+            random.nextBoolean()
+                ? failing.formatted(copyOf(variable))
+                : failing.formatted("own") + input(copyOf(variable), "own"));
   }
 
   private String copyOf(String variable) {

@@ -279,8 +279,10 @@ class MaskPropertyTest {
 
     void run(String processId, String model, String variable, String value) {
       root.upload("deployments", "resources", Map.of("a.bpmn", model)).json();
-      String start = "{'processDefinitionId':'%s','variables':{'%s':%s}}";
-      root.post("process-instances", start.formatted(processId, variable, value)).json();
+      String start =
+          "{'processDefinitionId':'%s','variables':{'%s':%s}}"
+              .formatted(processId, variable, value);
+      root.post("process-instances", start).json();
     }
 
     /// Deploys the notifying process, which would have shifted the keys, and waits for the events.
@@ -337,8 +339,10 @@ class MaskPropertyTest {
     }
 
     private void fail(String salary) {
-      String start = "{'processDefinitionId':'payout','variables':{'grade':9,'salary':'%s EUR'}}";
-      root.post("process-instances", start.formatted(salary)).json();
+      String start =
+          "{'processDefinitionId':'payout','variables':{'grade':9,'salary':'%s EUR'}}"
+              .formatted(salary);
+      root.post("process-instances", start).json();
       JsonNode incident = root.search("incidents", "{}").items().getFirst();
       things.put("incident", incident.path("incidentKey").asText());
       things.put("failedInstance", incident.path("processInstanceKey").asText());

@@ -29,23 +29,6 @@ class NotificationsTest {
   private static final String DEFAULT = "<default>";
   private static final Await SOON = Await.within(Duration.ofMinutes(1));
 
-  private static final String MODEL =
-      """
-      <definitions xmlns='http://www.omg.org/spec/BPMN/20100524/MODEL' xmlns:zeebe='http://camunda.org/schema/zeebe/1.0' targetNamespace='test'>
-        <process id='%s' isExecutable='true'>
-          <extensionElements><zeebe:properties><zeebe:property name='skep.targetTime' value='PT1S'/></zeebe:properties></extensionElements>
-          <startEvent id='start'/><parallelGateway id='fork'/>
-          <sequenceFlow id='a' sourceRef='start' targetRef='fork'/>
-          <sequenceFlow id='b' sourceRef='fork' targetRef='task'/>
-          <sequenceFlow id='c' sourceRef='fork' targetRef='broken'/>
-          <userTask id='task'><extensionElements>
-            %s<zeebe:assignmentDefinition assignee='ada'/><zeebe:taskSchedule dueDate='2020-01-01T00:00:00Z'/>
-          </extensionElements></userTask>
-          <serviceTask id='broken'><extensionElements><zeebe:taskDefinition type='=missing'/></extensionElements></serviceTask>
-          %s
-        </process>
-      </definitions>""";
-
   @TempDir static Path directory;
   private static BrokerWithPasswords broker;
 
@@ -80,7 +63,24 @@ class NotificationsTest {
 
   private static void deploy(String tenantId, String id, boolean isNative, String more) {
     String kind = isNative ? "<zeebe:userTask/>" : "";
-    broker.deployModel("root", tenantId, MODEL.formatted(id, kind, more)).json();
+    String model =
+        """
+      <definitions xmlns='http://www.omg.org/spec/BPMN/20100524/MODEL' xmlns:zeebe='http://camunda.org/schema/zeebe/1.0' targetNamespace='test'>
+        <process id='%s' isExecutable='true'>
+          <extensionElements><zeebe:properties><zeebe:property name='skep.targetTime' value='PT1S'/></zeebe:properties></extensionElements>
+          <startEvent id='start'/><parallelGateway id='fork'/>
+          <sequenceFlow id='a' sourceRef='start' targetRef='fork'/>
+          <sequenceFlow id='b' sourceRef='fork' targetRef='task'/>
+          <sequenceFlow id='c' sourceRef='fork' targetRef='broken'/>
+          <userTask id='task'><extensionElements>
+            %s<zeebe:assignmentDefinition assignee='ada'/><zeebe:taskSchedule dueDate='2020-01-01T00:00:00Z'/>
+          </extensionElements></userTask>
+          <serviceTask id='broken'><extensionElements><zeebe:taskDefinition type='=missing'/></extensionElements></serviceTask>
+          %s
+        </process>
+      </definitions>"""
+            .formatted(id, kind, more);
+    broker.deployModel("root", tenantId, model).json();
   }
 
   private static void create(String tenantId, String processId) {
