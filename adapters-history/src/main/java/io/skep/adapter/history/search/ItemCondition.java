@@ -33,6 +33,8 @@ interface ItemCondition {
       case Condition.Compare compare -> new ItemComparison(compare, cancellation);
       case Condition.Member member -> Member.of(member, cancellation);
       case Condition.Unrelated(var related) -> new Not(of(entity, related, cancellation));
+      case Condition.Related related when ItemRelation.isToItself(entity, related) ->
+          of(entity, related.condition(), cancellation);
       case Condition.Related related -> new ItemRelation(entity, related, cancellation);
     };
   }

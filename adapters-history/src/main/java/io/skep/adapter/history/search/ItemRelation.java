@@ -3,6 +3,7 @@ package io.skep.adapter.history.search;
 import io.skep.adapter.history.store.FieldSource;
 import io.skep.adapter.history.store.Item;
 import io.skep.adapter.history.store.Row;
+import io.skep.adapter.history.store.Table;
 import io.skep.adapter.history.store.pack.Group;
 import io.skep.adapter.history.store.pack.Layout;
 import io.skep.domain.view.Entity;
@@ -61,6 +62,14 @@ final class ItemRelation implements ItemCondition {
   /// instance.
   static boolean isLocal(Entity entity, Condition.Related related) {
     return isByKey(related) || isInOwnInstance(entity, related);
+  }
+
+  /// Whether the related item is the item itself, which is how a condition is negated.
+  static boolean isToItself(Entity entity, Condition.Related related) {
+    return related.entity() == entity
+        && !Table.of(entity).isView()
+        && related.theirs().equals(related.ours())
+        && FieldSource.isRowNumber(entity, related.ours());
   }
 
   static boolean isByKey(Condition.Related related) {

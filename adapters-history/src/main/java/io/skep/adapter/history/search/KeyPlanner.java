@@ -76,6 +76,8 @@ record KeyPlanner(OpenSearch search, Entity entity) {
   private Condition resolvePart(Condition part) {
     return switch (part) {
       case Condition.Related related -> requireNonNullElse(resolve(related, Operator.IN), part);
+      // Listing what a negation excludes would read items that the other parts rule out.
+      case Condition.Unrelated(var related) when ItemRelation.isToItself(entity, related) -> part;
       case Condition.Unrelated(var related) ->
           requireNonNullElse(resolve(related, Operator.NOT_IN), part);
       case Condition.Compare compare when isIncidentFlag(compare.field()) -> byIncidents(compare);

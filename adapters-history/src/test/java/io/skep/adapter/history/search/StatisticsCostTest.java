@@ -42,6 +42,20 @@ import org.junit.jupiter.api.io.TempDir;
 class StatisticsCostTest {
   private static final int INSTANCES = Integer.getInteger("instances", 100_000);
 
+  private static final Condition HAS_VALUE =
+      Condition.all(VariableFields.NAME.equalTo("number"), VariableFields.VALUE.equalTo("5000"));
+
+  /// What the gateway asks for a caller who sees masks. Every other variable is a masked copy.
+  private static final Condition HAS_SHOWN_VALUE =
+      Condition.all(
+          HAS_VALUE,
+          new Condition.Unrelated(
+              new Condition.Related(
+                  Entity.VARIABLE,
+                  VariableFields.VARIABLE_KEY,
+                  VariableFields.VARIABLE_KEY,
+                  Condition.compare(VariableFields.SOURCE_NAMES, Operator.LIKE, "iban*"))));
+
   @TempDir private Path directory;
 
   private record Cost(long bytes, double ms) {}
@@ -77,6 +91,9 @@ class StatisticsCostTest {
       assertEquals(
           Set.of(new Tally.Group(List.of("t", "pay"), INSTANCES - 10)),
           queries(searcher).get("backlog").read());
+      assertEquals(
+          Set.of(new Tally.Group(List.of(), 1)),
+          queries(searcher).get("a value, with masks").read());
     }
   }
 
@@ -131,13 +148,10 @@ class StatisticsCostTest {
     List<Field> byState = List.of(ProcessInstanceFields.STATE, ProcessInstanceFields.HAS_INCIDENT);
     queries.put("tasks", () -> searcher.search(RandomFiles.all(Entity.TASK)));
     queries.put("instances", () -> count(searcher, instance, Condition.ALWAYS, byState));
-    var byValue =
-        new Condition.Related(
-            Entity.VARIABLE,
-            VariableFields.PROCESS_INSTANCE_KEY,
-            instance.key(),
-            Condition.all(
-                VariableFields.NAME.equalTo("number"), VariableFields.VALUE.equalTo("5000")));
+    Condition byValue = withVariable(HAS_VALUE);
+    queries.put(
+        "a value, with masks",
+        () -> count(searcher, instance, withVariable(HAS_SHOWN_VALUE), List.of()));
     List<Order> newest = List.of(new Order(ProcessInstanceFields.START_DATE, true));
     for (var each :
         Map.of(
@@ -154,6 +168,14 @@ class StatisticsCostTest {
               searcher.search(
                   new Search(instance, each.getValue(), newest, Page.first(10), false)));
     return queries;
+  }
+
+  private static Condition withVariable(Condition condition) {
+    return new Condition.Related(
+        Entity.VARIABLE,
+        VariableFields.PROCESS_INSTANCE_KEY,
+        ProcessInstanceFields.PROCESS_INSTANCE_KEY,
+        condition);
   }
 
   private static Set<Tally.Group> count(
@@ -198,6 +220,7 @@ class StatisticsCostTest {
           .begin(Entity.VARIABLE, key + 4)
           .set(VariableFields.NAME, "number")
           .set(VariableFields.VALUE, Long.toString(i))
+          .set(VariableFields.SOURCE_NAMES, List.of(i % 2 == 0 ? "order" : "iban"))
           .set(VariableFields.PROCESS_INSTANCE_KEY, key);
       if (i % (INSTANCES / 10) != 0) continue;
       batch
