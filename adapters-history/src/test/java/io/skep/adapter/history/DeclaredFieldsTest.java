@@ -97,7 +97,7 @@ class DeclaredFieldsTest {
       // MaskPropertyTest of the whole broker depends on these.
       unwritten.removeAll(List.of("VARIABLE.sourceNames", "INCIDENT.messageVariables"));
       // TaskChangeTimesTest gives these.
-      unwritten.removeIf(field -> field.matches("JOB.assignmentTime|.*TASK.rescheduleDate"));
+      unwritten.removeIf(field -> field.matches("JOB.assignmentTime|.*TASK.overdueDate"));
       // LatestVersionsTest gives it.
       unwritten.remove("FORM.withheldProcessIds");
       // ErasureReceiptTest of the whole broker finds it.

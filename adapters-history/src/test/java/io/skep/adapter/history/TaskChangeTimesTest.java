@@ -112,7 +112,7 @@ class TaskChangeTimesTest {
   }
 
   @Test
-  void shouldKeepWhenTheDueDateWasChangedUnlessAListenerDeniesIt() {
+  void shouldKeepWhenATaskBecomesOverdueUnlessAListenerDeniesItsDueDate() {
     // given
     long key =
         start(process().userTask("approve", TO_ADA).heardBy(JobKind.UPDATING_LISTENER, "check"));
@@ -122,12 +122,12 @@ class TaskChangeTimesTest {
     aSecondLater(update);
     var denial = new JobResult(true, "no", json("{}"));
     aSecondLater(new CompleteJob(engine.activate("check").key(), json("{}"), denial));
-    assertNull(secondsOf(TaskFields.RESCHEDULE_DATE));
+    assertNull(secondsOf(TaskFields.OVERDUE_DATE));
     aSecondLater(update);
     aSecondLater(new CompleteJob(engine.activate("check").key(), json("{}")));
 
     // then
-    assertEquals(4, secondsOf(TaskFields.RESCHEDULE_DATE));
+    assertEquals(4, secondsOf(TaskFields.OVERDUE_DATE));
     assertEquals(0, secondsOf(TaskFields.ASSIGNMENT_DATE));
   }
 

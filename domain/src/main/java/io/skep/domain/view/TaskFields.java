@@ -63,8 +63,9 @@ public final class TaskFields {
   /// When it got its assignee; absent if it has none, or if a user has claimed a native task.
   public static final TypedField<Long> ASSIGNMENT_DATE = FIELDS.date("assignmentDate");
 
-  /// When its due date was last changed; absent if it never was.
-  public static final TypedField<Long> RESCHEDULE_DATE = FIELDS.date("rescheduleDate");
+  /// The later of its due date and the time when that was set. It ignores a change that a listener
+  /// can still deny. Absent for job-based and imported tasks, and for those of release 0.5.
+  public static final TypedField<Long> OVERDUE_DATE = FIELDS.date("overdueDate");
 
   /// The element instance or process instance that its element is in.
   public static final TypedField<Long> FLOW_SCOPE_KEY = FIELDS.key("flowScopeKey");

@@ -59,8 +59,8 @@ public final class UserTaskFields {
   /// See [TaskFields#ASSIGNMENT_DATE].
   public static final TypedField<Long> ASSIGNMENT_DATE = FIELDS.date("assignmentDate");
 
-  /// See [TaskFields#RESCHEDULE_DATE].
-  public static final TypedField<Long> RESCHEDULE_DATE = FIELDS.date("rescheduleDate");
+  /// See [TaskFields#OVERDUE_DATE].
+  public static final TypedField<Long> OVERDUE_DATE = FIELDS.date("overdueDate");
 
   private UserTaskFields() {}
 }

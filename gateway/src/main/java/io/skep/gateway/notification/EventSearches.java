@@ -25,6 +25,7 @@ import io.skep.domain.view.field.Operator;
 import io.skep.domain.view.field.TypedField;
 import io.skep.domain.view.value.IncidentErrorType;
 import io.skep.domain.view.value.IncidentState;
+import io.skep.domain.view.value.UserTaskState;
 import io.skep.gateway.statistics.TargetTimes;
 import io.skep.port.in.TenantScope;
 import io.skep.port.in.notification.NotificationEvent;
@@ -68,11 +69,6 @@ final class EventSearches {
           ProcessInstanceFields.PROCESS_DEFINITION_VERSION,
           ProcessInstanceFields.START_DATE);
 
-  /// A task becomes overdue at the latest of these, because its due date can be in the past when it
-  /// is set.
-  private static final List<TypedField<Long>> OVERDUE_DATES =
-      List.of(TaskFields.DUE_DATE, TaskFields.CREATION_DATE, TaskFields.RESCHEDULE_DATE);
-
   private final NotificationSettings settings;
   private final Queries queries;
   private final InstanceStatistics statistics;
@@ -91,21 +87,36 @@ final class EventSearches {
   @Nullable Notification find(NotificationEvent event, String tenantId, Period period) {
     TenantScope scope = new TenantScope(true, List.of(tenantId)).masking(settings.masked());
     return switch (event) {
-      case TASK_ASSIGNED ->
-          tasks(scope, TaskFields.ASSIGNMENT_DATE, List.of(TaskFields.ASSIGNMENT_DATE), period);
-      case TASK_OVERDUE -> tasks(scope, TaskFields.DUE_DATE, OVERDUE_DATES, period);
+      case TASK_ASSIGNED -> tasks(scope, assignedIn(period));
+      case TASK_OVERDUE -> tasks(scope, overdueIn(period));
       case INSTANCE_LATE -> lateInstances(scope, period);
       case NEW_INCIDENT_GROUP -> incidentGroups(scope, period);
     };
   }
 
-  private @Nullable Notification tasks(
-      TenantScope scope, TypedField<Long> required, List<TypedField<Long>> dates, Period period) {
+  /// While listeners decide on an assignment, the history already shows the proposed assignee.
+  private static Condition assignedIn(Period period) {
+    return Condition.all(
+        period.contains(TaskFields.ASSIGNMENT_DATE),
+        TaskFields.STATE.compare(Operator.NOT_EQUAL, UserTaskState.ASSIGNING));
+  }
+
+  /// A due date can be in the past when its task is created.
+  private static Condition overdueIn(Period period) {
+    Condition byDueDate =
+        Condition.all(
+            TaskFields.OVERDUE_DATE.exists(false),
+            TaskFields.STATE.compare(Operator.NOT_EQUAL, UserTaskState.CREATING),
+            TaskFields.DUE_DATE.exists(true),
+            period.hasLatestOf(List.of(TaskFields.DUE_DATE, TaskFields.CREATION_DATE)));
+    return new Condition.Any(List.of(period.contains(TaskFields.OVERDUE_DATE), byDueDate));
+  }
+
+  private @Nullable Notification tasks(TenantScope scope, Condition hasEvent) {
     Condition condition =
         Condition.all(
             TaskFields.isOpen(),
-            required.compare(Operator.LESS, period.untilMs()),
-            period.hasLatestOf(dates),
+            hasEvent,
             isOfOtherProcess(TaskFields.PROCESS_DEFINITION_ID),
             Condition.compare(TaskFields.TAGS, Operator.NOT_EQUAL, Notifications.TAG));
     return list(scope, Entity.TASK, condition, task -> Notification.item(task, OF_TASK).build());

@@ -12,6 +12,12 @@ import java.util.stream.Stream;
 /// @param untilMs exclusive
 record Period(long fromMs, long untilMs) {
 
+  /// Holds if a date is present, and in the period.
+  Condition contains(TypedField<Long> date) {
+    return Condition.all(
+        date.compare(Operator.GREATER_OR_EQUAL, fromMs), date.compare(Operator.LESS, untilMs));
+  }
+
   /// Holds if the latest of these dates is in the period. An absent date counts as 0.
   Condition hasLatestOf(List<TypedField<Long>> dates) {
     Stream<Condition> noneIsLater = dates.stream().map(this::endsAfter);

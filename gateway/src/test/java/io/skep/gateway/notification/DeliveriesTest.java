@@ -263,10 +263,22 @@ class DeliveriesTest {
 
     // when
     List<Object> usual = List.of("state", "CREATED", "creationDate", START_MS);
-    add(Entity.TASK, moved, usual, "dueDate", START_MS - 1, "rescheduleDate", nowMs());
+    add(Entity.TASK, moved, usual, "dueDate", START_MS - 1, "overdueDate", nowMs());
 
     // then
     assertEquals(keys(moved), items(deliverLater(), "userTaskKey"));
+  }
+
+  @Test
+  void shouldIgnoreWhatAListenerCanStillDeny() {
+    // given
+    long later = nowMs() + 60 * MINUTE_MS;
+    long due = task("state", "UPDATING", "dueDate", later, "overdueDate", nowMs());
+    task("state", "UPDATING", "dueDate", nowMs(), "overdueDate", later);
+    task("state", "ASSIGNING", "assignee", "proposed", "assignmentDate", nowMs());
+
+    // then
+    assertEquals(keys(due), items(deliverLater(), "userTaskKey"));
   }
 
   @Test

@@ -37,7 +37,10 @@ record UserTaskItems(Batch batch, ElementDictionary places, StoredItems stored) 
 
   /// Keeps the times of the changes that notifications report, once no listener can deny them.
   private static void noteChanges(UserTaskEvent event, long timeMs, Row row) {
-    if (event.changed().contains("dueDate")) row.set(UserTaskFields.RESCHEDULE_DATE, timeMs);
+    if (event.step() == Step.CREATED || event.changed().contains("dueDate")) {
+      Long dueMs = epochMs(event.details().dueDate());
+      setDate(row, UserTaskFields.OVERDUE_DATE, dueMs == null ? null : Math.max(dueMs, timeMs));
+    }
     if (!event.changed().contains("assignee")) return;
     if (event.details().assignee().isEmpty() || isClaim(event))
       row.clear(UserTaskFields.ASSIGNMENT_DATE);
@@ -70,8 +73,8 @@ record UserTaskItems(Batch batch, ElementDictionary places, StoredItems stored) 
         .set(UserTaskFields.CANDIDATE_USERS, details.candidateUsers())
         .set(UserTaskFields.PRIORITY, details.priority())
         .set(UserTaskFields.EXTERNAL_FORM_REFERENCE, orNull(details.externalForm()));
-    setDate(row, UserTaskFields.FOLLOW_UP_DATE, details.followUpDate());
-    setDate(row, UserTaskFields.DUE_DATE, details.dueDate());
+    setDate(row, UserTaskFields.FOLLOW_UP_DATE, epochMs(details.followUpDate()));
+    setDate(row, UserTaskFields.DUE_DATE, epochMs(details.dueDate()));
     if (details.formKey() > 0) row.set(UserTaskFields.FORM_KEY, details.formKey());
     else row.clear(UserTaskFields.FORM_KEY);
   }
@@ -80,13 +83,17 @@ record UserTaskItems(Batch batch, ElementDictionary places, StoredItems stored) 
     return text.isEmpty() ? null : text;
   }
 
-  private static void setDate(Row row, TypedField<Long> column, String date) {
+  private static void setDate(Row row, TypedField<Long> column, @Nullable Long ms) {
+    if (ms == null) row.clear(column);
+    else row.set(column, ms.longValue());
+  }
+
+  private static @Nullable Long epochMs(String date) {
     try {
-      if (date.isEmpty()) row.clear(column);
-      else row.set(column, ZonedDateTime.parse(date).toInstant().toEpochMilli());
+      return date.isEmpty() ? null : ZonedDateTime.parse(date).toInstant().toEpochMilli();
     } catch (DateTimeException | ArithmeticException e) {
       // The engine also accepts dates that cannot be converted to epoch milliseconds.
-      row.clear(column);
+      return null;
     }
   }
 }

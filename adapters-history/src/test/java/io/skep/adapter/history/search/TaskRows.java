@@ -22,7 +22,7 @@ final class TaskRows {
           + " completionDate, followUpDate, dueDate, externalFormReference, formKey, customHeaders,"
           + " elementInstanceKey, processInstanceKey, "
           + TaskImplementation.USER_TASK.number()
-          + " AS implementation, assignmentDate, rescheduleDate FROM user_task";
+          + " AS implementation, assignmentDate, overdueDate FROM user_task";
 
   private TaskRows() {}
 
