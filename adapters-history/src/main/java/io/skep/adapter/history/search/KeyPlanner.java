@@ -22,6 +22,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.agrona.collections.LongHashSet;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +35,9 @@ record KeyPlanner(OpenSearch search, Entity entity) {
 
   /// More items are found faster by a scan than by their keys.
   private static final int MOST_LOOKUPS = 20_000;
+
+  /// The most process instances whose variables are read instead of searched.
+  private static final int FEW_INSTANCES = 500;
 
   private static final Condition NEVER = new Condition.Any(List.of());
 
@@ -59,7 +63,42 @@ record KeyPlanner(OpenSearch search, Entity entity) {
 
   /// The same condition with lists of keys in place of relations, unless it names its items anyway.
   Condition resolve(Condition condition) {
-    return keysOf(condition) != null ? condition : replace(condition, this::resolvePart);
+    if (keysOf(condition) != null) return condition;
+    Condition few = entity == Entity.PROCESS_INSTANCE ? fewInstances(condition) : null;
+    return few != null ? Condition.all(few, condition) : replace(condition, this::resolvePart);
+  }
+
+  /// Lists the instances of the condition's process or tenant, which summaries find, if they are
+  /// few. Reading their variables costs less than searching those of all processes.
+  private @Nullable Condition fewInstances(Condition condition) {
+    if (required(condition).noneMatch(KeyPlanner::readsVariables)) return null;
+    List<Condition> ofPlace = required(condition).filter(this::isOfPlace).toList();
+    if (ofPlace.isEmpty()) return null;
+    var keys = new LongHashSet();
+    Predicate<Item> add = instance -> !keys.add(instance.id()) || keys.size() <= FEW_INSTANCES;
+    return search.eachWhile(entity, new Condition.All(ofPlace), add) ? ofInstances(keys) : null;
+  }
+
+  /// The parts that all have to hold.
+  private static Stream<Condition> required(Condition condition) {
+    return condition instanceof Condition.All(var all)
+        ? all.stream().flatMap(KeyPlanner::required)
+        : Stream.of(condition);
+  }
+
+  private static boolean readsVariables(Condition condition) {
+    return switch (condition) {
+      case Condition.All(var all) -> all.stream().anyMatch(KeyPlanner::readsVariables);
+      case Condition.Any(var any) -> any.stream().anyMatch(KeyPlanner::readsVariables);
+      case Condition.Related related -> related.entity() == Entity.VARIABLE;
+      case Condition.Unrelated(var related) -> readsVariables(related);
+      case Condition.Compare _, Condition.Member _ -> false;
+    };
+  }
+
+  private boolean isOfPlace(Condition part) {
+    return part instanceof Condition.Compare compare
+        && FieldSource.placeColumn(entity, compare.field()) != null;
   }
 
   /// Replaces the parts that are not combinations of others.

@@ -94,6 +94,8 @@ class StatisticsCostTest {
       assertEquals(
           Set.of(new Tally.Group(List.of(), 1)),
           queries(searcher).get("a value, with masks").read());
+      assertEquals(
+          Set.of(new Tally.Group(List.of(), 20)), queries(searcher).get("a small process").read());
     }
   }
 
@@ -148,6 +150,11 @@ class StatisticsCostTest {
     List<Field> byState = List.of(ProcessInstanceFields.STATE, ProcessInstanceFields.HAS_INCIDENT);
     queries.put("tasks", () -> searcher.search(RandomFiles.all(Entity.TASK)));
     queries.put("instances", () -> count(searcher, instance, Condition.ALWAYS, byState));
+    Condition ofSmallProcess =
+        Condition.all(
+            ProcessInstanceFields.PROCESS_DEFINITION_KEY.equalTo(8L),
+            withVariable(VariableFields.NAME.equalTo("number")));
+    queries.put("a small process", () -> count(searcher, instance, ofSmallProcess, List.of()));
     Condition byValue = withVariable(HAS_VALUE);
     queries.put(
         "a value, with masks",
@@ -189,16 +196,17 @@ class StatisticsCostTest {
   }
 
   /// Each instance has passed a start event and waits for a job. Ten, far apart, have an incident.
+  /// The first twenty are of another process.
   private static void fill(StoreFixture store) throws SQLException {
     Statements.execute(
         store.connection,
-        "INSERT INTO place(id, processDefinitionKey, tenantId, elementId) VALUES (1, 7, 't', 'order'), (2, 7, 't', 'start'), (3, 7, 't', 'pay')");
+        "INSERT INTO place(id, processDefinitionKey, tenantId, elementId) VALUES (1, 7, 't', 'order'), (2, 7, 't', 'start'), (3, 7, 't', 'pay'), (4, 8, 't', 'rare')");
     Batch batch = store.batch;
     for (long i = 1; i <= INSTANCES; i++) {
       long key = 8 * i;
       batch
           .begin(Entity.PROCESS_INSTANCE, key)
-          .setPlace(1)
+          .setPlace(i <= 20 ? 4 : 1)
           .set(ProcessInstanceFields.STATE, ProcessInstanceState.ACTIVE)
           .set(ProcessInstanceFields.START_DATE, i);
       for (int element = 1; element <= 2; element++)
