@@ -45,6 +45,7 @@ public final class UnknownNames {
           "restart",
           "erase",
           "export",
+          "export-csv",
           "migrate",
           "modify");
 
@@ -71,7 +72,7 @@ public final class UnknownNames {
   public static void report(ParseResult parsed, @Nullable Exception failure) {
     CommandSpec command = parsed.commandSpec();
     Server server = mixin(command, Server.class);
-    Output output = mixin(command, Output.class);
+    Output output = outputOf(command);
     // The names of an import are those of its source.
     if (server == null || output == null || nameOfClass(command).equals("import")) return;
     Tenant used = mixin(command, Tenant.class);
@@ -110,6 +111,12 @@ public final class UnknownNames {
                 Table.printable(name.text),
                 namesTenant ? " in tenant '" + tenant + "'" : "",
                 hint));
+  }
+
+  /// A command that exports a file has no `--json`, and so no output of its own to warn through.
+  private static @Nullable Output outputOf(CommandSpec command) {
+    Output own = mixin(command, Output.class);
+    return own == null && ALWAYS_CHECKED.contains(nameOfClass(command)) ? Output.of(command) : own;
   }
 
   /// The name in the annotation, which is the same for all verbs and names of the class.

@@ -21,6 +21,13 @@ public final class Output {
 
   private boolean hasMatchedNothing;
 
+  /// The output of a command that does not have this class as a mixin.
+  public static Output of(CommandSpec command) {
+    var output = new Output();
+    output.command = command;
+    return output;
+  }
+
   /// Whether a program reads along; then the answer was written and there is nothing to add.
   public boolean tookJson(JsonNode answer) {
     if (!json) return false;

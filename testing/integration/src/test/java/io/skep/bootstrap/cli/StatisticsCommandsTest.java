@@ -194,6 +194,21 @@ class StatisticsCommandsTest {
   }
 
   @Test
+  void shouldWarnOfAnUnknownProcessInAnExport() {
+    // when
+    var typo = skep.run("instance export-csv --process=ordr");
+    var known = skep.run("instance export-csv --process=order --period=last-quarter");
+
+    // then
+    assertEquals(0, typo.code(), typo::toString);
+    assertTrue(
+        typo.err().contains("no deployed process with the ID 'ordr'. Did you mean 'order'?"),
+        typo::toString);
+    assertEquals(-1, known.err().indexOf("Warning"), known::toString);
+    assertEquals(skep.ok("instance export-csv --process=order --period=last-quarter"), typo.out());
+  }
+
+  @Test
   void shouldBeginRowsAtRoundTimes() {
     List<String> lines = rows(skep.ok("throughput --last=1d --to=2020-03-02T10:20+01:00"));
 
