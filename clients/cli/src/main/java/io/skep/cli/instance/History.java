@@ -54,14 +54,20 @@ public final class History implements Runnable {
       item.put("time", entry.time().isEmpty() ? null : entry.time());
       item.put("kind", entry.kind()).put("name", entry.name()).put("details", entry.details());
       item.set("item", entry.item());
-      // After a migration, an element may belong to an earlier version.
-      String name =
-          entry.kind().equals("element") || entry.kind().equals("incident")
-              ? labels.of(entry.item().path("processDefinitionKey").asText(), entry.name())
-              : entry.name();
-      table.wholeRow(Output.time(entry.time()), entry.kind(), name, entry.details());
+      table.wholeRow(
+          Output.time(entry.time()), entry.kind(), nameOf(entry, labels), entry.details());
     }
     if (!output.tookJson(answer)) output.table(table);
+  }
+
+  /// After a migration, an element may belong to an earlier version than its instance.
+  private static String nameOf(Timeline.Entry entry, ElementLabels labels) {
+    return switch (entry.kind()) {
+      case "element" ->
+          labels.of(new ElementInstance(entry.item()).processDefinitionKey(), entry.name());
+      case "incident" -> labels.of(new Incident(entry.item()).processDefinitionKey(), entry.name());
+      default -> entry.name();
+    };
   }
 
   private Search of(String entity) {
