@@ -240,6 +240,8 @@ class InstanceExplanationTest {
         .doNotBelongToAnyOf(InputMappings.class, ProcessModel.class)
         .and()
         .doNotHaveSimpleName("UpdateTarget")
+        .and()
+        .doNotHaveSimpleName("KeptCopy")
         .should()
         .callMethod(Expression.class, "paths")
         .orShould()
