@@ -196,9 +196,9 @@ class MaskPropertyTest {
     assertEquals(events, second.notifiedEvents(4 * models));
     assertEquals(List.of(), events.stream().filter(event -> event.contains("secret")).toList());
     int plain = Math.ceilDiv(models, 4);
-    assertEquals(2 * plain, events.stream().filter(event -> event.contains("public")).count());
+    assertEquals(2L * plain, events.stream().filter(event -> event.contains("public")).count());
     assertEquals(
-        3 * (models - plain),
+        3L * (models - plain),
         events.stream().filter(event -> event.contains(MaskedVariables.MASK)).count());
   }
 

@@ -32,6 +32,8 @@ public final class NoteTable {
     }
   }
 
+  /// A table with one row for each note.
+  ///
   /// @param label gives the text for an element ID
   public static Table of(List<Note> notes, UnaryOperator<String> label) {
     var table = new Table("NOTE", "ADDED", "AUTHOR", "ON", "TEXT");

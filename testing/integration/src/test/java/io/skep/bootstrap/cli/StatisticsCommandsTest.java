@@ -103,10 +103,9 @@ class StatisticsCommandsTest {
   /// Starts an instance of `order` whose variable `customer` has the member `zip`.
   private String startWithZip(Object json) {
     String body =
-        "{'processDefinitionId':'order','tenantId':'<default>','variables':{'customer':{'zip':%s}}}";
-    return skep.post("/v2/process-instances", body.formatted(json))
-        .get("processInstanceKey")
-        .asText();
+        "{'processDefinitionId':'order','tenantId':'<default>','variables':{'customer':{'zip':%s}}}"
+            .formatted(json);
+    return skep.post("/v2/process-instances", body).get("processInstanceKey").asText();
   }
 
   @Test
@@ -158,8 +157,10 @@ class StatisticsCommandsTest {
     assertTrue(groups.startsWith("\uFEFFkind;value;started;"), groups);
     assertTrue(groups.contains("\r\nVALUE;\"'=1+1\";1;0;1;0;;;"), groups);
     assertEquals(
-        "from,started,completed,canceled,incidents,isIncomplete\r\n"
-            + "2020-03-01T23:00:00Z,0,0,0,0,false\r\n",
+        """
+        from,started,completed,canceled,incidents,isIncomplete\r
+        2020-03-01T23:00:00Z,0,0,0,0,false\r
+        """,
         buckets);
     assertEquals(2, skep.run("process throughput --csv --json").code());
   }
