@@ -33,7 +33,7 @@ final class OptionalConnectorKeys {
           AddedAgentTypes.KEY,
           bool(),
           "false",
-          "Whether the AI agent takes the job types that end in `:2` also in a cluster that was [upgraded from 0.4](../develop/ai-agent.md#clusters-upgraded-from-04)");
+          "Whether the AI agent takes the job types that end in `:2` also in a cluster that was [upgraded from 0.4](ai-agent.md#clusters-upgraded-from-04)");
 
   private static final Key<String> SENDGRID =
       url("sendgrid", "https://api.sendgrid.com", "SendGrid's API");
