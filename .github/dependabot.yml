@@ -13,7 +13,7 @@ updates:
       # The tests use old clients on purpose, and a newer artifact may have another licence.
       - dependency-name: io.camunda:*
   - package-ecosystem: npm
-    directories: [/clients/console, /testing/connectors, /testing/kubernetes, /testing/e2e/node, /testing/benchmarks/peers/node, /.ci/camunda7-clients-sources]
+    directories: [/clients/console, /packaging/site, /testing/connectors, /testing/kubernetes, /testing/e2e/node, /testing/benchmarks/peers/node, /.ci/camunda7-clients-sources]
     schedule:
       interval: weekly
     groups:
