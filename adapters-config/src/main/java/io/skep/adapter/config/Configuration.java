@@ -80,6 +80,11 @@ public final class Configuration {
     return locations.file(path);
   }
 
+  /// The directory that has `bin`.
+  public Path installation() {
+    return locations.installation();
+  }
+
   /// Where the broker's data are, or will be.
   public Path dataDirectory() {
     return locations.data(of(BrokerKeys.DIRECTORY));

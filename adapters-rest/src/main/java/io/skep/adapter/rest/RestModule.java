@@ -28,6 +28,7 @@ import io.skep.adapter.rest.command.TimerRoutes;
 import io.skep.adapter.rest.command.TransferRoutes;
 import io.skep.adapter.rest.command.UserTaskRoutes;
 import io.skep.adapter.rest.console.ConsoleRoutes;
+import io.skep.adapter.rest.console.ManualRoutes;
 import io.skep.adapter.rest.console.SavedViewRoutes;
 import io.skep.adapter.rest.conversion.ConversionRoutes;
 import io.skep.adapter.rest.document.DocumentRoutes;
@@ -72,6 +73,10 @@ public interface RestModule {
   @Binds
   @IntoSet
   RouteTable.Source console(ConsoleRoutes routes);
+
+  @Binds
+  @IntoSet
+  RouteTable.Source manual(ManualRoutes routes);
 
   @Binds
   @IntoSet

@@ -1,6 +1,7 @@
 package io.skep.adapter.rest;
 
 import io.skep.crypto.tls.Credentials;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
@@ -31,6 +32,7 @@ import java.util.List;
 /// @param traceLink where a browser finds a trace, with `{traceId}` in it; empty if that is not
 ///   known
 /// @param strictUserAgents the beginnings of the user agents that get the strict view of the API
+/// @param manual the folder with the site of the manual, which need not exist
 public record RestSettings(
     boolean enabled,
     String host,
@@ -50,7 +52,8 @@ public record RestSettings(
     boolean engineRestEnabled,
     boolean batchIgnoresNulls,
     String traceLink,
-    List<String> strictUserAgents) {
+    List<String> strictUserAgents,
+    Path manual) {
 
   /// What sets the port.
   public static final String PORT_KEY = "server.port";

@@ -48,7 +48,7 @@ public record Target(@Nullable String authority, String contextPath, String path
   }
 
   /// A prefix with a slash at its beginning and none at its end; empty for `/`.
-  static String prefix(String text) {
+  public static String prefix(String text) {
     int from = 0;
     int to = text.length();
     while (from < to && text.charAt(from) == '/') from++;

@@ -164,7 +164,8 @@ public final class RestKeys {
         configuration.of(ENGINE_REST_ENABLED),
         configuration.of(BATCH_IGNORES_NULLS),
         configuration.of(TracingKeys.LINK, ""),
-        strictUserAgents(configuration));
+        strictUserAgents(configuration),
+        configuration.installation().resolve("manual"));
   }
 
   private static List<String> strictUserAgents(Configuration configuration) {

@@ -7,7 +7,6 @@ import io.skep.adapter.rest.RestSettings;
 import io.skep.adapter.rest.dev.FolderRoutes;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
-import io.skep.http.Gzip;
 import io.skep.http.JsonWriter;
 import io.skep.http.Problem;
 import io.skep.http.Response;
@@ -31,9 +30,6 @@ public final class ConsoleRoutes implements RouteTable.Source {
   private static final Pattern NAME =
       Pattern.compile("([a-z0-9-]+/)*[\\w-]+(\\.[\\w-]+)*\\.(html|js|css|svg|png|woff2?|ttf)");
 
-  /// The name of each file in this folder has a hash of its content.
-  private static final String HASHED = "assets/";
-
   /// The page of a build that had no Node.js.
   private static final String LEFT_OUT =
       """
@@ -48,35 +44,27 @@ public final class ConsoleRoutes implements RouteTable.Source {
       </html>
       """;
 
-  private static final int LEAST_COMPRESSED_BYTES = 500;
-
-  private static final Map<String, String> HEADERS =
-      Map.of(
-          "x-content-type-options",
-          "nosniff",
-          "referrer-policy",
-          "no-referrer",
-          "vary",
-          "accept-encoding");
-
   private final Map<String, ConsoleFile> files = new ConcurrentHashMap<>();
 
   private final List<String> formHosts;
   private final String policy;
   private final String folder;
+  private final @Nullable String manual;
 
   @Inject
-  ConsoleRoutes(RestSettings settings) {
-    this(settings.formHosts());
+  ConsoleRoutes(RestSettings settings, ManualRoutes manual) {
+    this(settings.formHosts(), "/console/", manual.startPage());
   }
 
   ConsoleRoutes(List<String> formHosts) {
-    this(formHosts, "/console/");
+    this(formHosts, "/console/", null);
   }
 
   /// @param folder of the files in the class path, with a slash at both ends
-  ConsoleRoutes(List<String> formHosts, String folder) {
+  /// @param manual the absolute path of the manual's start page, or `null` if there is no manual
+  ConsoleRoutes(List<String> formHosts, String folder, @Nullable String manual) {
     this.folder = folder;
+    this.manual = manual;
     this.formHosts = formHosts;
     policy = PagePolicy.of(formHosts);
   }
@@ -165,39 +153,21 @@ public final class ConsoleRoutes implements RouteTable.Source {
   }
 
   /// The operator's settings for the page, which its content security policy already makes public,
-  /// and whether this is `skep dev`.
+  /// whether this is `skep dev`, and where the manual is.
   private Response settings(RouteTable table) {
     var json = new JsonWriter().open().texts("formHosts", formHosts);
     if (table.routes().stream().anyMatch(route -> route.path().equals(FolderRoutes.FILES)))
       json.bool("hasFolder", true);
+    if (manual != null) json.text("manual", manual);
     return Response.json(json.close()).with("cache-control", "no-cache");
   }
 
   private Response file(String name, Request request) {
-
     ConsoleFile file =
         NAME.matcher(name).matches() ? files.computeIfAbsent(name, this::read) : null;
     if (file == null)
       throw Problem.notFound("Expected a file of the console, but there is no " + name);
-    String known = request.header("if-none-match");
-    boolean isKnown = known != null && known.contains(file.tag());
-    boolean isCompressed =
-        Gzip.isAccepted(request.header("accept-encoding"))
-            && file.bytes().length >= LEAST_COMPRESSED_BYTES;
-    Response response =
-        isKnown
-            ? new Response(304, null, new byte[0])
-            : new Response(
-                200, file.contentType(), isCompressed ? file.compressed() : file.bytes());
-    if (isCompressed && !isKnown) response = response.with("content-encoding", "gzip");
-    response = response.with("etag", file.tag()).with("content-security-policy", policy);
-    // The page is asked for each time, so that after an upgrade it names the new files.
-    response =
-        response.with(
-            "cache-control", name.startsWith(HASHED) ? "max-age=31536000, immutable" : "no-cache");
-    for (var header : HEADERS.entrySet())
-      response = response.with(header.getKey(), header.getValue());
-    return response;
+    return file.answer(request, name.startsWith(ConsoleFile.HASHED), policy);
   }
 
   /// `null` if there is no such file, which is then not remembered.

@@ -1,4 +1,4 @@
-/// The console's files, and addresses that lead to it.
+/// The files of the console and the manual, and addresses that lead to the console.
 @NullMarked
 package io.skep.adapter.rest.console;
 

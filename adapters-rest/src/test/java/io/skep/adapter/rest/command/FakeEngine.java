@@ -16,6 +16,7 @@ import io.skep.port.in.ResourceDeletions;
 import io.skep.port.in.query.ResourceHistory;
 import io.skep.port.out.Reply;
 import io.skep.port.out.Reply.Answered;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,7 +56,8 @@ final class FakeEngine implements CommandGateway, JobActivation {
             false,
             false,
             "",
-            List.of());
+            List.of(),
+            Path.of("manual"));
     new DeploymentRoutes(
             this,
             (key, _, _, _) ->

@@ -140,12 +140,23 @@ class ConsoleRoutesTest {
   @Test
   void shouldSayWhatToInstallIfTheBuildHasLeftTheConsoleOut() {
     table = new RouteTable();
-    new ConsoleRoutes(List.of(), "/nothing/").addTo(table);
+    new ConsoleRoutes(List.of(), "/nothing/", null).addTo(table);
 
     Response page = get("/", Map.of(), Map.of());
 
     assertEquals("text/html; charset=utf-8", page.contentType());
     assertTrue(new String(page.body(), UTF_8).contains("install Node.js"));
+  }
+
+  @Test
+  void shouldNameTheManualInTheSettings() {
+    table = new RouteTable();
+    new ConsoleRoutes(List.of(), "/console/", "/skep/manual/").addTo(table);
+
+    Response settings = get("/console/settings.json", Map.of(), Map.of());
+
+    assertEquals(
+        "{\"formHosts\":[],\"manual\":\"/skep/manual/\"}", new String(settings.body(), UTF_8));
   }
 
   @Test
