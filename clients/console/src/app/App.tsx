@@ -61,7 +61,7 @@ export function App() {
     <>
       <Bar isIn={isIn} />
       <div class="shell">
-        {isIn && <Navigation place={route?.under ?? name} />}
+        {isIn && <Navigation place={route?.under ?? name} guide={route?.guide} />}
         <main id="content" tabIndex={-1}>
           {now.state === 'out' && <SignIn problem={now.problem} />}
           {now.state === 'unknown' && now.problem && (

@@ -5,6 +5,7 @@ import { lookUp, t } from '../i18n/strings';
 import { Button } from '../ui/Button';
 import { Icon } from '../ui/Icon';
 import { places } from './entrance';
+import { useManual } from './manual';
 import { sidebar } from './preferences';
 import { isRoomRefused, useYielding, wantsRoom } from './room';
 import { GROUPS } from './routes';
@@ -19,7 +20,8 @@ function closeDrawerOnEscape({ key }: KeyboardEvent) {
   document.querySelector<HTMLElement>('.bar-menu')?.focus();
 }
 
-export function Navigation({ place }: { place: string }) {
+export function Navigation({ place, guide }: { place: string; guide?: string }) {
+  const manual = useManual();
   const isOpen = useStore(isDrawerOpen);
   const isYielding = useYielding();
   const isCollapsed = useStore(sidebar) === 'collapsed' || isYielding;
@@ -61,6 +63,14 @@ export function Navigation({ place }: { place: string }) {
             ))}
           </div>
         ))}
+        {manual && (
+          <div class="sidebar-group">
+            <a href={guide ? `${manual}${guide}.html` : manual} target="_blank" title={t.shell.guideHint}>
+              <Icon name="guide" />
+              <span class="sidebar-text">{t.shell.guide}</span>
+            </a>
+          </div>
+        )}
         <Button
           kind="plain"
           class="sidebar-toggle"

@@ -13,6 +13,8 @@ export const GROUPS = ['Monitor', 'Work', 'Execution', 'Reports', 'Administratio
 
 export interface Route {
   title: string;
+  /** The page of the manual that explains this page: its path in `docs`, without `.md`. */
+  guide: string;
   /** A page has a group and an icon, or is `under` another page. */
   group?: (typeof GROUPS)[number];
   icon?: IconName;
@@ -37,6 +39,7 @@ export const ROUTES = new Map<string, Route>([
     '',
     {
       title: 'Overview',
+      guide: 'operate/console',
       group: 'Monitor',
       icon: 'overview',
       load: () => import('../pages/overview/OverviewPage'),
@@ -47,6 +50,7 @@ export const ROUTES = new Map<string, Route>([
     'incidents',
     {
       title: 'Incidents',
+      guide: 'operate/repair',
       group: 'Monitor',
       icon: 'incidents',
       load: () => import('../pages/incidents/IncidentsPage'),
@@ -57,6 +61,7 @@ export const ROUTES = new Map<string, Route>([
     'instances',
     {
       title: 'Instances',
+      guide: 'operate/console',
       group: 'Monitor',
       icon: 'instances',
       load: () => import('../pages/instances/InstancesPage'),
@@ -65,12 +70,19 @@ export const ROUTES = new Map<string, Route>([
   ],
   [
     'instance',
-    { title: 'Instance', load: () => import('../pages/instance/InstancePage'), needs: INSTANCES, under: 'instances' },
+    {
+      title: 'Instance',
+      guide: 'operate/console',
+      load: () => import('../pages/instance/InstancePage'),
+      needs: INSTANCES,
+      under: 'instances',
+    },
   ],
   [
     'processes',
     {
       title: 'Processes',
+      guide: 'operate/console',
       group: 'Work',
       icon: 'processes',
       load: () => import('../pages/processes/ProcessesPage'),
@@ -81,6 +93,7 @@ export const ROUTES = new Map<string, Route>([
     'editor',
     {
       title: 'Editor',
+      guide: 'develop/editor',
       group: 'Work',
       icon: 'edit',
       load: () => import('../pages/editor/EditorPage'),
@@ -89,16 +102,29 @@ export const ROUTES = new Map<string, Route>([
   ],
   [
     'replay',
-    { title: 'Replay', load: () => import('../pages/replay/ReplayPage'), needs: [needs.REPLAY], under: 'processes' },
+    {
+      title: 'Replay',
+      guide: 'develop/replay',
+      load: () => import('../pages/replay/ReplayPage'),
+      needs: [needs.REPLAY],
+      under: 'processes',
+    },
   ],
   [
     'usage',
-    { title: 'Usage by process', load: () => import('../pages/usage/UsagePage'), needs: INSTANCES, under: 'processes' },
+    {
+      title: 'Usage by process',
+      guide: 'operate/noisy-processes',
+      load: () => import('../pages/usage/UsagePage'),
+      needs: INSTANCES,
+      under: 'processes',
+    },
   ],
   [
     'rollout',
     {
       title: 'Rollout',
+      guide: 'operate/rollouts',
       load: () => import('../pages/rollout/RolloutPage'),
       needs: [needs.READ_PROCESS],
       under: 'processes',
@@ -108,6 +134,7 @@ export const ROUTES = new Map<string, Route>([
     'releases',
     {
       title: 'Releases',
+      guide: 'operate/rollouts',
       load: () => import('../pages/rollout/ReleasesPage'),
       needs: [needs.READ_PROCESS],
       under: 'processes',
@@ -117,6 +144,7 @@ export const ROUTES = new Map<string, Route>([
     'release',
     {
       title: 'Release',
+      guide: 'operate/rollouts',
       load: () => import('../pages/rollout/ReleasePage'),
       needs: [needs.READ_PROCESS],
       under: 'processes',
@@ -126,6 +154,7 @@ export const ROUTES = new Map<string, Route>([
     'tasks',
     {
       title: 'Tasks',
+      guide: 'develop/tasks',
       group: 'Work',
       icon: 'tasks',
       load: () => import('../pages/tasks/TasksPage'),
@@ -137,6 +166,7 @@ export const ROUTES = new Map<string, Route>([
     'decisions',
     {
       title: 'Decisions',
+      guide: 'model/decisions',
       group: 'Monitor',
       icon: 'decisions',
       load: () => import('../pages/decisions/DecisionsPage'),
@@ -147,6 +177,7 @@ export const ROUTES = new Map<string, Route>([
     'decision',
     {
       title: 'Decision',
+      guide: 'model/decisions',
       load: () => import('../pages/decisions/DecisionPage'),
       needs: [needs.READ_EVALUATION],
       under: 'decisions',
@@ -156,6 +187,7 @@ export const ROUTES = new Map<string, Route>([
     'decision-definition',
     {
       title: 'Decision',
+      guide: 'model/decisions',
       load: () => import('../pages/decisions/DefinitionPage'),
       needs: [needs.READ_DECISION],
       under: 'decisions',
@@ -165,6 +197,7 @@ export const ROUTES = new Map<string, Route>([
     'workers',
     {
       title: 'Workers',
+      guide: 'develop/workers',
       group: 'Execution',
       icon: 'workers',
       load: () => import('../pages/workers/WorkersPage'),
@@ -175,6 +208,7 @@ export const ROUTES = new Map<string, Route>([
     'messages',
     {
       title: 'Messages',
+      guide: 'model/messages',
       group: 'Execution',
       icon: 'messages',
       load: () => import('../pages/messages/MessagesPage'),
@@ -185,6 +219,7 @@ export const ROUTES = new Map<string, Route>([
     'timers',
     {
       title: 'Timers',
+      guide: 'develop/timers',
       group: 'Execution',
       icon: 'timers',
       load: () => import('../pages/timers/TimersPage'),
@@ -195,6 +230,7 @@ export const ROUTES = new Map<string, Route>([
     'analysis',
     {
       title: 'Analysis',
+      guide: 'operate/analysis',
       group: 'Reports',
       icon: 'analysis',
       load: () => import('../pages/analysis/AnalysisPage'),
@@ -205,6 +241,7 @@ export const ROUTES = new Map<string, Route>([
     'dashboard',
     {
       title: 'Dashboard',
+      guide: 'operate/analysis',
       group: 'Reports',
       icon: 'dashboard',
       load: () => import('../pages/dashboard/DashboardPage'),
@@ -215,6 +252,7 @@ export const ROUTES = new Map<string, Route>([
     'operations',
     {
       title: 'Operations',
+      guide: 'operate/repair',
       group: 'Monitor',
       icon: 'operations',
       load: () => import('../pages/operations/OperationsPage'),
@@ -225,6 +263,7 @@ export const ROUTES = new Map<string, Route>([
     'audit',
     {
       title: 'Audit',
+      guide: 'secure/audit',
       group: 'Administration',
       icon: 'audit',
       load: () => import('../pages/audit/AuditPage'),
@@ -236,6 +275,7 @@ export const ROUTES = new Map<string, Route>([
     'cluster',
     {
       title: 'Cluster',
+      guide: 'operate/cluster',
       group: 'Administration',
       icon: 'cluster',
       load: () => import('../pages/cluster/ClusterPage'),
@@ -246,6 +286,7 @@ export const ROUTES = new Map<string, Route>([
     'erasure',
     {
       title: 'Erasure',
+      guide: 'secure/personal-data',
       group: 'Administration',
       icon: 'erasure',
       load: () => import('../pages/erasure/ErasurePage'),
@@ -256,6 +297,7 @@ export const ROUTES = new Map<string, Route>([
     'access',
     {
       title: 'Access',
+      guide: 'secure/access',
       group: 'Administration',
       icon: 'access',
       load: () => import('../pages/access/AccessPage'),

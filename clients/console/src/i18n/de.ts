@@ -9,6 +9,8 @@ export const de: Strings = {
     navigation: 'Hauptnavigation',
     expand: 'Ausklappen',
     collapse: 'Einklappen',
+    guide: 'Anleitung',
+    guideHint: 'Die englische Anleitung zu dieser Seite in einem neuen Tab öffnen',
     roles: (roles) => `Rollen: ${roles}`,
     signOut: 'Abmelden',
     notFound: 'Seite nicht gefunden',

@@ -13,6 +13,8 @@ export const en = {
     navigation: 'Main navigation',
     expand: 'Expand sidebar',
     collapse: 'Collapse sidebar',
+    guide: 'Guide',
+    guideHint: 'Open the guide to this page in a new tab',
     roles: (roles: string) => `Roles: ${roles}`,
     signOut: 'Sign out',
     notFound: 'Page not found',

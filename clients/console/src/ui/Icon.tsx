@@ -16,6 +16,7 @@ const PATHS = {
   cluster: 'M3 4h18v6H3zM3 14h18v6H3zM7 7h1M7 17h1',
   access: 'M5 11h14v10H5zM8 11V7a4 4 0 0 1 8 0v4',
   erasure: 'M9 20l-5-5L15 4l6 6-10 10zM9 10l6 6M9 20h11',
+  guide: 'M12 7L3 5v13l9 2 9-2V5zM12 7v13',
   search: 'M11 4a7 7 0 1 0 0 14 7 7 0 0 0 0-14zM16 16l5 5',
   calendar: 'M4 6h16v14H4zM4 11h16M8 3v4M16 3v4',
   menu: 'M4 6h16M4 12h16M4 18h16',

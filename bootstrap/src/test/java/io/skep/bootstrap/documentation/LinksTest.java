@@ -20,8 +20,10 @@ class LinksTest {
   private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
   private static final Path DECISIONS = ROOT.resolve("docs/internals/adr");
   private static final List<String> PARTS =
-      List.of("start", "develop", "operate", "secure", "migrate", "reference", "internals");
+      List.of(
+          "start", "model", "develop", "operate", "secure", "migrate", "reference", "internals");
   private static final Pattern LINK = Pattern.compile("]\\(([^)\\s]+)\\)");
+  private static final Pattern GUIDE = Pattern.compile("guide: '([^']*)'");
   private static final Pattern CODE =
       Pattern.compile("^```.*?^```$", Pattern.MULTILINE | Pattern.DOTALL);
   private static final Pattern HEADING = Pattern.compile("^#+ +(.+)$", Pattern.MULTILINE);
@@ -55,10 +57,25 @@ class LinksTest {
     assertEquals(filesIn(DECISIONS), linkedFrom(DECISIONS.resolve("README.md"), DECISIONS));
   }
 
+  @Test
+  void shouldHaveTheGuidesThatTheConsoleLinksTo() throws IOException {
+    // given
+    String routes = Files.readString(ROOT.resolve("clients/console/src/app/routes.ts"));
+
+    // when
+    List<String> guides =
+        GUIDE.matcher(routes).results().map(guide -> "docs/" + guide.group(1) + ".md").toList();
+
+    // then
+    assertTrue(guides.contains("docs/develop/editor.md"), guides::toString);
+    assertEquals(
+        List.of(), guides.stream().filter(guide -> !Files.exists(ROOT.resolve(guide))).toList());
+  }
+
   private static List<Path> pages() throws IOException {
     try (var documentation = Files.walk(ROOT.resolve("docs"))) {
       return Stream.concat(
-              Stream.of(ROOT.resolve("README.md"), ROOT.resolve("CONTRIBUTING.md")),
+              Stream.of("README.md", "CONTRIBUTING.md", "SECURITY.md").map(ROOT::resolve),
               documentation.filter(file -> file.toString().endsWith(".md")))
           .toList();
     }
