@@ -1,7 +1,7 @@
 // The editor on a cluster works on a set of files: a process with its decisions, forms and called processes.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { deploy, expectAccessible, screenshots, until } from '../support/console.js';
+import { deploy, expectAccessible, picture, screenshots, until } from '../support/console.js';
 import { shape } from '../support/drawing.js';
 import { barButton, draftText, hasStatus, opened, showPanel, useEditor } from '../support/editor.js';
 import { form } from '../support/forms.js';
@@ -180,6 +180,7 @@ test('should change a process, its decision and its form together, and release w
   for (const [name, change] of changes) await row(dialog, name, change);
   await dialog.getByLabel(STAGE).check();
   await expectAccessible(page);
+  await picture(page, 'editor-release');
   await screenshots(page, 'editor-set-deploy');
   await button(dialog, 'Stage').click();
   const staged = await shownRelease(page, 'Staged');

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { promisify } from 'node:util';
 import { HOME } from '../support/broker.js';
-import { screenshots, until } from '../support/console.js';
+import { picture, screenshots, until } from '../support/console.js';
 import { choose, openGroup, property, shape, tool } from '../support/drawing.js';
 import { hasStatus, newFile, showPanel, useEditor } from '../support/editor.js';
 
@@ -134,6 +134,7 @@ test('should draw a process, be warned of its deadlock, fix it, run it, and save
     .first()
     .click();
   await problems.getByRole('list', { name: 'Path' }).getByText("'Free?' takes the flow").waitFor();
+  await picture(page, 'editor-problems');
   await screenshots(page, 'first-process-deadlock');
   await select(page, merge);
   await page.locator('.djs-context-pad [data-action=replace]').click();

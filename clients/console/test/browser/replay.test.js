@@ -1,7 +1,7 @@
 // Replaying ended instances against a changed model.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { deploy, expectAccessible, screenshots, useConsole, work } from '../support/console.js';
+import { deploy, expectAccessible, picture, screenshots, useConsole, work } from '../support/console.js';
 import { bpmn, part, service } from '../support/models.js';
 
 const order = (limit) =>
@@ -57,6 +57,7 @@ test('should group the instances, and show a difference on both diagrams', async
   assert.equal(await recorded.locator('.is-taken[data-element-id="large-review"]').count(), 0);
   assert.equal(await page.getByRole('list', { name: 'Examples' }).getByRole('link').count(), 2);
   await expectAccessible(page);
+  await picture(page, 'replay');
   await screenshots(page, 'replay');
 
   await page.getByRole('button', { name: 'Same outcome' }).click();

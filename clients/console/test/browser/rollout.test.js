@@ -1,7 +1,7 @@
 // Staging a version, rolling it out, and deciding about it.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { deploy, expectAccessible, screenshots, until } from '../support/console.js';
+import { deploy, expectAccessible, picture, screenshots, until } from '../support/console.js';
 import { property, shape } from '../support/drawing.js';
 import { barButton, showPanel, useEditor } from '../support/editor.js';
 import { bpmn, part, service } from '../support/models.js';
@@ -132,6 +132,7 @@ test('should edit, check, replay, stage, roll out to 5 %, compare and promote', 
   await rowOf(page, 'Comparison', `Reached end event “Done” ${100 - candidates}`).waitFor();
   await rowOf(page, 'Members', `Differs from version 1 ${candidates} 0`).waitFor();
   await expectAccessible(page);
+  await picture(page, 'rollout', region(page, 'Comparison'));
   await screenshots(page, 'rollout');
   await region(page, 'Comparison').getByRole('link', { name: 'Instances' }).last().click();
   await page.getByRole('heading', { name: new RegExp(`^Instances ?${candidates}$`) }).waitFor();

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { HOME } from '../support/broker.js';
-import { until } from '../support/console.js';
+import { picture, until } from '../support/console.js';
 import { property, shape } from '../support/drawing.js';
 import { barButton, hasStatus, showPanel, useEditor } from '../support/editor.js';
 import { changedLines } from '../support/losses.js';
@@ -42,7 +42,7 @@ test('should edit, run and save the model as the tour says', async () => {
   // The field checks its expression with a delay.
   await page.getByText('Unparsable FEEL expression.').waitFor({ state: 'hidden' });
   await page.mouse.move(0, 0);
-  if (process.env.PICTURES) await page.screenshot({ path: `${HOME}docs/images/editor.png` });
+  await picture(page, 'editor');
   await complete.click();
   await run.getByRole('status').getByText('Completed').waitFor();
 

@@ -6,6 +6,7 @@ import axe from 'axe-core';
 import { chromium } from 'playwright-core';
 
 const TARGET = fileURLToPath(new URL('../../target/', import.meta.url));
+const IMAGES = fileURLToPath(new URL('../../../../docs/images/', import.meta.url));
 /** The headless shell comes first, because the tests take a third less processor time with it. */
 const BROWSERS = ['chromium-headless-shell', 'chromium', 'chromium-browser', 'google-chrome'];
 const CHROMIUM = process.env.CHROMIUM ?? BROWSERS.map((name) => `/usr/bin/${name}`).find(existsSync);
@@ -103,6 +104,13 @@ export async function screenshots(page, name) {
   await page.evaluate(() => new Promise((resolve) => setTimeout(resolve, 300)));
   await take('phone');
   await page.setViewportSize(size);
+}
+
+/** With PICTURES=1 writes what the window shows to docs/images/NAME.png, after scrolling to the locator `focus`. */
+export async function picture(page, name, focus) {
+  if (!process.env.PICTURES) return;
+  await focus?.evaluate((element) => element.scrollIntoView({ block: 'center' }));
+  await page.screenshot({ path: `${IMAGES}${name}.png` });
 }
 
 /** What `check` gives once that is truthy and it does not throw. */

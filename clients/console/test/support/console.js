@@ -5,7 +5,7 @@ import { PASSWORD, startBroker, startBrokerWithUsers, startDev } from './broker.
 import { launch, openWindow } from './browser.js';
 
 export { deploy, PASSWORD, work } from './broker.js';
-export { expectAccessible, screenshots, until } from './browser.js';
+export { expectAccessible, picture, screenshots, until } from './browser.js';
 
 /**
  * One broker and one Chromium for the tests of a file. `users` are roles by names, `settings` are the broker's, and
