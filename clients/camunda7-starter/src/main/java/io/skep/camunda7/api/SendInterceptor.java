@@ -15,8 +15,12 @@ public interface SendInterceptor {
   /// Precedes each read, and may refuse it with an exception.
   ///
   /// @param call such as `TaskQuery.list`; empty for a command that selects its receivers
-  /// @param ignoresFailures whether it is needed to repair a failed step, or for other work
   /// @param named returns the instances that the read names; null if it names none
+  default void beforeRead(String call, @Nullable Supplier<List<ProcessInstance>> named) {}
+
+  /// The same, and says whether the read is needed to repair a failed step, or for other work.
   default void beforeRead(
-      String call, boolean ignoresFailures, @Nullable Supplier<List<ProcessInstance>> named) {}
+      String call, boolean ignoresFailures, @Nullable Supplier<List<ProcessInstance>> named) {
+    beforeRead(call, named);
+  }
 }
