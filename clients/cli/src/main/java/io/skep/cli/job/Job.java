@@ -40,13 +40,14 @@ public final class Job implements Runnable {
       throw new Problem("No job has the key %d. 'skep job list' lists them".formatted(key));
     if (output.tookJson(job)) return;
     output.say(
-        "Job %d of type %s at %s in instance %s: %s, %s retries left",
+        "Job %d of type %s at %s in instance %s: %s, %s %s left",
         key,
         Table.printable(job.type()),
         Table.printable(job.elementId()),
         job.processInstanceKey(),
         Output.words(job.state()),
-        job.retries());
+        job.retries(),
+        job.retries() == 1 ? "retry" : "retries");
     if (job.hasNextRetryTime()) output.say("Next retry at %s", Output.time(job.nextRetryTime()));
     var failures = job.failures();
     if (failures.isEmpty()) return;
