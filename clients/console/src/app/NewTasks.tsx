@@ -61,7 +61,7 @@ function Watch({ name }: { name: string }) {
     const hasAccount = user().name !== null;
     const filter = {
       state: { $in: OPEN_STATES },
-      isPostponed: false,
+      hasPostponement: false,
       ...(hasAccount ? { isForMe: true } : { assignee: name }),
     };
     const sort = [{ field: 'creationDate', order: 'DESC' } as const];

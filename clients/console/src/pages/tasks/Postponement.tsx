@@ -19,7 +19,7 @@ const path = (task: Task) => `tasks/${task.userTaskKey}/postponement`;
 const isInOwnLists = (task: Task) => (!task.assignee || task.assignee === me()) && !lacksOn(task, 'COMPLETE');
 
 export const PostponeButton = ({ task }: { task: Task }) =>
-  isInOwnLists(task) && !task.isPostponed && !isLate(task, engineNow()) ? (
+  isInOwnLists(task) && !task.postponedUntil && !isLate(task, engineNow()) ? (
     <Button disabled={waitsFor(task)} onClick={() => show(<Postpone task={task} />)}>
       {t.postponement.postpone}
     </Button>

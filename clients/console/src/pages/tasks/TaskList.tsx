@@ -32,7 +32,7 @@ const valueOf = (task: Row, name: string) =>
 const Marks = ({ task }: { task: Row }) => (
   <>
     {task.isSuspended && <span class="state paused">{t.inbox.suspended}</span>}{' '}
-    {task.isPostponed && <span class="inbox-mark plain">{t.postponement.mark(when(task.postponedUntil))}</span>}{' '}
+    {task.postponedUntil && <span class="inbox-mark plain">{t.postponement.mark(when(task.postponedUntil))}</span>}{' '}
     {isOpen(task) && hasDraft(me(), draftSubject(task)) && <span class="inbox-mark">{t.inbox.draft}</span>}{' '}
     {task.hasUnknownCandidates && <span class="inbox-mark">{t.inbox.unknownCandidates}</span>}
     {task.hasUnknownAssignee && <span class="inbox-mark">{t.inbox.unknownAssignee}</span>}

@@ -78,7 +78,7 @@ export function TaskView({ task, next }: { task: Task; next?: string }) {
         </div>
       )}
       <Facts task={task} />
-      {task.isPostponed && <PostponedNote task={task} />}
+      {task.postponedUntil && <PostponedNote task={task} />}
       {task.hasUnknownCandidates && <p class="problem">{t.task.unknownCandidates}</p>}
       {task.hasUnknownAssignee && <p class="problem">{t.task.unknownAssignee}</p>}
       {contents?.documentation && <Documentation text={contents.documentation} />}

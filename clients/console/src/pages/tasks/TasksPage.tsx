@@ -65,7 +65,7 @@ export default function TasksPage() {
   const found = list.isStale && list.error ? undefined : list.data;
   const rows = found?.items ?? [];
   const columns = columnsOf(address.query);
-  const next = rows.find((one) => one.userTaskKey !== key && isOpen(one) && !one.isPostponed);
+  const next = rows.find((one) => one.userTaskKey !== key && isOpen(one) && !one.postponedUntil);
   const selected = useSelection(listOf('page', 'sort', 'columns'), rows);
   const isSelectable = !key && !hasEnded(address.query) && (selected.tasks.length > 0 || rows.some(mayAssign));
   const selection = isSelectable ? selected : undefined;

@@ -68,7 +68,7 @@ export function taskFilter(query: URLSearchParams, name: string) {
   else if (who === 'mine') filter.assignee = name;
   else if (text('assignee')) filter.assignee = text('assignee');
   if (who === 'me') filter.isForMe = true;
-  if (who === 'postponed' || hidesPostponed(query)) filter.isPostponed = who === 'postponed';
+  if (who === 'postponed' || hidesPostponed(query)) filter.hasPostponement = who === 'postponed';
   if (text('group')) filter.candidateGroup = text('group');
   if (text('candidate')) filter.candidateUser = text('candidate');
   if (text('process')) filter.processDefinitionId = text('process');

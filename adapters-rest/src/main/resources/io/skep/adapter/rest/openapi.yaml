@@ -7851,8 +7851,8 @@ components:
         hasUnknownCandidates: {type: boolean}
         hasUnknownAssignee: {type: boolean, description: Whether the task is open and its assignee is known not to be a user}
         isSuspended: {type: boolean, description: Whether the task is open and its process instance is suspended}
-        isPostponed: {type: boolean, description: 'Whether the task is postponed by its assignee or, if it is unassigned, by the caller'}
-        postponedUntil: {type: [string, 'null'], format: date-time, description: When the postponement ends; null if the task is not postponed}
+        isPostponed: {type: boolean, description: 'Whether the task is open, and has a future follow-up date or a postponement'}
+        postponedUntil: {type: [string, 'null'], format: date-time, description: 'When the postponement by the assignee or, if the task is unassigned, by the caller ends; null if there is none'}
         userNames: {type: object, additionalProperties: {type: string}, description: 'The display names of its assignee, candidate users and completer, by username'}
     TaskPage:
       type: object
@@ -7905,6 +7905,7 @@ components:
         isForMe: {type: boolean, description: 'Tasks assigned to the caller, and unassigned tasks for which the caller is a candidate'}
         hasUnknownAssignee: {type: boolean}
         isPostponed: {type: boolean}
+        hasPostponement: {type: boolean, description: 'Tasks with a postponedUntil. Unlike isPostponed, it ignores follow-up dates'}
         $or: {type: array, items: {$ref: '#/components/schemas/TaskFilter'}}
     ProcessDefinition:
       type: object

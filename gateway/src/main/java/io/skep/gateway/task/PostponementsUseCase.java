@@ -4,6 +4,7 @@ import static io.skep.domain.engine.process.usertask.TaskPostponements.EVERYONE;
 import static io.skep.domain.view.TaskFields.ASSIGNEE;
 import static io.skep.domain.view.TaskFields.COMPLETION_DATE;
 import static io.skep.domain.view.TaskFields.DUE_DATE;
+import static io.skep.domain.view.TaskFields.FOLLOW_UP_DATE;
 import static io.skep.domain.view.TaskFields.POSTPONEMENTS;
 import static io.skep.domain.view.TaskFields.USER_TASK_KEY;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -74,15 +75,38 @@ final class PostponementsUseCase implements Postponements {
 
   @Override
   public CompletionStage<Condition> postponed(@Nullable String username, boolean isPostponed) {
-    // Older brokers have no postponements, and would refuse a search by them.
-    if (!commands.supports(Feature.PERSONAL_POSTPONEMENTS))
-      return completedStage(isPostponed ? any() : Condition.ALWAYS);
     return nowMs()
         .thenApply(nowMs -> postponedAt(nowMs, memberOf(username)))
         .thenApply(postponed -> isPostponed ? postponed : not(postponed));
   }
 
-  private static Condition postponedAt(long nowMs, String member) {
+  @Override
+  public CompletionStage<Condition> delayed(@Nullable String username, boolean isDelayed) {
+    return nowMs()
+        .thenApply(
+            nowMs -> {
+              Condition postponed = postponedAt(nowMs, memberOf(username));
+              return isDelayed
+                  ? any(followedUpAfter(nowMs), postponed)
+                  : Condition.all(notFollowedUpAfter(nowMs), not(postponed));
+            });
+  }
+
+  private static Condition followedUpAfter(long nowMs) {
+    return Condition.all(
+        COMPLETION_DATE.exists(false), FOLLOW_UP_DATE.compare(Operator.GREATER, nowMs));
+  }
+
+  private static Condition notFollowedUpAfter(long nowMs) {
+    return any(
+        FOLLOW_UP_DATE.exists(false),
+        FOLLOW_UP_DATE.compare(Operator.LESS_OR_EQUAL, nowMs),
+        COMPLETION_DATE.exists(true));
+  }
+
+  private Condition postponedAt(long nowMs, String member) {
+    // Older brokers have no postponements, and would refuse a search by them.
+    if (!commands.supports(Feature.PERSONAL_POSTPONEMENTS)) return any();
     var isLater =
         new Condition.Compare(POSTPONEMENTS, Operator.GREATER, List.of(Long.toString(nowMs)));
     return Condition.all(
@@ -98,30 +122,43 @@ final class PostponementsUseCase implements Postponements {
   }
 
   private static Condition not(Condition condition) {
+    if (condition.equals(any())) return Condition.ALWAYS;
     return new Condition.Unrelated(
         new Condition.Related(Entity.TASK, USER_TASK_KEY, USER_TASK_KEY, condition));
   }
 
   @Override
-  public CompletionStage<Map<Long, Long>> endsAmong(@Nullable String username, List<Hit> tasks) {
-    var ends = new HashMap<Long, Long>();
-    for (Hit task : tasks) {
-      String json = POSTPONEMENTS.of(task);
-      if (json == null || COMPLETION_DATE.of(task) != null) continue;
-      JsonObject all = JsonObject.ofCanonical(json.getBytes(UTF_8));
-      long untilMs =
-          Math.max(
-              TaskPostponements.untilMs(all, EVERYONE),
-              TaskPostponements.untilMs(all, memberOf(username)));
-      ends.put(task.id(), atMostUntilDue(task, untilMs));
-    }
-    if (ends.isEmpty()) return completedStage(Map.of());
+  public CompletionStage<Map<Long, Delay>> delaysAmong(@Nullable String username, List<Hit> tasks) {
+    List<Hit> dated =
+        tasks.stream()
+            .filter(task -> COMPLETION_DATE.of(task) == null)
+            .filter(task -> POSTPONEMENTS.of(task) != null || FOLLOW_UP_DATE.of(task) != null)
+            .toList();
+    if (dated.isEmpty()) return completedStage(Map.of());
     return nowMs()
         .thenApply(
             nowMs -> {
-              ends.values().removeIf(endMs -> endMs <= nowMs);
-              return ends;
+              var delays = new HashMap<Long, Delay>();
+              for (Hit task : dated) {
+                long endMs = endMs(task, username);
+                if (endMs > nowMs) delays.put(task.id(), new Delay(endMs));
+                else if (requireNonNullElse(FOLLOW_UP_DATE.of(task), 0L) > nowMs)
+                  delays.put(task.id(), new Delay(null));
+              }
+              return delays;
             });
+  }
+
+  /// Returns 0 if the task was not postponed for the user.
+  private static long endMs(Hit task, @Nullable String username) {
+    String json = POSTPONEMENTS.of(task);
+    if (json == null) return 0;
+    JsonObject all = JsonObject.ofCanonical(json.getBytes(UTF_8));
+    return atMostUntilDue(
+        task,
+        Math.max(
+            TaskPostponements.untilMs(all, EVERYONE),
+            TaskPostponements.untilMs(all, memberOf(username))));
   }
 
   private static long atMostUntilDue(Hit task, long untilMs) {

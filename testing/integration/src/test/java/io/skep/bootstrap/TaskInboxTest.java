@@ -281,6 +281,8 @@ class TaskInboxTest {
     assertEquals(!is, now.get("postponedUntil").isNull());
     assertEquals(1, search(user, process, "'isPostponed':" + is).size());
     assertEquals(0, search(user, process, "'isPostponed':" + !is).size());
+    assertEquals(1, search(user, process, "'hasPostponement':" + is).size());
+    assertEquals(0, search(user, process, "'hasPostponement':" + !is).size());
     return is;
   }
 
@@ -292,7 +294,22 @@ class TaskInboxTest {
   void shouldNotHideATaskUntilTheFollowUpDateOfItsModel() {
     deploy("begin", NATIVE + "<zeebe:taskSchedule followUpDate='2100-01-01T00:00:00Z'/>", "Begin");
 
-    assertFalse(isPostponed("kim", start("begin", "{}")));
+    JsonNode task = broker.send("kim", "GET " + path(start("begin", "{}")), "").json();
+
+    assertTrue(task.get("postponedUntil").isNull());
+    assertEquals(1, search("kim", "begin", "'hasPostponement':false").size());
+    assertEquals(0, search("kim", "begin", "'hasPostponement':true").size());
+  }
+
+  @Test
+  void shouldCountAFutureFollowUpDateAsPostponedAsRelease05Did() {
+    deploy("dated", NATIVE + "<zeebe:taskSchedule followUpDate='2100-01-01T00:00:00Z'/>", "Dated");
+
+    JsonNode task = broker.send("kim", "GET " + path(start("dated", "{}")), "").json();
+
+    assertTrue(task.get("isPostponed").asBoolean());
+    assertEquals(1, search("kim", "dated", "'isPostponed':true").size());
+    assertEquals(0, search("kim", "dated", "'isPostponed':false").size());
   }
 
   @Test

@@ -37,7 +37,6 @@ import org.jspecify.annotations.Nullable;
 public final class TaskSearchRoutes implements RouteTable.Source {
   private static final String IS_FOR_ME = "isForMe";
   private static final String HAS_UNKNOWN_ASSIGNEE = "hasUnknownAssignee";
-
   private static final String IS_POSTPONED = "isPostponed";
 
   private final Queries queries;
@@ -71,6 +70,7 @@ public final class TaskSearchRoutes implements RouteTable.Source {
     boolean isForMe = Boolean.TRUE.equals(takeFlag(body, IS_FOR_ME));
     Boolean hasUnknownAssignee = takeFlag(body, HAS_UNKNOWN_ASSIGNEE);
     Boolean isPostponed = takeFlag(body, IS_POSTPONED);
+    Boolean hasPostponement = takeFlag(body, "hasPostponement");
     Search said = SearchReader.read(Entity.TASK, body, ReadCall.wantsWhole(request));
     if (isForMe && request.caller().name() == null) {
       throw Problem.invalid(
@@ -86,7 +86,12 @@ public final class TaskSearchRoutes implements RouteTable.Source {
     if (isPostponed != null)
       narrowed =
           narrowed.thenCombine(
-              postponements.postponed(request.caller().name(), isPostponed), TaskSearchRoutes::and);
+              postponements.delayed(request.caller().name(), isPostponed), TaskSearchRoutes::and);
+    if (hasPostponement != null)
+      narrowed =
+          narrowed.thenCombine(
+              postponements.postponed(request.caller().name(), hasPostponement),
+              TaskSearchRoutes::and);
     return narrowed.thenCompose(all -> page(request, all));
   }
 
@@ -147,17 +152,18 @@ public final class TaskSearchRoutes implements RouteTable.Source {
     return inbox
         .suspendedAmong(request.tenants(), tasks)
         .thenCombine(
-            postponements.endsAmong(request.caller().name(), tasks),
-            (suspended, postponed) ->
+            postponements.delaysAmong(request.caller().name(), tasks),
+            (suspended, delays) ->
                 ItemWriter.of(Entity.TASK, withDetails)
                     .and(
                         (task, out) -> {
-                          Long untilMs = postponed.get(task.id());
+                          Postponements.Delay delay = delays.get(task.id());
+                          Long untilMs = delay == null ? null : delay.untilMs();
                           out.texts("permittedActions", permittedActions(request, task))
                               .bool("hasUnknownCandidates", inbox.hasUnknownCandidates(task))
                               .bool(HAS_UNKNOWN_ASSIGNEE, hasUnknownAssignee.test(task))
                               .bool("isSuspended", suspended.contains(task.id()))
-                              .bool(IS_POSTPONED, untilMs != null)
+                              .bool(IS_POSTPONED, delay != null)
                               .text("postponedUntil", untilMs == null ? null : IsoTime.of(untilMs))
                               .open("userNames");
                           usersOf(task)

@@ -112,10 +112,10 @@ final class SearchSchemas {
           "isSuspended: {type: boolean, description: Whether the task is open and its process instance is suspended}");
       required.add("isPostponed");
       properties.add(
-          "isPostponed: {type: boolean, description: 'Whether the task is postponed by its assignee or, if it is unassigned, by the caller'}");
+          "isPostponed: {type: boolean, description: 'Whether the task is open, and has a future follow-up date or a postponement'}");
       required.add("postponedUntil");
       properties.add(
-          "postponedUntil: {type: [string, 'null'], format: date-time, description: When the postponement ends; null if the task is not postponed}");
+          "postponedUntil: {type: [string, 'null'], format: date-time, description: 'When the postponement by the assignee or, if the task is unassigned, by the caller ends; null if there is none'}");
       required.add("userNames");
       properties.add(
           "userNames: {type: object, additionalProperties: {type: string}, description: 'The display names of its assignee, candidate users and completer, by username'}");
@@ -192,7 +192,8 @@ final class SearchSchemas {
               + filters(Stream.of("variables"), variables)
               + "isForMe: {type: boolean, description: 'Tasks assigned to the caller, and unassigned tasks for which the caller is a candidate'}\n"
               + "hasUnknownAssignee: {type: boolean}\n"
-              + "isPostponed: {type: boolean}\n";
+              + "isPostponed: {type: boolean}\n"
+              + "hasPostponement: {type: boolean, description: 'Tasks with a postponedUntil. Unlike isPostponed, it ignores follow-up dates'}\n";
       default -> "";
     };
   }

@@ -72,7 +72,9 @@ public final class Tasks implements Runnable {
       description = "Show only tasks whose summary contains this text, in any case")
   private @Nullable String summary;
 
-  @Option(names = "--postponed", description = "Show only tasks postponed by you or their assignee")
+  @Option(
+      names = "--postponed",
+      description = "Show only tasks that are postponed or have a future follow-up date")
   private boolean postponed;
 
   @Option(names = "--completed", description = "List completed tasks instead, latest first")

@@ -17,11 +17,21 @@ import org.jspecify.annotations.Nullable;
 /// fail like [io.skep.port.in.query.Queries#one].
 public interface Postponements {
 
+  /// Why an open task is not to be worked on yet.
+  ///
+  /// @param untilMs when its postponement ends, in epoch milliseconds; `null` if only its follow-up
+  ///   date is in the future
+  record Delay(@Nullable Long untilMs) {}
+
   /// Returns a condition that matches the tasks that are postponed now, or all other tasks.
   CompletionStage<Condition> postponed(@Nullable String username, boolean isPostponed);
 
-  /// Returns when the postponed ones among the tasks return, in epoch milliseconds by task key.
-  CompletionStage<Map<Long, Long>> endsAmong(@Nullable String username, List<Hit> tasks);
+  /// Returns a condition that matches the open tasks that are postponed or have a future follow-up
+  /// date, or all other tasks.
+  CompletionStage<Condition> delayed(@Nullable String username, boolean isDelayed);
+
+  /// Returns the delays of those tasks that have one, by task key.
+  CompletionStage<Map<Long, Delay>> delaysAmong(@Nullable String username, List<Hit> tasks);
 
   /// Builds the command that postpones a task, at most until it is due. The stage fails with a
   /// [io.skep.domain.search.QueryRejectedException] if the time has passed, or the task is overdue.
