@@ -102,6 +102,38 @@ class LostTypesTest {
     assertTrue(found.contains("loses its Java type"), conversion.findings()::toString);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "${net + tax > limit}, true",
+    "${ok and -order.price * 3 == 0.3}, true",
+    "${execution.getVariable('net') / 3 > 1}, true",
+    "${net > limit}, false",
+    "${net % 2 == 1}, false",
+    "${items.size() - 1 > limit}, false",
+    "${loopCounter + 1 > limit}, false"
+  })
+  void shouldReportAConditionThatMayCalculateWithABigDecimal(String condition, boolean isReported) {
+    Resource model =
+        around(
+            """
+            <exclusiveGateway id='x'/><endEvent id='end'/>
+            <sequenceFlow id='f' sourceRef='x' targetRef='end'><conditionExpression>%s</conditionExpression></sequenceFlow>"""
+                .formatted(condition));
+
+    for (Converter converter : List.of(Models.CONVERTER, new Converter(STARTER))) {
+      String found = findings(converter.convert(model), REVIEW).toString();
+      assertEquals(isReported, found.contains("calculated with doubles"), found);
+    }
+  }
+
+  @Test
+  void shouldNotReportDecimalsThatTheApplicationCalculates() {
+    Resource model = call("<c:outputParameter name='v'>${net + tax}</c:outputParameter>", "");
+
+    assertEquals(List.of(), findings(new Converter(STARTER).convert(model), REVIEW));
+    assertTrue(findings(Models.CONVERTER.convert(model), REVIEW).toString().contains("doubles"));
+  }
+
   /// The types are those of JUEL's specification.
   @ParameterizedTest
   @CsvSource(

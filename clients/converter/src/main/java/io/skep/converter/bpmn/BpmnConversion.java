@@ -188,6 +188,7 @@ public final class BpmnConversion {
   private void convertScope(Element scope) {
     if (scope.is("process")) startEvents.convert(scope);
     ConcurrentOutputs.check(scope, report);
+    SharedVariables.check(scope, report);
     ConditionTiming.check(scope, report);
     cancelEvents.convert(scope);
     catchEvents.convert(scope);

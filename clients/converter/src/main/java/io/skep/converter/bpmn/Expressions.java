@@ -110,7 +110,21 @@ final class Expressions {
           "nrOfInstances is recomputed from the loop's collection or cardinality.",
           "Check that these do not change while the loop runs.");
     }
+    if (!translation.variables().isEmpty()) checkDecimals(at, source, syntax.get());
     return translation.feel();
+  }
+
+  /// With the starter, a mapping that stores a number has a job or a finding about its type
+  /// instead.
+  private void checkDecimals(Element at, String source, Juel value) {
+    boolean isMapping = isPassedIn(at) || at.is("out") || isWithin(at, "outputParameter");
+    if (options.starter() && isMapping && JavaTypes.isNeededFor(value)) return;
+    if (!JavaTypes.mayCalculateDecimal(value)) return;
+    report.review(
+        at,
+        "%s is calculated with doubles, in which 0.1 + 0.2 is greater than 0.3. Camunda 7 calculated exactly if a value was a BigDecimal."
+            .formatted(Report.quote(source)),
+        "If a value is a BigDecimal, such as an amount of money, have a task store the result in a variable first, or use whole cents.");
   }
 
   /// A variable that may be missing.

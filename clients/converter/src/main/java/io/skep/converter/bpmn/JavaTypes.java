@@ -5,6 +5,7 @@ import io.skep.converter.xml.Element;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// Finds the values whose Java type is lost if FEEL computes them, and the places where the Spring
 /// Boot starter cannot compute them instead.
@@ -45,6 +46,36 @@ final class JavaTypes {
       case Juel.Choice(_, Juel then, Juel otherwise) ->
           mayBeHarmless(then) && mayBeHarmless(otherwise);
       default -> !isNeededFor(value);
+    };
+  }
+
+  /// Whether an expression calculates with a value that can be a `BigDecimal`. JUEL's remainder is
+  /// a `double` even then.
+  static boolean mayCalculateDecimal(Juel value) {
+    return switch (value) {
+      case Juel.Binary(String operator, Juel left, Juel right) ->
+          (operator.matches("[-+*/]") && (mayBeDecimal(left) || mayBeDecimal(right)))
+              || mayCalculateDecimal(left)
+              || mayCalculateDecimal(right);
+      case Juel.Unary(_, Juel operand) -> mayCalculateDecimal(operand);
+      case Juel.Choice(Juel condition, Juel then, Juel otherwise) ->
+          Stream.of(condition, then, otherwise).anyMatch(JavaTypes::mayCalculateDecimal);
+      case Juel.Method(Juel target, _, List<Juel> arguments) ->
+          mayCalculateDecimal(target)
+              || arguments.stream().anyMatch(JavaTypes::mayCalculateDecimal);
+      case Juel.Template(List<Juel> parts) ->
+          parts.stream().anyMatch(JavaTypes::mayCalculateDecimal);
+      default -> false;
+    };
+  }
+
+  private static boolean mayBeDecimal(Juel value) {
+    return switch (value) {
+      case Juel.Unary(_, Juel operand) -> mayBeDecimal(operand);
+      case Juel.Choice(_, Juel then, Juel otherwise) ->
+          mayBeDecimal(then) || mayBeDecimal(otherwise);
+      case Juel.Method(_, String name, _) when name.equals("numberValue") -> true;
+      default -> isNeededFor(value) && mayBeHarmless(value);
     };
   }
 

@@ -29,11 +29,17 @@ final class Paths {
   ///
   /// @param barrier the ID of a node that no path enters; empty for none
   Set<String> from(String start, String barrier) {
+    return upTo(Set.of(), start, barrier);
+  }
+
+  /// Like [#from], but a path ends in the first of these nodes that it reaches.
+  Set<String> upTo(Set<String> ends, String start, String barrier) {
     var reached = new HashSet<String>();
     var open = new ArrayDeque<>(List.of(start));
     while (!open.isEmpty()) {
       String id = open.pop();
-      if (!id.equals(barrier) && reached.add(id)) open.addAll(next.getOrDefault(id, List.of()));
+      if (!id.equals(barrier) && reached.add(id) && !ends.contains(id))
+        open.addAll(next.getOrDefault(id, List.of()));
     }
     return reached;
   }
