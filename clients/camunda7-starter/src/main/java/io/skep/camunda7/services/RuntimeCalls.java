@@ -199,10 +199,8 @@ public final class RuntimeCalls extends VariableCalls {
   }
 
   public List<String> getActiveActivityIds(String executionId) {
-    cluster.beforeQuery(
-        Read.ofProgress(
-            "RuntimeService.getActiveActivityIds",
-            cluster.required("an execution ID", executionId)));
+    String id = cluster.required("an execution ID", executionId);
+    cluster.beforeQuery(Read.ofProgress("RuntimeService.getActiveActivityIds", id));
     Scope scope = scope(executionId);
     return Activity.leaves(Activity.activeIn(cluster, scope.instance(), scope.tenantId())).stream()
         .map(ElementInstance::elementId)
@@ -212,10 +210,8 @@ public final class RuntimeCalls extends VariableCalls {
 
   /// Returns null if the instance is not running.
   public @Nullable Object getActivityInstance(String instanceId) {
-    cluster.beforeQuery(
-        Read.ofProgress(
-            "RuntimeService.getActivityInstance",
-            cluster.required("a process instance ID", instanceId)));
+    String id = cluster.required("a process instance ID", instanceId);
+    cluster.beforeQuery(Read.ofProgress("RuntimeService.getActivityInstance", id));
     ProcessInstance instance = cluster.instanceAround(instanceId);
     return instance == null || !Instance.isRunning(instance.json())
         ? null
