@@ -12,9 +12,11 @@ import {
   blocks,
   commandsIn,
   deploy,
+  follow,
   guide,
   HOME,
   newFolder,
+  patternOf,
   read,
   resultOf,
   run,
@@ -41,10 +43,11 @@ async function listen(t, server, port) {
   t.after(() => server.close());
 }
 
-/** Gives the same JSON to every request, and returns the list of their bodies. */
-async function mock(t, port, answer) {
+/** Responds with each JSON in turn, repeats the last, and returns the list of the requests' bodies. */
+async function mock(t, port, ...answers) {
   const bodies = [];
   const server = createServer(async (request, response) => {
+    const answer = answers[bodies.length] ?? answers.at(-1);
     bodies.push(String(Buffer.concat(await request.toArray())));
     response.setHeader('content-type', 'application/json').end(JSON.stringify(answer));
   });
@@ -75,20 +78,34 @@ test('should call the shop with the REST connector', async (t) => {
   const [servers, start] = blocks(page, 'sh');
   await serve(t, servers);
 
-  assert.match(await run(start, HOME), /left\W+7/);
+  assert.match(await run(start, HOME), patternOf(blocks(page, 'text')[0]));
   assert.ok(withoutSpace(read(HOME, 'examples/connector/stock.bpmn')).includes(withoutSpace(blocks(page, 'xml')[0])));
 });
 
-test('should get the reply of the AI agent', async (t) => {
-  const message = { role: 'assistant', content: 'It is on its way.' };
-  const prompts = await mock(t, 11434, { choices: [{ index: 0, message, finish_reason: 'stop' }] });
-  const broker = await serve(t, blocks(guide('ai-agent'), 'sh')[0]);
-  await deploy({ 'support.bpmn': read(HOME, 'examples/agent/support.bpmn') });
+test('should get the reply of the AI agent after its tool call', async (t) => {
+  const page = guide('ai-agent');
+  const call = { id: 'call-1', type: 'function', function: { name: 'find_order', arguments: '{"orderId": "7"}' } };
+  const choice = (message, finish_reason) => ({
+    choices: [{ index: 0, message: { role: 'assistant', ...message }, finish_reason }],
+  });
+  const prompts = await mock(
+    t,
+    11434,
+    choice({ tool_calls: [call] }, 'tool_calls'),
+    choice({ content: 'Order 7 was lost in transit.' }, 'stop'),
+  );
+  await serve(t, blocks(page, 'sh')[0]);
 
-  const { reply } = await resultOf(await startInstance('support', { question: 'Where is order 7?' }), broker);
+  await follow(blocks(page, 'console')[0], HOME);
 
-  assert.equal(reply, message.content);
-  assert.match(prompts[0], /Where is order 7/);
+  const [first, second] = prompts.map((prompt) => JSON.parse(prompt));
+  const tool = first.tools.find((one) => one.function.name === 'find_order').function;
+  assert.match(JSON.stringify(first.messages), /You answer the customers.*Where is order 7/);
+  assert.equal(tool.description, 'Returns the status and the total of an order.');
+  assert.deepEqual(tool.parameters.properties, { orderId: { type: 'string', description: 'The number of the order' } });
+  assert.deepEqual(JSON.parse(second.messages.at(-1).content), { id: '7', status: 'lost in transit', total: 42 });
+  for (const xml of blocks(page, 'xml'))
+    assert.ok(withoutSpace(read(HOME, 'examples/agent/support.bpmn')).includes(withoutSpace(xml)), xml);
 });
 
 test('should run the examples of webhooks, email and Slack', async (t) => {

@@ -43,6 +43,18 @@ export function inline(text, start) {
 export const commandsIn = (block) =>
   [...block.matchAll(/^\$ ((?:.*\\\n)*.*)/gm)].map(([, command]) => command).join('\n');
 
+const KEY = /\b\d{16}\b/g;
+
+/** Matches the output that a guide shows. A line with `...` stands for any lines, and keys and times are samples. */
+export function patternOf(shown) {
+  const pattern = shown
+    .replace(/[$()*+.?[\\\]^{|}]/g, '\\$&')
+    .replace(/^ *(\\\.){3}\n/gm, '(?:.*\n)*')
+    .replace(KEY, '(\\d{16})')
+    .replace(/\d{4}-\d\d-\d\d \d\d:\d\d:\d\d UTC/g, '[-\\d :]{19} UTC');
+  return new RegExp(`^${pattern}$`);
+}
+
 /** An empty directory that has the examples, like Skep's own. */
 export function newFolder() {
   const folder = mkdtempSync(join(WORK, 'shell-'));
@@ -69,6 +81,24 @@ export async function run(script, cwd = WORK) {
   const [code] = await shell.closed;
   assert.equal(code, 0, `${script}\n${shell.output}`);
   return shell.output;
+}
+
+/**
+ * Runs the commands of a `console` block, and compares their output with the block's. A sample key in a command is
+ * replaced by the real one from an earlier output, or by `key`. A command that reads the history may be repeated.
+ */
+export async function follow(block, cwd, key) {
+  const realKeys = new Map();
+  for (const [, command, shown] of block.matchAll(/^\$ ((?:.*\\\n|.*\n(?=    ))*.*)\n((?:(?!\$ ).*\n)*)/gm)) {
+    const script = command.replace(KEY, (sample) => realKeys.get(sample) ?? key);
+    const pattern = patternOf(shown);
+    let output = await run(script, cwd);
+    if (!pattern.test(output) && /^curl |^skep \w+ (list|show)/.test(command))
+      await until(command, async () => pattern.test((output = await run(script, cwd))), 30_000).catch(() => {});
+    assert.match(output, pattern, `${script}\n${output}\nThe guide shows:\n${shown}`);
+    const printed = pattern.exec(output).slice(1);
+    shown.match(KEY)?.forEach((sample, index) => realKeys.set(sample, printed[index]));
+  }
 }
 
 /** Starts commands that keep running. `until` waits for a condition while they run, and `stop` kills all their processes. */
