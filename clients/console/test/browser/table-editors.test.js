@@ -45,6 +45,27 @@ test('should open a new decision at its table, and deploy a rule that was typed 
   await expectWatermark(page);
 });
 
+test('should choose a hit policy, a type and an entry of the context menu with the mouse', async () => {
+  const page = await skep.open('#/editor');
+  await newFile(page, 'dmn', 'Chosen');
+  await ready(page);
+  const choose = (name) => page.locator('.dms-select-options').getByText(name, { exact: true }).click();
+
+  await page.locator('.hit-policy .dms-input').click();
+  await choose('First');
+  assert.match(await draftText(page), /hitPolicy="FIRST"/);
+
+  await page.locator('th.output-cell').dblclick();
+  await page.locator('.context-menu .dms-input-select .dms-input').click();
+  await choose('number');
+  assert.match(await draftText(page), /<output [^>]*typeRef="number"/);
+
+  await page.locator('td.add-rule-add').click();
+  await page.locator('tbody td.rule-index').click({ button: 'right' });
+  await page.locator('.context-menu-entry-add-rule-below').click();
+  assert.equal((await draftText(page)).match(/<rule /g).length, 2);
+});
+
 test('should edit the diagram, a table and an expression of one file', async () => {
   const page = await skep.edit('pricing.dmn', pricing());
   await page.locator('.djs-shape[data-element-id=shipping]').click();

@@ -49,6 +49,7 @@ export function createModeler(container: HTMLElement, properties: HTMLElement, o
     if ((target as Element).closest('.djs-direct-editing-parent'))
       queueMicrotask(() => diagram()?.get<{ complete(): void }>('directEditing').complete());
   });
+  container.addEventListener('mousedown', keepPopupOpen, { capture: true });
   const sizes = new ResizeObserver(() => diagram()?.get<Canvas>('canvas').resized());
   sizes.observe(container);
   function destroy() {
@@ -56,6 +57,14 @@ export function createModeler(container: HTMLElement, properties: HTMLElement, o
     modeler.destroy();
   }
   return { modeler, destroy };
+}
+
+/** A press on a plain part of a popup would focus the page's `main`, and the library would close it before the click. */
+function keepPopupOpen(event: MouseEvent) {
+  const target = event.target as Element;
+  const popup = target.closest('.dms-select-options, .context-menu');
+  const focused = target.closest('input, textarea, select, button, a[href], [contenteditable], [tabindex]');
+  if (popup && !popup.contains(focused)) event.preventDefault();
 }
 
 /** Shows the whole diagram, at most at its real size. */
