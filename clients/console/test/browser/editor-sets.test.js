@@ -180,7 +180,7 @@ test('should change a process, its decision and its form together, and release w
   for (const [name, change] of changes) await row(dialog, name, change);
   await dialog.getByLabel(STAGE).check();
   await expectAccessible(page);
-  await picture(page, 'editor-release');
+  await picture(page, 'editor-release', 1240);
   await screenshots(page, 'editor-set-deploy');
   await button(dialog, 'Stage').click();
   const staged = await shownRelease(page, 'Staged');

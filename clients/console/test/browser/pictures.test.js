@@ -14,7 +14,8 @@ async function pictureOf(name, address, ...texts) {
   await picture(page, name);
 }
 
-const first = async (entity, filter) => (await skep.broker.api('POST', `${entity}/search`, { filter })).items[0];
+const first = async (entity, filter, sort) =>
+  (await skep.broker.api('POST', `${entity}/search`, { filter, sort })).items[0];
 
 test('should picture the incidents', { skip }, () => pictureOf('incidents', '#/incidents', 'The card has expired'));
 
@@ -31,14 +32,13 @@ test('should picture an instance', { skip }, async () => {
 });
 
 test('should picture a task', { skip }, async () => {
-  const { userTaskKey } = await first('user-tasks', { state: 'CREATED' });
+  const { userTaskKey } = await first('user-tasks', { state: 'CREATED' }, [{ field: 'creationDate', order: 'DESC' }]);
   await pictureOf('tasks', `#/tasks?who=all&task=${userTaskKey}`, 'Damage in EUR');
 });
 
 test('should picture the analysis of a process', { skip }, async () => {
   const page = await skep.open('#/analysis?process=travel-claim');
-  const heat = page.locator('.diagram-badge.heat').first();
-  await heat.waitFor();
+  await page.locator('.diagram-badge.heat').first().waitFor();
   await page.getByText('Loading…').first().waitFor({ state: 'detached' });
-  await picture(page, 'analysis', heat);
+  await picture(page, 'analysis');
 });

@@ -57,7 +57,7 @@ test('should group the instances, and show a difference on both diagrams', async
   assert.equal(await recorded.locator('.is-taken[data-element-id="large-review"]').count(), 0);
   assert.equal(await page.getByRole('list', { name: 'Examples' }).getByRole('link').count(), 2);
   await expectAccessible(page);
-  await picture(page, 'replay');
+  await picture(page, 'replay', 1260);
   await screenshots(page, 'replay');
 
   await page.getByRole('button', { name: 'Same outcome' }).click();

@@ -132,7 +132,7 @@ test('should edit, check, replay, stage, roll out to 5 %, compare and promote', 
   await rowOf(page, 'Comparison', `Reached end event “Done” ${100 - candidates}`).waitFor();
   await rowOf(page, 'Members', `Differs from version 1 ${candidates} 0`).waitFor();
   await expectAccessible(page);
-  await picture(page, 'rollout', region(page, 'Comparison'));
+  await picture(page, 'rollout', 1340);
   await screenshots(page, 'rollout');
   await region(page, 'Comparison').getByRole('link', { name: 'Instances' }).last().click();
   await page.getByRole('heading', { name: new RegExp(`^Instances ?${candidates}$`) }).waitFor();

@@ -41,7 +41,6 @@ test('should edit, run and save the model as the tour says', async () => {
   await complete.waitFor();
   // The field checks its expression with a delay.
   await page.getByText('Unparsable FEEL expression.').waitFor({ state: 'hidden' });
-  await page.mouse.move(0, 0);
   await picture(page, 'editor');
   await complete.click();
   await run.getByRole('status').getByText('Completed').waitFor();

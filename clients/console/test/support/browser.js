@@ -106,11 +106,15 @@ export async function screenshots(page, name) {
   await page.setViewportSize(size);
 }
 
-/** With PICTURES=1 writes what the window shows to docs/images/NAME.png, after scrolling to the locator `focus`. */
-export async function picture(page, name, focus) {
+/** With PICTURES=1 writes the top of the page to docs/images/NAME.png. `height` in pixels enlarges the window for that. */
+export async function picture(page, name, height) {
   if (!process.env.PICTURES) return;
-  await focus?.evaluate((element) => element.scrollIntoView({ block: 'center' }));
+  const size = page.viewportSize();
+  await page.setViewportSize({ ...size, height: height ?? size.height });
+  await page.mouse.move(0, 0);
+  await page.evaluate(() => window.scrollTo(0, 0));
   await page.screenshot({ path: `${IMAGES}${name}.png` });
+  await page.setViewportSize(size);
 }
 
 /** What `check` gives once that is truthy and it does not throw. */
