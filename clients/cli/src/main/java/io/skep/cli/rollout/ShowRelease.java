@@ -75,8 +75,7 @@ public final class ShowRelease implements Runnable {
 
   private void print(ReleaseMember member, VersionComparison comparison) {
     output.say("");
-    boolean isOfInterest = member.isChanged() || ComparisonReport.isWorse(comparison);
-    if (!isOfInterest || comparison.candidate().instances() == 0) {
+    if (comparison.candidate().instances() == 0) {
       output.say("%s", Table.whole(summary(member, comparison)));
       return;
     }

@@ -452,6 +452,19 @@ class ReleaseCliTest {
   }
 
   @Test
+  void shouldShowTheComparisonOfAProcessWhoseDecisionHasChanged() {
+    deploy(QUOTE, Models.RATE);
+    String key = stage(QUOTE, RATE_7);
+    skep.ok("release roll-out %s --percent 100".formatted(key));
+    skep.start("quote -s amount=20");
+
+    String out = skep.ok("release show " + key);
+
+    assertContains("\nProcess quote\nInstances that started since", out);
+    assertContains("\nMEASURE ", out);
+  }
+
+  @Test
   void shouldMigrateOnlyTheInstancesThatWouldKeepTheOtherFiles() {
     String bound = process("bound", task("first"), rating("deployment"));
     deploy(ORDER_1, REFUND, QUOTE, bound, Models.RATE);
