@@ -126,6 +126,27 @@ class ScenariosTest {
         report.replace(folder + folder.getFileSystem().getSeparator(), ""));
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          {payment: complete} | [{complete: pack}, {fail: charge}]          | true
+          {"*": complete}     | [{complete: pack}, {fail: payment}]         | true
+          {charge: complete}  | [{expect: {waitsAt: pack}}, {fail: charge}] | true
+          {mail: complete}    | [{complete: pack}, {fail: charge}]          | false
+          {payment: wait}     | [{complete: pack}, {fail: charge}]          | false
+          {payment: complete} | [{complete: charge, index: 2}]              | false
+          """)
+  void shouldSayWhenALaterStepHoldsAWorkerBack(String workers, String steps, boolean isHeldBack)
+      throws IOException {
+    String report = run("- {name: wrong, workers: %s, steps: %s}".formatted(workers, steps));
+
+    String note = "No worker has responded to 'charge', because a later step names it";
+    assertEquals(isHeldBack, report.contains(note), report);
+    assertTrue(report.endsWith("0 passed, 1 failed\n"), report);
+  }
+
   @Test
   void shouldWarnOfResponsesThatNoScenarioUses() throws IOException {
     String report =

@@ -117,9 +117,16 @@ public final class ScenarioRun {
     if (!scenario.isTestCase() && last.stream().noneMatch(Check.HasIncidents.class::isInstance))
       last.add(new Check.HasIncidents(scenario.line(), List.of()));
     if (failures.isEmpty()) failures.addAll(checks.failuresOf(last));
-    List<String> situation = failures.isEmpty() ? List.of() : checks.situation(failures);
+    List<String> situation = failures.isEmpty() ? List.of() : situation();
     return new ScenarioResult(
         scenario, List.copyOf(failures), situation, seen.visits(), stubs.uses(workers, models));
+  }
+
+  private List<String> situation() {
+    var lines = new ArrayList<>(checks.situation(failures));
+    for (String label : workers.heldBack(reserved))
+      lines.add("No worker has responded to '%s', because a later step names it".formatted(label));
+    return lines;
   }
 
   /// Returns whether all steps name their jobs unambiguously.

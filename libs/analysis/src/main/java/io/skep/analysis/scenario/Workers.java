@@ -88,6 +88,34 @@ public final class Workers {
     return response != null;
   }
 
+  /// The labels of the reserved jobs and user tasks to which a worker would otherwise respond.
+  List<String> heldBack(Set<String> reserved) {
+    return Waiting.work(sandbox).stream()
+        .filter(work -> !Collections.disjoint(work.names(), reserved) && hasWorker(work))
+        .map(labels)
+        .distinct()
+        .toList();
+  }
+
+  private boolean hasWorker(Waiting work) {
+    Job job = sandbox.state().jobs().get(work.key());
+    if (job != null && Mocks.isMock(job.place())) return false;
+    List<String> matching = matching(work, job);
+    if (matching.isEmpty() && (job == null || job.type().equals(UserJobTask.JOB_TYPE)))
+      return false;
+    String worker = matching.isEmpty() ? Environment.ANY_JOB : matching.getFirst();
+    return environment.workers().getOrDefault(worker, List.of()).stream()
+        .anyMatch(response -> !(response instanceof Response.Wait));
+  }
+
+  /// The workers that are named after a job or user task, the most specific first.
+  private List<String> matching(Waiting work, @Nullable Job job) {
+    return work.names().stream()
+        .filter(name -> !matchesOnlyJobTypes || (job != null && job.type().equals(name)))
+        .filter(environment.workers()::containsKey)
+        .toList();
+  }
+
   Set<String> offeredNames() {
     return offered;
   }
@@ -111,11 +139,7 @@ public final class Workers {
     Job job = sandbox.state().jobs().get(work.key());
     if (job != null && Mocks.isMock(job.place()))
       return next(Stubs.Kind.PROCESS, work.names().getLast(), environment.processes());
-    List<String> matching =
-        work.names().stream()
-            .filter(name -> !matchesOnlyJobTypes || (job != null && job.type().equals(name)))
-            .filter(environment.workers()::containsKey)
-            .toList();
+    List<String> matching = matching(work, job);
     for (String name : matching) overruled.put(name, matching.getFirst());
     if (!matching.isEmpty())
       return next(Stubs.Kind.WORKER, matching.getFirst(), environment.workers());
