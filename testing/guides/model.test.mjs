@@ -3,7 +3,20 @@ import assert from 'node:assert/strict';
 import { cpSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { api, blocks, commandsIn, HOME, newFolder, read, resultOf, run, search, serve, write } from './support.mjs';
+import {
+  api,
+  blocks,
+  commandsIn,
+  HOME,
+  newFolder,
+  patternOf,
+  read,
+  resultOf,
+  run,
+  search,
+  serve,
+  write,
+} from './support.mjs';
 
 const EXAMPLES = join(HOME, 'examples/model');
 /** Each guide has a folder of examples with its name. */
@@ -50,7 +63,7 @@ test('should correlate the payments that were published early', async (t) => {
 test('should roll out a changed table of the order process', async (t) => {
   const folder = newFolder();
   const shop = join(folder, 'shop');
-  const [deploy, rollOut] = blocks(guide('order'), 'sh');
+  const [deploy, rollOut, start] = blocks(guide('order'), 'sh');
   cpSync(join(EXAMPLES, 'order'), shop, { recursive: true });
   await serve(t, 'skep broker', folder);
   await run(deploy, folder);
@@ -58,6 +71,7 @@ test('should roll out a changed table of the order process', async (t) => {
 
   const output = await run(rollOut, folder);
 
-  assert.match(output, /\b5\s?%/);
+  assert.match(output, patternOf(blocks(guide('order'), 'text')[0]));
+  assert.match(await run(start, folder), /^Started \d+ of shop-order/);
   assert.equal((await search('decision-definitions', { decisionDefinitionId: 'order-risk' })).length, 2);
 });
