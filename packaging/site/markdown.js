@@ -30,6 +30,11 @@ export function asOnGitHub(md, site) {
     md.renderer.rules[name] = (...parameters) => render(...parameters).replaceAll('{{', '&#123;&#123;');
   }
 
+  // VitePress gives only fenced code a frame and a scroll bar, and protects only that from Vue.
+  md.core.ruler.push('indented_code', ({ tokens }) => {
+    for (const token of tokens) if (token.type === 'code_block') token.type = 'fence';
+  });
+
   md.core.ruler.push('site_links', ({ tokens, env }) => {
     const inline = tokens.flatMap(({ children }) => children ?? []);
     inline.forEach((token, at) => {

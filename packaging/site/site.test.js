@@ -75,7 +75,8 @@ test('should lead links to pages, and to copies of other files', () => {
 test('should list all sections, and the pages of the current one', () => {
   const pages = {
     'index.md': '- [A](a/README.md)\n- [B](b/README.md), [again](a/README.md), [page](a/one.md)',
-    'a/index.md': 'See [this](two.md).\n\n- [`One`](one.md): [B](../b/c.md)\n\n## Group\n\n- [Two](two.md)\n\n## Text\n',
+    'a/index.md':
+      'See [this](two.md).\n\n- [`One`](one.md): [B](../b/c.md)\n\n## Group\n\n- [Two](two.md)\n\n## Text\n',
     'b/index.md': '# B',
   };
 
@@ -90,7 +91,10 @@ test('should list all sections, and the pages of the current one', () => {
 });
 
 test('should require an allowed license and its text', () => {
-  const licenses = folderWith({ 'allowed.txt': '# GPL-3.0\nMIT | MIT License\n', 'texts/npm/kept/LICENSE': 'Kept text' });
+  const licenses = folderWith({
+    'allowed.txt': '# GPL-3.0\nMIT | MIT License\n',
+    'texts/npm/kept/LICENSE': 'Kept text',
+  });
   const textsOf = (name, license, files) => {
     const folder = folderWith({ 'package.json': JSON.stringify({ name, version: '1.0.0', license }), ...files });
     return licenseTexts([folder], licenses);

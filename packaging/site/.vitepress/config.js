@@ -21,6 +21,7 @@ export default {
   ignoreDeadLinks: 'localhostLinks',
   router: { prefetchLinks: false },
   markdown: {
+    theme: { light: 'github-light-high-contrast', dark: 'github-dark-high-contrast' },
     anchor: { slugify },
     attrs: { disable: true },
     config: (md) => asOnGitHub(md, { sources, base, linkedFiles }),

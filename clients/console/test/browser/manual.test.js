@@ -36,7 +36,9 @@ test('should lead from the start page to a guide', async () => {
   await page.locator('.VPSidebar').getByRole('link', { name: 'Develop', exact: true }).click();
   await page.locator('.VPSidebar a[href$="/develop/editor.html"]').click();
 
-  await heading(page).filter({ hasText: /editor/i }).waitFor();
+  await heading(page)
+    .filter({ hasText: /editor/i })
+    .waitFor();
   assert.equal(new URL(page.url()).pathname, '/below/manual/develop/editor.html');
   await screenshots(page, 'manual-guide');
 });
@@ -57,11 +59,31 @@ for (const width of [1440, 390]) {
   });
 }
 
+test('should find a guide before the reference', async () => {
+  const results = await search(await openManual(''), 'backup');
+
+  assert.equal(await results.first().evaluate(({ pathname }) => pathname), '/below/manual/operate/backups.html');
+});
+
+test('should fit a page with long lines of indented code on a phone', async () => {
+  const page = await openManual('reference/rest.html', { width: 390 });
+
+  assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
+});
+
 test('should show double braces as text, on a page that fits a phone', async () => {
   const page = await openManual('develop/secrets.html', { width: 390 });
 
   assert.match(await page.locator('main').innerText(), /\{\{secrets\./);
   assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
+});
+
+test('should open a picture in full size', async () => {
+  const page = await openManual('model/messages.html');
+
+  const [picture] = await Promise.all([page.waitForEvent('popup'), page.locator('main img').click()]);
+
+  await picture.waitForURL(/\/below\/manual\/assets\/model-payment\..*png$/);
 });
 
 test('should serve a linked example as text', async () => {
@@ -78,7 +100,9 @@ test('should open the guide of a console page', async () => {
 
   const [guide] = await Promise.all([page.context().waitForEvent('page'), guideLink(page).click()]);
 
-  await heading(guide).filter({ hasText: /workers/i }).waitFor();
+  await heading(guide)
+    .filter({ hasText: /workers/i })
+    .waitFor();
   assert.equal(new URL(guide.url()).pathname, '/below/manual/develop/workers.html');
 });
 
