@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { HOME } from '../support/broker.js';
 import { deploy, expectAccessible, screenshots, until } from '../support/console.js';
 import { choose, difference, draftWith, moveAll, property, shape, tool } from '../support/drawing.js';
-import { draftBytes, draftText, showPanel, useEditor } from '../support/editor.js';
+import { draftBytes, draftText, newFile, showPanel, useEditor } from '../support/editor.js';
 
 const skep = useEditor();
 
@@ -65,6 +65,20 @@ test('should draw a process that deploys, with a user task and a template', asyn
   await page.locator('.djs-context-pad [data-action=append]').click();
   await page.locator('.djs-popup').waitFor();
   await screenshots(page, 'bpmn-editor');
+});
+
+test('should show the properties of the selected start event in a new process', async () => {
+  const page = await skep.open('#/editor');
+  const id = property(page, 'id').locator('input');
+
+  await newFile(page, 'bpmn', 'Fresh');
+
+  await shape(page, 'StartEvent_1').and(page.locator('.selected')).waitFor();
+  assert.equal(await id.inputValue(), 'StartEvent_1');
+  await property(page, 'name').locator('textarea').fill('Order placed');
+  assert.match(await draftWith(page, 'Order placed'), /startEvent [^>]*name="Order placed"/);
+  await page.locator('.bpmn-editor .djs-container > svg').click({ position: { x: 400, y: 100 } });
+  await until(async () => (await id.inputValue()) === 'fresh');
 });
 
 test('should offer each element template for an element of its type', async () => {
@@ -336,6 +350,7 @@ test('should advise converting a Camunda 7 model, and refuse a file that is not 
     .getByText(/not valid XML.*line 10/)
     .first()
     .waitFor();
-  // Chromium's own description of the error has style attributes.
+  // Chromium's own description of the error has style attributes, and an open page may parse the file again.
+  await broken.close();
   broken.problems.splice(0, Infinity, ...broken.problems.filter((one) => !one.startsWith('Applying inline style')));
 });
