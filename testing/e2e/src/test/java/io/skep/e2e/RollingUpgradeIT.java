@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @EnabledIfSystemProperty(named = "skep.former", matches = ".+")
 class RollingUpgradeIT {
   private static final String READMIT = "SKEP_BROKER_DATA_READMIT";
+  private static final String CONTROLLED_CLOCK = "ZEEBE_CLOCK_CONTROLLED";
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   @TempDir Path directory;
@@ -47,6 +48,7 @@ class RollingUpgradeIT {
         var load = new Load(cluster.client()).withLetters()) {
       var stored = StoredData.create(former, cluster);
       awaitMore(load.start(), cluster);
+      stored.expectDuringUpgrade(client);
 
       // when
       for (SkepProcess broker : cluster.brokers) {
@@ -66,17 +68,21 @@ class RollingUpgradeIT {
       awaitDeployment(client, cluster, "late", _ -> true);
       stored.expectAfterUpgrade();
       load.check();
+      // It advances the clock, which would end the load's job timeouts and buffered messages.
+      stored.finishLastingInstances();
     }
   }
 
   /// The first gateway is already upgraded. From release 0.5 on, a second one stays on the former
-  /// version, and the brokers take snapshots.
+  /// version, the brokers take snapshots, and the test can advance the clock.
   private ProxiedCluster clusterOf(SkepBuild former) {
     var cluster =
         new ProxiedCluster(directory).withGateway(0).with(broker -> broker.of(former.home()));
     if (former.isAtLeastRelease05()) {
       cluster.withGateway(1).with(LogCompaction::configure);
       cluster.gateways.getLast().of(former.home());
+      cluster.with(broker -> broker.with(CONTROLLED_CLOCK, true));
+      cluster.gateways.getFirst().with(CONTROLLED_CLOCK, true);
     }
     return cluster;
   }
@@ -85,18 +91,24 @@ class RollingUpgradeIT {
   ///
   /// @param ended `null` before release 0.4
   /// @param of05 `null` before release 0.5
-  private record StoredData(ProxiedCluster cluster, EndedInstances ended, DataOfRelease05 of05) {
+  /// @param lasting `null` before release 0.5
+  private record StoredData(
+      ProxiedCluster cluster,
+      EndedInstances ended,
+      DataOfRelease05 of05,
+      LastingInstances lasting) {
     static StoredData create(SkepBuild former, ProxiedCluster cluster) {
       SkepProcess gateway = cluster.gateways.getLast();
       try (var client = gateway.client()) {
         var ended = former.isAtLeastRelease04() ? EndedInstances.create(client) : null;
-        if (!former.isAtLeastRelease05()) return new StoredData(cluster, ended, null);
+        if (!former.isAtLeastRelease05()) return new StoredData(cluster, ended, null, null);
 
         // One part is only in the former version's snapshots, and the other only in its log.
         var of05 = DataOfRelease05.create(client, rest(gateway));
+        var lasting = new LastingInstances(client, rest(gateway));
         LogCompaction.dropCurrentLogs(cluster, rest(gateway));
         of05.change(rest(gateway));
-        return new StoredData(cluster, ended, of05);
+        return new StoredData(cluster, ended, of05, lasting);
       }
     }
 
@@ -108,7 +120,9 @@ class RollingUpgradeIT {
       for (SkepProcess gateway : cluster.gateways) {
         ended.expect(rest(gateway));
         of05.expect(rest(gateway));
+        lasting.expectWaiting(rest(gateway));
       }
+      lasting.expectNewQueries(rest(cluster.gateways.getFirst()));
     }
 
     void expectAfterUpgrade() {
@@ -116,7 +130,15 @@ class RollingUpgradeIT {
       if (ended != null) ended.expect(api);
       if (of05 == null) return;
       of05.expect(api);
+      of05.expectShare(api);
       of05.expectChangeable(api);
+    }
+
+    void finishLastingInstances() {
+      if (lasting == null) return;
+      RestApi api = rest(cluster.gateways.getFirst());
+      lasting.expectWaiting(api);
+      lasting.expectSameOutcome(api);
     }
   }
 
