@@ -50,8 +50,9 @@ final class DataOfRelease05 {
     List<Long> instances = Arrays.stream(keys).skip(1).boxed().toList();
     for (long key : instances) addNote(api, key, "First");
     stage(api, 2);
-    String rollout = "{'percent':%d,'condition':'pilot','guard':{'maxIncidentPercent':10}}";
-    api.send("PATCH", ROLLOUT, json(rollout.formatted(PERCENT))).json();
+    String rollout =
+        "{'percent':%d,'condition':'pilot','guard':{'maxIncidentPercent':10}}".formatted(PERCENT);
+    api.send("PATCH", ROLLOUT, json(rollout)).json();
     api.post(VIEWS, json("{'name':'Mine','path':'tasks','query':'who=mine'}"));
     JsonNode view = api.post(VIEWS, json("{'name':'Old','path':'timers'}"));
     return new DataOfRelease05(instances, VIEWS + "/" + view.get("savedViewKey").asText(), api);

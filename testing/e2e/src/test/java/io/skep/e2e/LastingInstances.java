@@ -156,8 +156,9 @@ final class LastingInstances {
   /// Returns the elements that the instance has passed, and its variables at the end.
   private static String finish(RestApi api, long key, String name) {
     String message =
-        "{'name':'paid','correlationKey':'%s','timeToLive':60000,'variables':{'amount':42}}";
-    post(api, "/v2/messages/publication", message.formatted(name));
+        "{'name':'paid','correlationKey':'%s','timeToLive':60000,'variables':{'amount':42}}"
+            .formatted(name);
+    post(api, "/v2/messages/publication", message);
     for (int i = 1; i < ITEMS; i++) completeJob(api, name);
     completeJob(api, name + "-called");
     for (String task : search(api, "user-tasks", key, "userTaskKey"))
@@ -179,12 +180,13 @@ final class LastingInstances {
 
   /// Completes one job with the square of its variable `item`, or with 0.
   private static void completeJob(RestApi api, String type) {
-    String request = "{'type':'%s','timeout':60000,'maxJobsToActivate':1,'requestTimeout':-1}";
+    String request =
+        "{'type':'%s','timeout':60000,'maxJobsToActivate':1,'requestTimeout':-1}".formatted(type);
     JsonNode job =
         Await.within(ThreeBrokers.PATIENCE)
             .every(100)
             .value(
-                () -> post(api, "/v2/jobs/activation", request.formatted(type)).at("/jobs/0"),
+                () -> post(api, "/v2/jobs/activation", request).at("/jobs/0"),
                 JsonNode::isObject,
                 _ -> "Expected a job of type " + type);
     int item = job.at("/variables/item").asInt();
