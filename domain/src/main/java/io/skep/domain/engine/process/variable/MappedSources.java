@@ -29,16 +29,13 @@ public final class MappedSources {
   public static List<String> including(
       Collection<String> names, ElementInstance scope, State state) {
     var found = new LinkedHashSet<>(names);
-    Set<String> open = new LinkedHashSet<>(names);
-    for (ElementInstance at = scope; !open.isEmpty(); ) {
-      open = replaced(open, inputSources(at));
-      found.addAll(open);
-      if (at.aroundKey() == 0) break;
+    List<String> open = List.copyOf(found);
+    // Calls can be nested 1,000 deep, so mappings that change no name build no new list.
+    for (ElementInstance at = scope; at != null && !open.isEmpty(); ) {
+      open = replaced(open, inputSources(at), found);
       boolean isCalled = at.scopeKey() == 0;
-      at = state.elements().get(at.aroundKey());
-      if (at == null) break;
-      if (isCalled) open = passedBy(at, open);
-      found.addAll(open);
+      at = at.aroundKey() == 0 ? null : state.elements().get(at.aroundKey());
+      if (isCalled && at != null) open = passedBy(at, open, found);
     }
     return List.copyOf(found);
   }
@@ -47,15 +44,30 @@ public final class MappedSources {
     return scope.definition().model().inputSources(scope.element());
   }
 
-  private static Set<String> replaced(Set<String> names, Map<String, List<String>> sources) {
-    if (sources.isEmpty()) return names;
+  /// Replaces each mapped name by its sources, and adds these to `found`.
+  private static List<String> replaced(
+      List<String> names, Map<String, List<String>> sources, Set<String> found) {
+    if (!changesAny(names, sources)) return names;
     var outer = new LinkedHashSet<String>();
     for (String name : names) outer.addAll(sources.getOrDefault(name, List.of(name)));
-    return outer;
+    found.addAll(outer);
+    return List.copyOf(outer);
+  }
+
+  private static boolean changesAny(List<String> names, Map<String, List<String>> sources) {
+    for (int i = 0; i < names.size(); i++) {
+      List<String> read = sources.get(names.get(i));
+      if (read == null) continue;
+      if (!read.contains(names.get(i))) return true;
+      for (int j = 0; j < read.size(); j++) if (!names.contains(read.get(j))) return true;
+    }
+    return false;
   }
 
   /// Under Camunda 7's rules, a call activity has mappings of its own into the called instance.
-  private static Set<String> passedBy(ElementInstance call, Set<String> names) {
+  /// Adds their sources to the names, and to `found`.
+  private static List<String> passedBy(
+      ElementInstance call, List<String> names, Set<String> found) {
     Camunda7Rules rules = call.definition().model().camunda7();
     if (rules == null) return names;
     var outer = new LinkedHashSet<>(names);
@@ -63,6 +75,7 @@ public final class MappedSources {
       Expression source = each.source();
       if (source != null && names.contains(each.target())) outer.addAll(source.variables());
     }
-    return outer;
+    found.addAll(outer);
+    return List.copyOf(outer);
   }
 }
