@@ -98,7 +98,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: broker
-          image: skep:0.6.0-SNAPSHOT
+          image: skep:0.6.0
           args: [broker]
           env:
             - name: ZEEBE_BROKER_CLUSTER_NODEID
