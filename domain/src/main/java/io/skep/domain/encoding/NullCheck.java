@@ -77,7 +77,8 @@ public final class NullCheck {
 
   private static void checkNested(Object value, Object record, Part part) {
     if (value instanceof Record) of(value);
-    else if (value instanceof List<?> list) {
+    // Most lists are empty, and an iterator for each would add a tenth to the engine's allocation.
+    else if (value instanceof List<?> list && !list.isEmpty()) {
       for (Object each : list) {
         if (each == null) throw missing("each item", record, part);
         checkNested(each, record, part);
