@@ -73,6 +73,10 @@ final class History {
     /// Jobs that the worker has got to which they were handed last.
     final Set<Long> delivered = new LinkedHashSet<>();
 
+    /// Activations that an earlier worker ended by failing the job before they reached their own
+    /// worker. The next activation has the same deadline if it follows in the same millisecond.
+    final List<Activation> overtaken = new ArrayList<>();
+
     Partition(int partitionId) {
       invariants = new HistoryInvariants(partitionId);
     }
@@ -195,6 +199,10 @@ final class History {
             before == null || job.isLeased() && !before.equals(job.leaseToken()),
             () -> "leased job %d was handed out without a new lease".formatted(job.key()));
       }
+      case JobEvent.JobFailed(var job, _, _, _) when !partition.delivered.contains(job.key()) -> {
+        Long deadlineMs = partition.deadlines.get(job.key());
+        if (deadlineMs != null) partition.overtaken.add(new Activation(job.key(), deadlineMs));
+      }
       case JobEvent.JobPriorityUpdated _ -> tally.count(What.PRIORITIES_UPDATED);
       case JobEvent.JobTimeoutUpdated(var job, long deadlineMs) ->
           partition.deadlines.put(job.key(), deadlineMs);
@@ -262,9 +270,12 @@ final class History {
         () -> "the completion of job %d was acknowledged and is not there".formatted(jobKey));
   }
 
+  private record Activation(long jobKey, long deadlineMs) {}
+
   /// A worker has got a job.
   void delivered(long jobKey, long deadlineMs) {
     Partition partition = of(Routing.ofKey(jobKey));
+    if (partition.overtaken.remove(new Activation(jobKey, deadlineMs))) return;
     // It may come so late that somebody else has it by now.
     if (partition.deadlines.get(jobKey) != deadlineMs) return;
     assertTrue(
