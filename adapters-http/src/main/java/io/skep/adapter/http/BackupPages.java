@@ -128,7 +128,7 @@ public final class BackupPages {
   private static OptionalLong wanted(byte[] body) {
     if (body.length == 0) return OptionalLong.empty();
     try {
-      JsonObject json = JsonObject.parse(body);
+      JsonObject json = JsonObject.parseWhole(body);
       int i = json.indexOf("backupId");
       // Any other property is more likely a mistyped id.
       if (json.size() == 0) return OptionalLong.empty();

@@ -107,7 +107,7 @@ final class ChangeRequests {
   static Map<String, String> members(String text, String where, String... names) {
     JsonObject object;
     try {
-      object = JsonObject.parse(text.getBytes(UTF_8));
+      object = JsonObject.parseWhole(text.getBytes(UTF_8));
     } catch (JsonSyntaxException e) {
       throw new IllegalArgumentException(
           "Expected a JSON object with some of %s for %s, but: %s"

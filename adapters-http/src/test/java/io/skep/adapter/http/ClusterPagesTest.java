@@ -107,6 +107,18 @@ class ClusterPagesTest {
   }
 
   @Test
+  void shouldRefuseMembersAfterTheClosingBrace() throws Exception {
+    String body = "{\"brokers\":{\"add\":[3]}},\"partitions\":{\"count\":4}}";
+
+    var refused = server.send("PATCH", "/actuator/cluster", body);
+
+    assertEquals(400, refused.statusCode());
+    assertTrue(refused.body().contains("no members after the closing brace"), refused.body());
+    assertNull(server.plan.layout.change());
+    assertEquals(202, server.send("PATCH", "/actuator/cluster", PATCH + "}\r\n").statusCode());
+  }
+
+  @Test
   @Tag("slow")
   void shouldReadOrExplainWhateverComes() {
     var random = new SplittableRandom(Seeds.first());

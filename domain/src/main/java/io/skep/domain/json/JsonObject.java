@@ -77,6 +77,14 @@ public final class JsonObject {
     return JsonParser.parseObject(text);
   }
 
+  /// As [#parse], for the body of a request: a brace that closes it too early must not drop the
+  /// remaining members, such as the tenant. Other text after the object is ignored.
+  ///
+  /// @throws JsonSyntaxException as [#parse] does, and if a member follows the object
+  public static JsonObject parseWhole(byte[] text) {
+    return JsonParser.parseWhole(text);
+  }
+
   /// Splits text that is known to be canonical, such as [#text] gave. Keeps the array.
   ///
   /// @throws JsonSyntaxException if the text is not even an object

@@ -30,6 +30,14 @@ final class JsonParser {
     return new JsonParser(in).root();
   }
 
+  static JsonObject parseWhole(byte[] in) {
+    var parser = new JsonParser(in);
+    JsonObject object = parser.root();
+    for (int i = parser.at; i < in.length; i++)
+      if (in[i] == ':') throw parser.failure("no members after the closing brace");
+    return object;
+  }
+
   private JsonObject root() {
     if (Json.hasByteOrderMark(in)) {
       at = 3;

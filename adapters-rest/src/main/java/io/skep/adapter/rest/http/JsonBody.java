@@ -60,7 +60,7 @@ public final class JsonBody {
     }
     JsonLimits.check(bytes);
     try {
-      return new JsonBody(JsonObject.parse(bytes), "", null);
+      return new JsonBody(JsonObject.parseWhole(bytes), "", null);
     } catch (JsonSyntaxException e) {
       throw Problem.unreadable("Request body cannot be parsed: " + e.getMessage());
     }

@@ -38,6 +38,15 @@ class JsonBodyTest {
     assertEquals("Bad Request", problem.title());
   }
 
+  @Test
+  void shouldRefuseMembersAfterTheClosingBrace() {
+    var problem = assertThrows(Problem.class, () -> body("{\"variables\":{}},\"tenantId\":\"a\"}"));
+
+    assertEquals(400, problem.status());
+    assertTrue(problem.detail().contains("no members after the closing brace"), problem.detail());
+    assertEquals("a", body("{\"tenantId\":\"a\"}}\n").text("tenantId"));
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"{\"k\":2251799813685249}", "{\"k\":\"2251799813685249\"}"})
   void shouldTakeKeysAsTextsAndAsNumbers(String text) {
