@@ -9,6 +9,7 @@ import io.camunda.zeebe.client.api.response.ActivatedJob;
 import io.grpc.Status;
 import io.skep.harness.Await;
 import io.skep.harness.SkepProcess;
+import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -174,6 +175,11 @@ final class Load implements AutoCloseable {
   static boolean isOutage(RuntimeException failure) {
     return switch (code(failure)) {
       case UNAVAILABLE, DEADLINE_EXCEEDED, RESOURCE_EXHAUSTED, CANCELLED -> true;
+      // grpc-java reports a write to a connection that has just closed as UNKNOWN. A status that a
+      // server sent has no cause.
+      case UNKNOWN ->
+          failure instanceof ClientStatusException status
+              && status.getStatus().getCause() instanceof ClosedChannelException;
       default -> false;
     };
   }
