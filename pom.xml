@@ -86,14 +86,14 @@
       Slow tests run brokers in their own JVM, and get the options that brokers have. -->
     <testRuntime>-XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</testRuntime>
 
-    <agrona.version>2.6.1</agrona.version>
+    <agrona.version>2.7.2</agrona.version>
     <angus-mail.version>2.0.5</angus-mail.version>
     <archunit.version>1.5.1</archunit.version>
-    <errorprone.annotations.version>2.50.0</errorprone.annotations.version>
-    <awaitility.version>4.3.0</awaitility.version>
-    <awssdk.version>2.59.7</awssdk.version>
+    <errorprone.annotations.version>2.54.0</errorprone.annotations.version>
+    <awaitility.version>4.4.1</awaitility.version>
+    <awssdk.version>2.61.10</awssdk.version>
     <camunda.client.version>8.9.0</camunda.client.version>
-    <dagger.version>2.60.1</dagger.version>
+    <dagger.version>2.61</dagger.version>
     <dmn.version>1.12.2</dmn.version>
     <feel.version>1.22.1</feel.version>
     <flowable.version>8.0.0</flowable.version>
@@ -102,9 +102,9 @@
     <fileupload.version>2.0.0-M5</fileupload.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <hikari.version>7.1.0</hikari.version>
-    <httpclient.version>5.6.5</httpclient.version>
-    <httpcore.version>5.4.4</httpcore.version>
-    <immutables.version>2.10.1</immutables.version>
+    <httpclient.version>5.7</httpclient.version>
+    <httpcore.version>5.5.1</httpcore.version>
+    <immutables.version>2.12.2</immutables.version>
     <jackson.version>2.23.1</jackson.version>
     <!-- Has no third number. -->
     <jackson.annotations.version>2.23</jackson.annotations.version>
@@ -113,29 +113,29 @@
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
     <kie.version>10.2.0</kie.version>
-    <logback.version>1.6.8</logback.version>
-    <mcp.version>2.2.0</mcp.version>
+    <logback.version>1.6.10</logback.version>
+    <mcp.version>2.2.1</mcp.version>
     <micrometer.version>1.18.1</micrometer.version>
     <netty.version>4.2.22.Final</netty.version>
-    <nimbus.version>10.11.1</nimbus.version>
-    <nimbus.oidc.version>11.39</nimbus.oidc.version>
+    <nimbus.version>10.11.2</nimbus.version>
+    <nimbus.oidc.version>11.39.1</nimbus.oidc.version>
     <opentelemetry.version>1.68.0</opentelemetry.version>
     <opentelemetry.proto.version>1.11.0-alpha</opentelemetry.proto.version>
     <operaton.version>1.0.3</operaton.version>
     <picocli.version>4.7.7</picocli.version>
     <postgresql.version>42.7.15</postgresql.version>
     <protobuf.version>4.37.1</protobuf.version>
-    <ratis.version>3.3.0</ratis.version>
+    <ratis.version>3.3.1</ratis.version>
     <ratis.thirdparty.version>1.1.0</ratis.thirdparty.version>
     <re2j.version>1.9</re2j.version>
-    <reactor.version>3.9.0</reactor.version>
+    <reactor.version>3.9.1</reactor.version>
     <sbe.version>1.38.1</sbe.version>
     <json-schema-validator.version>2.0.8</json-schema-validator.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <slf4j.version>2.0.20</slf4j.version>
     <sqlite.version>3.55.0.0</sqlite.version>
     <subethasmtp.version>7.2.2</subethasmtp.version>
-    <zstd.version>1.5.7-17</zstd.version>
+    <zstd.version>1.6.0-3</zstd.version>
     <zeebe.version>8.9.0</zeebe.version>
     <zeebe.model.version>8.10.0</zeebe.model.version>
     <zeebe.exporter.version>8.10.0</zeebe.exporter.version>
@@ -783,7 +783,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-source-plugin</artifactId>
-          <version>3.4.0</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-javadoc-plugin</artifactId>
@@ -795,27 +795,27 @@
         </plugin>
         <plugin>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-antrun-plugin</artifactId>
-          <version>3.1.0</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>3.4.2</version>
+          <version>3.5.1</version>
         </plugin>
         <plugin>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-compiler-plugin</artifactId>
-          <version>3.14.1</version>
+          <version>3.16.0</version>
           <configuration>
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
@@ -837,7 +837,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <useModulePath>false</useModulePath>
             <trimStackTrace>false</trimStackTrace>
@@ -855,7 +855,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <useModulePath>false</useModulePath>
             <trimStackTrace>false</trimStackTrace>
@@ -877,24 +877,44 @@
         </plugin>
         <plugin>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.8.1</version>
+          <version>3.11.0</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.5.1</version>
+          <version>3.8.1</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>build-helper-maven-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.9.1</version>
         </plugin>
       </plugins>
     </pluginManagement>
     <plugins>
       <plugin>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>3.8.0</version>
+        <inherited>false</inherited>
+        <executions>
+          <execution>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <requireMavenVersion>
+                  <version>[3.10,)</version>
+                  <message>Skep is built with Maven 3.10 or newer. Install it from https://maven.apache.org/download.cgi</message>
+                </requireMavenVersion>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.2.0</version>
+        <version>3.3.0</version>
         <executions>
           <execution>
             <goals>

@@ -31,7 +31,7 @@ await project(
     'pom.xml': pom(
       [dependency(inline(workers, 'io.camunda:camunda-client-java'))],
       `<properties><maven.compiler.release>17</maven.compiler.release></properties>
-      <build><plugins><plugin><artifactId>maven-compiler-plugin</artifactId><version>3.14.1</version></plugin></plugins></build>`,
+      <build><plugins><plugin><artifactId>maven-compiler-plugin</artifactId><version>3.16.0</version></plugin></plugins></build>`,
     ),
     [inline(workers, 'src/main/java/')]: blocks(workers, 'java')[0],
   },

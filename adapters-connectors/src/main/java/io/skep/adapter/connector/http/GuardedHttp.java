@@ -314,11 +314,12 @@ public final class GuardedHttp implements AutoCloseable {
                     .build())
             .setTlsSocketStrategy(
                 tls == null
-                    ? DefaultClientTlsStrategy.createSystemDefault()
+                    ? DefaultClientTlsStrategy.createDefault()
                     : new DefaultClientTlsStrategy(tls))
             .setDefaultConnectionConfig(
                 ConnectionConfig.custom()
                     .setValidateAfterInactivity(TimeValue.ZERO_MILLISECONDS)
+                    .setIdleTimeout(Timeout.ofSeconds(30))
                     .setTimeToLive(TimeValue.ofMinutes(1))
                     .build())
             .setMaxConnTotal(MOST_CONNECTIONS)
@@ -330,12 +331,14 @@ public final class GuardedHttp implements AutoCloseable {
             .setRoutePlanner((target, _) -> route(target))
             .addExecInterceptorBefore(
                 ChainElement.MAIN_TRANSPORT.name(), "heads", ResponseHeads::watch)
+            // By default, a server that asks for credentials gets those of the JVM.
+            .setDefaultCredentialsProvider((_, _) -> null)
             .setUserAgent("Skep")
             .disableRedirectHandling()
             .disableAutomaticRetries()
             .disableCookieManagement()
             .disableAuthCaching();
-    if (tls == null) client.evictIdleConnections(TimeValue.ofSeconds(30));
+    if (tls == null) client.evictExpiredConnections();
     return client.build();
   }
 

@@ -9,7 +9,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.skep.adapter.connector.core.ConnectorException;
 import io.skep.adapter.connector.http.HttpSettings.Proxy;
 import io.skep.domain.cluster.Address;
+import java.net.Authenticator;
 import java.net.InetAddress;
+import java.net.PasswordAuthentication;
 import java.net.URI;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -136,6 +138,39 @@ class GuardedHttpTest {
             "POST /b|Bearer t|k|text/csv|order",
             "GET /c?d|Bearer t|k|text/csv|"),
         first.requests().stream().map(GuardedHttpTest::summary).toList());
+  }
+
+  @Test
+  void shouldNotAnswerAChallengeWithTheCredentialsOfTheJvm() {
+    // given
+    first.answer(response(401, "", "WWW-Authenticate: Basic realm=\"shop\""));
+    Authenticator former = Authenticator.getDefault();
+    Authenticator.setDefault(
+        new Authenticator() {
+          @Override
+          protected PasswordAuthentication getPasswordAuthentication() {
+            return new PasswordAuthentication("broker", "secret".toCharArray());
+          }
+        });
+    var call =
+        new Call(
+            "GET",
+            URI.create(first.url("/a")),
+            List.of(),
+            null,
+            Duration.ZERO,
+            Duration.ZERO,
+            true,
+            null);
+
+    // when, then
+    try {
+      int status = allowing("127.0.0.1").send(call, HttpResponse::getCode);
+      assertEquals(401, status);
+      assertEquals(1, first.requests().size());
+    } finally {
+      Authenticator.setDefault(former);
+    }
   }
 
   @Test

@@ -22,6 +22,8 @@ import io.skep.port.out.Reply;
 import io.skep.port.out.backup.LogEntry;
 import io.skep.port.out.backup.PartitionCopy;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
@@ -139,6 +141,7 @@ public final class RatisPartitionLog implements MemberLog {
     replicaGuard = new ReplicaGuard(id, host.marker(), server.peers(), machine);
     server.paths().open(uuid, new FastAppendPaths.Partition(id, this::writeNothing));
     try {
+      forgetInitialMembers(host.marker().logOf(uuid));
       group = server.join(ratisGroup, machine, replicaGuard);
     } catch (IOException e) {
       throw refused(e);
@@ -158,6 +161,12 @@ public final class RatisPartitionLog implements MemberLog {
             // By itself: it may have to wait for the disk.
             host.housekeeping().every(LogGuard.LOOK_MS, this::rememberSynced),
             host.housekeeping().every(LEFTOVERS_LOOK_MS, store::deleteAbandonedTransfers));
+  }
+
+  /// Until a replica has applied its first entry, Ratis refuses to open it with other members than
+  /// at its last start. The cluster may have been scaled since then.
+  private static void forgetInitialMembers(Path log) throws IOException {
+    Files.deleteIfExists(log.resolve("current").resolve("raft-meta.bootstrap"));
   }
 
   private LogException refused(IOException e) {
