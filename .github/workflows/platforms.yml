@@ -25,9 +25,12 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
+      - uses: stCarolas/setup-maven@v5
+        with:
+          maven-version: 3.10.3
       - uses: actions/setup-node@v6
         with:
-          node-version: 20
+          node-version: 26
       - name: Build the jar and the libraries
         run: mvn -B -ntp install -DskipTests -pl clients/camunda7-test -am
       - name: Test a process with the test kit

@@ -9,7 +9,10 @@ runs:
         java-version: 25
     - uses: actions/setup-node@v6
       with:
-        node-version: 20
+        node-version: 26
+    - uses: stCarolas/setup-maven@v5
+      with:
+        maven-version: 3.10.3
     - uses: mamba-org/setup-micromamba@v2
     - shell: bash
       run: git config --global --add safe.directory "$GITHUB_WORKSPACE"

@@ -45,6 +45,6 @@
       </fileset>
     </delete>
     <echo level="warning"
-          message="The console is left out: it requires Node.js 20 or newer with npm, and no SKIP_CONSOLE. The broker works without it."/>
+          message="The console is left out: it requires Node.js 26 or newer with npm, and no SKIP_CONSOLE. The broker works without it."/>
   </target>
 </project>

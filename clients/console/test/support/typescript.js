@@ -1,7 +1,6 @@
 // Hooks of Node's loader, by which unit tests import the sources as they are.
-import { existsSync } from 'node:fs';
-import { readFile } from 'node:fs/promises';
-import { transform } from 'esbuild';
+import { existsSync, readFileSync } from 'node:fs';
+import { transformSync } from 'esbuild';
 
 export function resolve(specifier, context, next) {
   const ending =
@@ -9,15 +8,15 @@ export function resolve(specifier, context, next) {
   return next(specifier + (ending || ''), context);
 }
 
-export async function load(url, context, next) {
+export function load(url, context, next) {
   if (url.endsWith('.css')) return { format: 'module', source: '', shortCircuit: true };
   const loader = /\.(tsx?)$/.exec(url)?.[1];
   if (!loader) return next(url, context);
-  const { code } = await transform(await readFile(new URL(url), 'utf8'), {
+  const { code } = transformSync(readFileSync(new URL(url), 'utf8'), {
     loader,
     jsx: 'automatic',
     jsxImportSource: 'preact',
-    target: 'node20',
+    target: 'node26',
     sourcefile: url,
   });
   return { format: 'module', source: code, shortCircuit: true };

@@ -39,7 +39,7 @@ public final class ConsoleRoutes implements RouteTable.Source {
       <meta name="color-scheme" content="light dark">
       <title>Skep</title>
       <h1>Skep was built without its console</h1>
-      <p>The APIs and the command <code>skep</code> work. For the console, install Node.js 20 or newer with npm, run
+      <p>The APIs and the command <code>skep</code> work. For the console, install Node.js 26 or newer with npm, run
       <code>bin/build</code> or <code>bin/install</code> in Skep's sources, and start Skep again.</p>
       </html>
       """;

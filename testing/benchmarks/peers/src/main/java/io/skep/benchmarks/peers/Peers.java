@@ -39,7 +39,7 @@ final class Peers {
       Operaton and Flowable.
 
       Needs PostgreSQL's programs, such as of Debian's package postgresql. Restate and DBOS need Linux with
-      unshare and ip, npm, and Node 22 or newer, which $NODE may name; they run in a network namespace that
+      unshare and ip, npm, and Node 26 or newer, which $NODE may name; they run in a network namespace that
       has only loopback. Data are in a new folder under $TMPDIR or /tmp, which should be on a disk.
       """;
 
