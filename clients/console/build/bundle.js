@@ -6,7 +6,7 @@ import { build } from 'esbuild';
 import { markButtons, marksIn } from './buttons.js';
 import { oneFirstChunk, ownLibraries } from './chunks.js';
 import { editorSheets, elementTemplates, menuPreact, withoutInlineStyles } from './editors.js';
-import { translatedForms } from './forms.js';
+import { formPreact, translatedForms } from './forms.js';
 import { bundledPackages } from './packages.js';
 
 const HOME = fileURLToPath(new URL('..', import.meta.url));
@@ -37,6 +37,7 @@ const { metafile, outputFiles } = await build({
     editorSheets(sheets),
     withoutInlineStyles,
     translatedForms,
+    formPreact,
     menuPreact,
     elementTemplates(join(HOME, '../../packaging/element-templates')),
   ],
