@@ -62,7 +62,8 @@ record Descriptions(ObjectStore objects, InstantSource clock) {
         .toList();
   }
 
-  /// @return `null` if the file is missing
+  /// Returns `null` if the file is missing.
+  ///
   /// @throws DamagedBackupException if it is unreadable
   @Nullable Beginning beginning(long backupId) throws IOException {
     return read(directory(backupId) + BEGINNING, Beginning.class, Descriptions::validate);

@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -106,7 +107,7 @@ final class DirectoryStore implements ObjectStore {
     } catch (AccessDeniedException | NotDirectoryException e) {
       throw new IOException("%s cannot be listed: %s".formatted(locate(directory), e), e);
     }
-    return entries;
+    return Collections.unmodifiableMap(entries);
   }
 
   /// `null` if there is no such file. [Files#exists] says the same for every error.

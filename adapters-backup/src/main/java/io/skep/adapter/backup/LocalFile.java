@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -64,7 +65,7 @@ record LocalFile(CopiedFile source, long offset, StoredFile described) {
               new Piece(file.name(), sha256(content)));
       pieces.add(new LocalFile(file, at, described));
     }
-    return pieces;
+    return Collections.unmodifiableList(pieces);
   }
 
   /// Otherwise a damaged file would be noticed when it is needed.

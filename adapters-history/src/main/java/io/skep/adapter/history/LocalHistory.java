@@ -33,6 +33,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -274,7 +275,7 @@ public final class LocalHistory implements History, HistoryFeed, HistoryMoves {
     var kept = new ArrayList<>(index.keptDeleted(position));
     if (of(partitionId).hasCopyBefore(position))
       kept.add("a copy of the history that another broker is fetching");
-    return kept;
+    return Collections.unmodifiableList(kept);
   }
 
   @Override

@@ -16,6 +16,7 @@ import io.skep.mover.source.Notes;
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
@@ -132,7 +133,7 @@ final class Installer {
       if (results.get(i).status().equals("FAILED")) failed.add(batch.get(i));
       else take(batch.get(i).passage, results.get(i));
     }
-    return failed;
+    return Collections.unmodifiableList(failed);
   }
 
   private static void take(InstanceMove passage, InstanceImportResult result) {

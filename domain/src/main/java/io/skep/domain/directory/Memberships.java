@@ -7,6 +7,7 @@ import io.skep.domain.access.Permit;
 import io.skep.domain.access.TaskProperty;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -98,7 +99,7 @@ public final class Memberships {
         chains.add(List.copyOf(longer));
       }
     }
-    return chains;
+    return Collections.unmodifiableList(chains);
   }
 
   /// What all authorizations allow together.

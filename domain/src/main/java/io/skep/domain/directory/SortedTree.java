@@ -3,6 +3,7 @@ package io.skep.domain.directory;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
@@ -270,6 +271,6 @@ final class SortedTree<T> {
     var parts = new ArrayList<List<E>>(count);
     for (long i = 0; i < count; i++)
       parts.add(all.subList((int) (i * all.size() / count), (int) ((i + 1) * all.size() / count)));
-    return parts;
+    return Collections.unmodifiableList(parts);
   }
 }

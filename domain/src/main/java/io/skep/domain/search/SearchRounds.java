@@ -1,6 +1,7 @@
 package io.skep.domain.search;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -51,7 +52,7 @@ public final class SearchRounds {
           if (ask.partitionId() == ARCHIVE) deferred = ask.search();
           else asks.add(new Ask(ask.partitionId(), ask.search(), ofPartitions));
         }
-        if (!asks.isEmpty() || deferred == null) return asks;
+        if (!asks.isEmpty() || deferred == null) return Collections.unmodifiableList(asks);
       }
       Search search = deferred;
       deferred = null;

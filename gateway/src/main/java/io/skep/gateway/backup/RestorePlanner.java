@@ -15,6 +15,7 @@ import io.skep.port.out.backup.ShippedLog;
 import io.skep.port.out.backup.ShippedLogs;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
@@ -188,7 +189,7 @@ public final class RestorePlanner {
       if (log == null) missing = id;
       else all.add(log);
     }
-    if (missing == 0) return all;
+    if (missing == 0) return Collections.unmodifiableList(all);
     // The cluster may have ended before all partitions had begun to ship.
     if (all.stream().allMatch(log -> log.untilMs() <= log.head().start().timeMs() + GRACE_MS))
       return List.of();

@@ -24,6 +24,7 @@ import io.skep.port.in.query.Queries;
 import io.skep.port.in.query.Scan;
 import jakarta.inject.Inject;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -64,7 +65,7 @@ final class Selector {
     if (!scope.grants().reach(BatchType.DELETE_PROCESS_INSTANCE.itemPermit()).isAll())
       return Set.of();
     keys.removeAll(existing(scope, keys, Condition.ALWAYS));
-    return keys;
+    return Collections.unmodifiableSet(keys);
   }
 
   Selection byValues(TenantScope scope, SearchedValues values, DocumentSearch documents) {
@@ -133,7 +134,8 @@ final class Selector {
     if (keys.isEmpty()) return Set.of();
     TenantScope everything = TenantScope.OFF.until(scope.cancellation());
     Condition among = Condition.all(PROCESS_INSTANCE_KEY.in(keys), condition);
-    return new HashSet<>(
-        await(Scan.of(queries, everything, Entity.PROCESS_INSTANCE, among).map(Hit::id)));
+    return Collections.unmodifiableSet(
+        new HashSet<>(
+            await(Scan.of(queries, everything, Entity.PROCESS_INSTANCE, among).map(Hit::id))));
   }
 }

@@ -33,6 +33,7 @@ import io.skep.port.out.Membership;
 import io.skep.port.out.Reply;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -148,7 +149,7 @@ final class StateReads {
       Rollout rollout = status.rollout();
       if (rollout != null && !rollout.condition().isEmpty()) found.add(rollout);
     }
-    if (!Feature.RELEASES.isIn(logicVersion)) return found;
+    if (!Feature.RELEASES.isIn(logicVersion)) return Collections.unmodifiableList(found);
     // A release without a member process has its condition nowhere else.
     for (DeploymentStatus status :
         ask(new ReadReleases(scope.tenantIds(), -1), ReleasesRead.class).releases()) {
@@ -157,7 +158,7 @@ final class StateReads {
           && !rollout.condition().isEmpty()
           && status.members().stream().allMatch(each -> each.rollout() == null)) found.add(rollout);
     }
-    return found;
+    return Collections.unmodifiableList(found);
   }
 
   /// All documents of the scope's tenants.

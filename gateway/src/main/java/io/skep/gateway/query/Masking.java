@@ -25,6 +25,7 @@ import io.skep.domain.view.field.TypedField;
 import io.skep.port.in.TenantScope;
 import io.skep.port.in.query.Queries;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -81,7 +82,7 @@ record Masking(MaskedVariables masked, boolean knowsSources) {
               .toList();
       searches.add(any(Entity.VARIABLE, Condition.all(new Condition.Any(names), isCopy())));
     }
-    return searches;
+    return Collections.unmodifiableList(searches);
   }
 
   private static Search any(Entity entity, Condition condition) {

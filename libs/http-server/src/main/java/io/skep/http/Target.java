@@ -2,6 +2,7 @@ package io.skep.http;
 
 import io.netty.handler.codec.http.QueryStringDecoder;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -94,7 +95,7 @@ public record Target(@Nullable String authority, String contextPath, String path
     if (query.isEmpty()) return Map.of();
     var first = new LinkedHashMap<String, String>();
     allParameters().forEach((name, values) -> first.put(name, values.getFirst()));
-    return first;
+    return Collections.unmodifiableMap(first);
   }
 
   /// The query, decoded, with all values of each name in their order.

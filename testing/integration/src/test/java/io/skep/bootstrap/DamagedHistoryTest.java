@@ -24,6 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -127,7 +128,7 @@ class DamagedHistoryTest {
       for (Path file : files.filter(each -> each.toString().matches(".*crc-\\w{8}")).toList())
         if (Run.isOne(file) == areRuns) found.add(file);
       found.sort(Comparator.comparingLong(DamagedHistoryTest::positionOf));
-      return found;
+      return Collections.unmodifiableList(found);
     } catch (NoSuchFileException _) {
       // The broker has merged a run meanwhile.
       return files(parent, areRuns);

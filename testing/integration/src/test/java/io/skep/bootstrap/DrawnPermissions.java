@@ -8,6 +8,7 @@ import io.skep.domain.access.ResourceType;
 import io.skep.domain.access.TaskProperty;
 import io.skep.domain.access.caller.Caller;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +50,7 @@ record DrawnPermissions(String name, List<String> groups, Set<String> granted) {
     if (type == ResourceType.USER_TASK) {
       for (TaskProperty property : TaskProperty.values())
         if (random.nextBoolean()) ids.add(property.name());
-      return ids;
+      return Collections.unmodifiableList(ids);
     }
     if (type == ResourceType.AUDIT_LOG)
       return List.of(random.nextBoolean() ? "USER_TASKS" : "DEPLOYED_RESOURCES");
@@ -60,7 +61,7 @@ record DrawnPermissions(String name, List<String> groups, Set<String> granted) {
     ids.addAll(List.of("o*", "?oan", "%", "CLAIM", "') OR 1=1 --"));
     if (kind == 9 && permission.name().startsWith("READ"))
       IntStream.range(0, MANY).forEach(number -> ids.add("other-" + number));
-    return ids;
+    return Collections.unmodifiableList(ids);
   }
 
   Caller caller() {

@@ -32,6 +32,7 @@ import io.skep.port.out.Clock;
 import java.io.IOException;
 import java.net.URI;
 import java.security.interfaces.ECKey;
+import java.util.Collections;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Semaphore;
@@ -172,7 +173,7 @@ final class ProviderCalls {
     HTTPResponse response = send(new UserInfoRequest(address, token).toHTTPRequest());
     try {
       response.ensureStatusCode(200);
-      return response.getBodyAsJSONObject();
+      return Collections.unmodifiableMap(response.getBodyAsJSONObject());
     } catch (ParseException _) {
       refusedUserInfo.warn(
           "Expected claims as JSON from %s, but got none, with status %d. Users get only the claims of their tokens. If that endpoint does not accept the provider's tokens, set user-info-enabled to false"

@@ -1,6 +1,7 @@
 package io.skep.adapter.bpmn.feel;
 
 import io.skep.domain.engine.Feature;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -113,7 +114,7 @@ record Assignments(List<Assignment> all, boolean merging, MappingPlan plan) impl
       for (int length = 1; length < path.size(); length++)
         names.putAll(within.getOrDefault(path.subList(0, length), Map.of()));
       budget.spend(names.size());
-      return names;
+      return Collections.unmodifiableMap(names);
     }
 
     private static Map<String, Object> readBy(Assignment mapping, Map<String, Object> seen) {

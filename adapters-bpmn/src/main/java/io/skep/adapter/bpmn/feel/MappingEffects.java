@@ -43,7 +43,7 @@ final class MappingEffects {
       Found found = effects.ofSource(reader);
       if (found != null) all.add(found);
     }
-    return all;
+    return Collections.unmodifiableList(all);
   }
 
   private @Nullable Found ofSource(int reader) {
@@ -149,7 +149,7 @@ final class MappingEffects {
     var found = new TreeSet<Integer>();
     target.collect(path, found);
     found.removeIf(i -> !isSeen.test(i));
-    return found;
+    return Collections.unmodifiableSortedSet(found);
   }
 
   private Set<List<String>> read(int mapping) {

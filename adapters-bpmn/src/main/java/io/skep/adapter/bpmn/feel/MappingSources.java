@@ -8,6 +8,7 @@ import io.skep.adapter.bpmn.feel.MappingPlan.Target;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -110,7 +111,7 @@ final class MappingSources {
       Collection<Integer> main = of(name.supplier(), name, i -> plan.supplies(i, name, reader));
       all.add(new Suppliers(name, main, of(name.earlier(), name, i -> i < reader)));
     }
-    return all;
+    return Collections.unmodifiableList(all);
   }
 
   private Collection<Integer> of(@Nullable Target target, Name name, IntPredicate isSeen) {
@@ -121,7 +122,7 @@ final class MappingSources {
       budget.spend(1L + found.size());
     }
     found.removeIf(i -> !isSeen.test(i));
-    return found;
+    return Collections.unmodifiableCollection(found);
   }
 
   private boolean isReady(List<Suppliers> suppliers, boolean isStuck) {
@@ -156,7 +157,7 @@ final class MappingSources {
       if (more != null && more != value) completed.put(name.name(), more);
     }
     if (!completed.isEmpty() && !givesValue(mapping, seen)) seen.putAll(completed);
-    return seen;
+    return Collections.unmodifiableMap(seen);
   }
 
   /// A name's value with the paths that it lacks; the same object if there are none to add.

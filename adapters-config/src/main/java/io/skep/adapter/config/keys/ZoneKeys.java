@@ -7,6 +7,7 @@ import io.skep.domain.cluster.layout.BrokerId;
 import io.skep.domain.cluster.layout.Zone;
 import io.skep.domain.cluster.layout.Zones;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /// The zones of a cluster, and the one that this broker is in.
@@ -93,7 +94,7 @@ public final class ZoneKeys {
               zones.replicationFactor() + ", the number of replicas in all zones"));
     if (configuration.of(BrokerKeys.IN_MEMORY))
       problems.add(mismatch(configuration, BrokerKeys.IN_MEMORY, "false in a cluster with zones"));
-    return problems;
+    return Collections.unmodifiableList(problems);
   }
 
   private static String mismatch(Configuration configuration, Key<?> key, String expected) {

@@ -42,7 +42,7 @@ final class Agent {
   /// What a job has decided.
   ///
   /// @param result the agent's result, without its context
-  /// @param toolCalls the variable `toolCall` for each element to activate, which `_meta.name`
+  /// @param toolCalls the variable "toolCall" for each element to activate, which `_meta.name`
   ///   names; empty after a final response
   record Step(ObjectNode result, List<ObjectNode> toolCalls) {}
 

@@ -11,6 +11,7 @@ import io.skep.domain.engine.process.element.model.ConnectorElement;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -147,7 +148,7 @@ final class ElementProperties {
     for (JsonNode item : list) if (item.isTextual()) texts.add(item.textValue());
     if (!list.isArray() || texts.size() < list.size())
       throw wrong(name, "must give a list of texts.");
-    return texts;
+    return Collections.unmodifiableList(texts);
   }
 
   Duration duration(String name, Duration usual) {

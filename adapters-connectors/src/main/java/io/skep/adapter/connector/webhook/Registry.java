@@ -8,6 +8,7 @@ import io.skep.port.in.CommandGateway;
 import io.skep.port.out.Reply;
 import io.skep.port.out.Scheduler;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -64,7 +65,7 @@ record Registry(
       if (!(reply instanceof Reply.Answered(RunningFound found))) throw Replies.ofQuery(reply);
       running.addAll(found.definitionKeys());
     }
-    return running;
+    return Collections.unmodifiableSet(running);
   }
 
   private static <T> T await(CompletableFuture<T> result) {

@@ -190,7 +190,7 @@ record PostgresWriter(
       if (there != null) replaced.add(each.key());
     }
     new PostgresDeletions(connection, tables, partitionId).removeInstances(replaced);
-    return missing;
+    return Collections.unmodifiableList(missing);
   }
 
   /// Whether an instance replaces the archived instance with its key. A start of 0 is unknown.

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -49,7 +50,7 @@ public final class LogFollower {
       // The file was full and has another name now.
       return List.of();
     }
-    return entries;
+    return Collections.unmodifiableList(entries);
   }
 
   private @Nullable SegmentName segmentOf(long index) throws IOException {

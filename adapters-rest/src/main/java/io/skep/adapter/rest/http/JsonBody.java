@@ -11,6 +11,7 @@ import io.skep.http.Problem;
 import java.time.DateTimeException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -256,7 +257,7 @@ public final class JsonBody {
         items.add(Arrays.copyOfRange(value, from, reader.position()));
     }
     Limit.LIST_ITEMS.check(root.itemCount);
-    return items;
+    return Collections.unmodifiableList(items);
   }
 
   /// Rejects the fields that were never read, so that the client learns of a misspelled name.

@@ -21,6 +21,8 @@ public final class ValueReader {
 
   private ValueReader() {}
 
+  /// Reads a value of a filter.
+  ///
   /// @param at the property, for errors
   /// @return of the field's type; a text for a list of texts
   /// @throws Problem if it is of another type

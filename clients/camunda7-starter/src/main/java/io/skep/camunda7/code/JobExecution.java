@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 final class JobExecution extends JobScope {
   private final boolean isProcess;
 
-  /// @param isProcessInstance whether this is the result of `getProcessInstance`
+  /// @param isProcessInstance whether this is the result of `getProcessInstance()`
   JobExecution(JobContext context, boolean isProcessInstance) {
     super(context, !isProcessInstance && !isOnProcess(context) && context.element.isScope());
     isProcess = isProcessInstance || isOnProcess(context);

@@ -102,7 +102,7 @@ public final class DecisionLogic {
       }
       rows.add(row);
     }
-    return rows;
+    return List.copyOf(rows);
   }
 
   /// Returns the rows of the decision's result.

@@ -3,6 +3,7 @@ package io.skep.camunda7.model;
 import static io.skep.camunda7.model.Xml.children;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -53,7 +54,7 @@ public record ProcessModel(
     var names = new HashSet<>(element.locals());
     String parentId = element.parentId();
     if (parentId != null) names.addAll(localNames(parentId));
-    return names;
+    return Collections.unmodifiableSet(names);
   }
 
   private static void collect(
@@ -128,7 +129,7 @@ public record ProcessModel(
           codes.add(error.getAttribute("errorCode"));
     }
     codes.addAll(parent.errorCodes());
-    return codes;
+    return Collections.unmodifiableList(codes);
   }
 
   private static Map<String, Code> codeOf(Element node) {

@@ -184,7 +184,8 @@ public final class Correlation {
   }
 
   private List<Object> send(MessageDelivery plan, String receiverTenant) {
-    if (plan.hasStart()) return List.of(result("ProcessDefinition", start(plan.start())));
+    if (plan.hasStart())
+      return new ArrayList<>(List.of(result("ProcessDefinition", start(plan.start()))));
     var results = new ArrayList<Object>();
     for (MessageToReceivers planned : plan.messages()) {
       MessageReceiver first = planned.receivers().get(0);

@@ -63,6 +63,8 @@ public final class Batch {
     return run(action, body, "", server, output);
   }
 
+  /// Runs a batch operation after the user has confirmed it.
+  ///
   /// @param body of the call, with its `filter`
   /// @param how ends the question, such as " to version 2"
   /// @return the key of the operation if it was followed to a good end, else `null`

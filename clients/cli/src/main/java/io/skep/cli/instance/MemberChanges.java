@@ -11,6 +11,7 @@ import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -63,7 +64,7 @@ record MemberChanges(
     Matcher name = NAME.matcher(text);
     for (int at = 0; name.region(at, text.length()).lookingAt(); at = name.end() + 1) {
       names.add(name.group(1) != null ? name.group(1) : name.group(2));
-      if (name.end() == text.length()) return names;
+      if (name.end() == text.length()) return Collections.unmodifiableList(names);
       if (text.charAt(name.end()) != '.') break;
     }
     return List.of();

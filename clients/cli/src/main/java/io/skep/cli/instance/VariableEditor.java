@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 record VariableEditor(Server server, long scopeKey, String name) {
   private static final boolean IS_WINDOWS = File.separatorChar == '\\';
 
+  /// Opens the value in the user's editor, and saves the result.
+  ///
   /// @return the server's response; `null` if the user has changed nothing
   /// @throws Problem if the value is not saved; the message names the file that still has it
   @Nullable JsonNode edit() {

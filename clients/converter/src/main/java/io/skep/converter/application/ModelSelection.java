@@ -5,6 +5,7 @@ import io.skep.converter.source.SourceScan;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -111,7 +112,7 @@ final class ModelSelection {
       Matcher root = ROOT_PATH.matcher(archive);
       globs.add(root.find() ? root.group(1) + "/**" : "**");
     }
-    return globs;
+    return Collections.unmodifiableList(globs);
   }
 
   /// Translates one of Spring's resource patterns. One with a placeholder can select anything.

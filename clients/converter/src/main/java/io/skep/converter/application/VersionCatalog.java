@@ -2,6 +2,7 @@ package io.skep.converter.application;
 
 import io.skep.converter.application.Dependency.Use;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -115,7 +116,7 @@ final class VersionCatalog {
     if (text.lookingAt()) return Map.of("", text.group(1));
     var fields = new HashMap<String, String>();
     FIELD.matcher(value).results().forEach(each -> fields.put(each.group(1), each.group(2)));
-    return fields;
+    return Collections.unmodifiableMap(fields);
   }
 
   private static String firstOf(Map<String, String> fields, String... names) {

@@ -8,6 +8,7 @@ import io.skep.mover.model.Node;
 import io.skep.mover.model.Tag;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -103,7 +104,7 @@ final class Waits {
     Node node = activity.node;
     var events = new ArrayList<Node>();
     if (!activity.isInBody()) events.addAll(node.boundaryEvents());
-    if (activity.isBody) return events;
+    if (activity.isBody) return Collections.unmodifiableList(events);
     events.addAll(node.eventSubProcessStarts());
     switch (node.kind()) {
       case "intermediateCatchEvent", "receiveTask" -> events.add(node);
@@ -115,6 +116,6 @@ final class Waits {
       }
       default -> {}
     }
-    return events;
+    return Collections.unmodifiableList(events);
   }
 }

@@ -7,6 +7,7 @@ import io.skep.spring.client.SkepClient;
 import io.skep.spring.client.SkepException;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -86,7 +87,7 @@ final class LostJobs {
           .search("jobs", filter)
           .forEach(each -> unknown.remove(Long.valueOf(new Job(each).jobKey())));
       if (unknown.isEmpty() || (!unknown.contains(job.jobKey()) && hasWholeHistory(job)))
-        return unknown;
+        return Collections.unmodifiableList(unknown);
     } catch (SkepException e) {
       if (e.isTransient() && !e.hasCode("HISTORY_DISABLED")) throw e;
     }

@@ -95,7 +95,7 @@ final class Priorities {
       if (members.contains(nodeId)) order.add(nodeId);
       else if (joining.hasNext()) order.add(joining.next());
     }
-    return order;
+    return Collections.unmodifiableList(order);
   }
 
   /// The partitions of a failed broker should find their next leaders on different brokers.

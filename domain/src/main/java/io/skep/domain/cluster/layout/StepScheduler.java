@@ -4,6 +4,7 @@ import io.skep.domain.cluster.PartitionDistribution.Replicas;
 import io.skep.domain.cluster.layout.ChangeStep.Operation;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -106,6 +107,6 @@ final class StepScheduler {
     var members = new Replicas(partitionId, steps.getFirst().members());
     var former = members.nodeIds().stream().filter(nodeId -> !brokers.contains(nodeId)).toList();
     members.leaderAmong(former).ifPresent(brokers::add);
-    return brokers;
+    return Collections.unmodifiableCollection(brokers);
   }
 }

@@ -8,6 +8,7 @@ import io.skep.domain.engine.process.element.model.Flow;
 import io.skep.domain.engine.process.element.model.ProcessModel;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -84,7 +85,7 @@ record ConditionFault(Rule rule, Element gateway, Map<String, String> values, St
               || (constants.contains(new BigDecimal(value)) && !value.equals("0"));
       if (isPlausible && !covered.get(i)) gaps.add(Map.of(path, value));
     }
-    return gaps;
+    return Collections.unmodifiableList(gaps);
   }
 
   /// Two variables often exclude each other, as `approved` and `rejected` do. They count as

@@ -13,6 +13,7 @@ import io.skep.domain.engine.process.element.task.ScriptTask;
 import io.skep.domain.expression.Expression;
 import io.skep.domain.expression.MappingStep;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -107,7 +108,7 @@ final class LostValues {
     if (node.outputs() == null) lost.retainAll(targets(node.inputs()));
     lost.removeAll(read(node.outputs()));
     if (loop != null) removeCollected(loop, lost);
-    return lost;
+    return Collections.unmodifiableSet(lost);
   }
 
   /// The input element of a multi-instance activity, if its compensation handler reads it.
@@ -120,7 +121,7 @@ final class LostValues {
           && model.element(boundary.attachedTo()) instanceof MultiInstance loop
           && read(handler.node().inputs()).contains(loop.item())) items.add(loop.item());
     items.removeAll(targets(handler.node().inputs()));
-    return items;
+    return Collections.unmodifiableList(items);
   }
 
   /// The local variables to which output mappings give a new value that nothing reads.
@@ -139,7 +140,7 @@ final class LostValues {
       if (changesInput || name.equals(loop.item())) lost.add(name);
     }
     removeCollected(loop, lost);
-    return lost;
+    return Collections.unmodifiableSet(lost);
   }
 
   private static void removeCollected(MultiInstance loop, Set<String> names) {

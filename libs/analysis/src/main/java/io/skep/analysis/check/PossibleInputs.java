@@ -18,6 +18,7 @@ import io.skep.domain.engine.process.element.task.NativeUserTask;
 import io.skep.domain.expression.Expression;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -67,7 +68,7 @@ final class PossibleInputs {
                 : new Input(Action.ESCALATE, at, call, run.escalationAfter(event)));
       }
     }
-    return inputs;
+    return Collections.unmodifiableList(inputs);
   }
 
   private void addJobResults(ElementInstance holder, int at, List<Input> inputs) {

@@ -10,6 +10,7 @@ import io.skep.domain.expression.ProcessReader;
 import io.skep.domain.expression.RuleEffect;
 import io.skep.domain.expression.RuleEffect.Kind;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
@@ -61,7 +62,7 @@ final class RuleFindings {
           effect.kind() == (rule == Rule.OUTER_VALUE ? Kind.OUTER_VALUE : Kind.ENVIRONMENT);
       findings.add(isNote ? finding.asNote() : finding);
     }
-    return findings;
+    return Collections.unmodifiableList(findings);
   }
 
   private static @Nullable Rule ruleOf(

@@ -20,6 +20,7 @@ import io.skep.port.in.query.InstanceReplays.AnswerSource;
 import io.skep.port.in.query.InstanceReplays.Awaited;
 import io.skep.port.in.query.InstanceReplays.InputKind;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -140,7 +141,7 @@ final class Answers {
                         signal.start().signalName(),
                         each.variables(),
                         Tenants.DEFAULT)));
-    return events;
+    return Collections.unmodifiableList(events);
   }
 
   private static Open open(

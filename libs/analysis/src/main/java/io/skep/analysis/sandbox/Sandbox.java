@@ -27,6 +27,7 @@ import io.skep.domain.expression.ExpressionObserver;
 import io.skep.domain.expression.ProcessReader;
 import io.skep.domain.json.JsonObject;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
@@ -279,7 +280,7 @@ public final class Sandbox {
     var parts = new ArrayList<P>();
     for (long key : holder.parts(kind))
       parts.add(type.cast(state().elements().parts(kind).get(key)));
-    return parts;
+    return Collections.unmodifiableList(parts);
   }
 
   /// The variables that an element instance or process instance sees: its own, and those of the

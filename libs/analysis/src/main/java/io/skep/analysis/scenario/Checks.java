@@ -11,6 +11,7 @@ import io.skep.domain.engine.process.element.model.ElementType;
 import io.skep.domain.engine.process.incident.IncidentEvent.IncidentCreated;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -226,7 +227,7 @@ final class Checks {
       lines.add("The instance " + whereabouts(tested));
     for (Waiting incident : Waiting.incidents(sandbox))
       if (!shown.contains(text(incident))) lines.add("Incident at " + text(incident));
-    return lines;
+    return Collections.unmodifiableList(lines);
   }
 
   static String quoted(Collection<String> names) {

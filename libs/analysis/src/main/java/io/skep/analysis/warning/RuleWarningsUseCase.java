@@ -31,6 +31,7 @@ import io.skep.port.out.Reply;
 import jakarta.inject.Inject;
 import jakarta.inject.Provider;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -110,7 +111,7 @@ final class RuleWarningsUseCase implements RuleWarnings {
     try {
       var warnings = new ArrayList<>(warnings(PROCESSES, processes, files, tenant));
       warnings.addAll(warnings(DECISIONS, decisions, files, tenant));
-      return warnings;
+      return Collections.unmodifiableList(warnings);
     } catch (CompletionException e) {
       if (ReadingException.replyOf(e) instanceof Reply.Answered(Rejection rejection)
           && rejection.code() == ProblemCode.HISTORY_DISABLED) return List.of();
@@ -138,7 +139,7 @@ final class RuleWarningsUseCase implements RuleWarnings {
                 : new Warning(effect.definitionId(), effect.elementId(), message));
       }
     }
-    return warnings;
+    return Collections.unmodifiableList(warnings);
   }
 
   private List<RuleEffect> effects(Resource file, Map<String, Change> changes) {

@@ -5,6 +5,7 @@ import io.skep.harness.Await;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -73,7 +74,7 @@ record Progress(CallHistory history, Instant since) {
         goals.add(delivery(call.request().getClass().getSimpleName(), call.api()));
       }
     }
-    return goals;
+    return Collections.unmodifiableList(goals);
   }
 
   /// When each goal was first reached.

@@ -71,22 +71,25 @@ final class History {
   }
 
   private void change(ModelCluster cluster, int draw) throws IOException {
-    if (draw == 4) {
-      int count = random.nextInt(1, MOST_PARTITIONS + 1);
-      note("%s scales to %d".formatted(cluster, count));
-      cluster.scale(count);
-    } else if (draw == 5) {
-      note("%s restarts with this release".formatted(cluster));
-      if (cluster.identity == null) cluster.identify();
-      if (oneIn(2)) world.files.isShared = !world.files.isShared;
-      cluster.restart();
-      tick();
-    } else if (draw == 6) {
-      denyForLong(cluster);
-    } else {
-      cluster.take();
-      upload(cluster, oneIn(3) ? Upload.FAILS : Upload.COMPLETES);
-      cluster.ship();
+    switch (draw) {
+      case 4 -> {
+        int count = random.nextInt(1, MOST_PARTITIONS + 1);
+        note("%s scales to %d".formatted(cluster, count));
+        cluster.scale(count);
+      }
+      case 5 -> {
+        note("%s restarts with this release".formatted(cluster));
+        if (cluster.identity == null) cluster.identify();
+        if (oneIn(2)) world.files.isShared = !world.files.isShared;
+        cluster.restart();
+        tick();
+      }
+      case 6 -> denyForLong(cluster);
+      default -> {
+        cluster.take();
+        upload(cluster, oneIn(3) ? Upload.FAILS : Upload.COMPLETES);
+        cluster.ship();
+      }
     }
   }
 

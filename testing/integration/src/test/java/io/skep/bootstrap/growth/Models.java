@@ -159,7 +159,7 @@ final class Models {
     return multiInstance(list, "");
   }
 
-  /// The same, which collects the value of an expression in `results`.
+  /// The same, which collects the value of an expression in the variable "results".
   static String collecting(String list, String result) {
     return multiInstance(
         list, "outputCollection=\"results\" outputElement=\"=%s\"".formatted(result));

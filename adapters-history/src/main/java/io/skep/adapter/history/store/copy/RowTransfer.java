@@ -26,7 +26,7 @@ public record RowTransfer(
     List<Item> items,
     List<Expiry.Erased> entries,
     List<Losses.Entry> losses) {
-  /// The rows of the table `place` for one process definition.
+  /// The rows of the table of places for one process definition.
   ///
   /// @param number the definition's number in the removed partition, see [ElementDictionary]
   public record Definition(long key, long number, List<Item> places) {}

@@ -10,6 +10,7 @@ import io.skep.mover.camunda8.draft.Visit.Wait;
 import io.skep.mover.model.Node;
 import io.skep.mover.model.Tag;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -79,7 +80,7 @@ final class SearchedTimers {
     if (!node.isMultiInstance()) events.addAll(node.boundaryEvents());
     if (visit.children().stream().noneMatch(child -> Model.takesOver(model.node(child.elementId))))
       events.addAll(node.eventSubProcessStarts());
-    return events;
+    return Collections.unmodifiableList(events);
   }
 
   /// -1 if the element was active twice at once, so that it is not known whose event it was.

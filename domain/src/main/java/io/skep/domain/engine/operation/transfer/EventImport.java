@@ -21,6 +21,7 @@ import io.skep.domain.engine.process.signal.SignalSubscription;
 import io.skep.domain.engine.process.signal.Signals;
 import io.skep.domain.expression.Expression;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -55,7 +56,7 @@ final class EventImport {
       AwaitedEvent event = take(id, EventDefinition.class, it, left);
       if (event != null) deferred.add(event.index());
     }
-    if (in.isExact || !expectsEvents(it)) return deferred;
+    if (in.isExact || !expectsEvents(it)) return Collections.unmodifiableList(deferred);
     boolean isHeldUp = !it.element().hasOwnSteps() && !it.given.get("incidents").items().isEmpty();
     for (AwaitedEvent event : left) {
       String list = listOf(event.definition());
@@ -63,7 +64,7 @@ final class EventImport {
       if (isHeldUp) deferred.add(event.index());
       else open(event, it.given.get(list).unlisted(idOf(event, it)), it);
     }
-    return deferred;
+    return Collections.unmodifiableList(deferred);
   }
 
   private boolean expectsEvents(Imported it) {

@@ -15,6 +15,7 @@ import io.skep.domain.engine.process.element.limits.StepOwners;
 import io.skep.domain.engine.process.message.CatchUpCommand.ContinueCatchUp;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -169,6 +170,6 @@ public final class StepQueues {
       for (long key = at.firstChild(); key != 0; key = left.getLast().nextSibling())
         left.add(elements.get(key));
     }
-    return keys;
+    return Collections.unmodifiableList(keys);
   }
 }

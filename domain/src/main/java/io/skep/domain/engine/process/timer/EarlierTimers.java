@@ -8,6 +8,7 @@ import io.skep.domain.engine.process.element.ElementInstanceTable;
 import io.skep.domain.engine.process.element.PartKind;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -36,7 +37,7 @@ public final class EarlierTimers {
         left.add(elements.get(key));
     }
     earlier.sort(Comparator.comparingLong(Due::atMs).thenComparingLong(Due::key));
-    return earlier;
+    return Collections.unmodifiableList(earlier);
   }
 
   private static void collect(ElementInstance at, Due than, List<Due> earlier, Turn turn) {

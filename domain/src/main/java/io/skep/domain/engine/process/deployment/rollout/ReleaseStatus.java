@@ -5,6 +5,7 @@ import io.skep.domain.engine.process.deployment.ProcessDefinition;
 import io.skep.domain.engine.process.element.event.TimerStartEvent;
 import io.skep.domain.engine.process.element.model.Element;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -143,6 +144,6 @@ public record ReleaseStatus(
           "At least %d of the webhook requests for version %d started version %d instead, because they had no result of the new mapping. The gateway logs why a mapping fails. A gateway of 0.5 evaluates only the default version's mapping."
               .formatted(fallbacks, candidate.version(), current.version()));
     warnings.addAll(StartForms.warnings(running, current, candidate, state));
-    return warnings;
+    return Collections.unmodifiableList(warnings);
   }
 }

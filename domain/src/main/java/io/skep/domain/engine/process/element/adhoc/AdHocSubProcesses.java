@@ -35,6 +35,7 @@ import io.skep.domain.expression.Expression;
 import io.skep.domain.json.JsonArray;
 import io.skep.domain.json.JsonObject;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -110,7 +111,7 @@ public final class AdHocSubProcesses {
       }
       found.add(activity);
     }
-    return found;
+    return Collections.unmodifiableList(found);
   }
 
   private static String describeUnknown(AdHocSubProcess adHoc, String id) {
