@@ -123,11 +123,17 @@ class FullDiskIT {
                   .start();
           var client = skep.client()) {
         Models.deploy(client, ENDS_AT_ONCE);
-        assertThrows(
-            ClientStatusException.class,
-            () -> {
-              for (int i = 0; i < 1_000; i++) Models.create(client, "short", huge());
-            });
+        // Backpressure or a temporary file can cause a rejection while the history is still small.
+        // Not polling: each round fills the disk further.
+        for (int round = 0; round == 0 || disk.freeBytes() > 53 * MEGABYTE; round++) {
+          assertTrue(round < 20, skep::log);
+          assertThrows(
+              ClientStatusException.class,
+              () -> {
+                for (int i = 0; i < 1_000; i++) Models.create(client, "short", huge());
+              });
+          SkepProcess.pause(2_000);
+        }
       }
       // A restart frees a little by itself.
       disk.fill(30 * MEGABYTE);
