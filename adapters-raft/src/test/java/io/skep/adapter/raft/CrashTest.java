@@ -84,22 +84,14 @@ class CrashTest {
   }
 
   private Process startVictim() throws Exception {
-    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-    String classPath =
-        System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
-    var command =
+    var options =
         List.of(
-            java,
             "--enable-native-access=ALL-UNNAMED",
             "--sun-misc-unsafe-memory-access=allow",
-            "-Xmx256m",
-            "-XX:TieredStopAtLevel=1",
-            "-cp",
-            classPath,
-            Victim.class.getName(),
-            directory.toString(),
-            kind.name());
-    return new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
+            "-XX:TieredStopAtLevel=1");
+    return ChildJvm.command(options, Victim.class, directory.toString(), kind.name())
+        .redirectError(ProcessBuilder.Redirect.INHERIT)
+        .start();
   }
 
   /// @return the last number that was acknowledged before the end

@@ -3,6 +3,7 @@ package io.skep.adapter.raft.log;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.adapter.raft.ChildJvm;
 import io.skep.disk.Disk;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -57,19 +58,10 @@ class LogReaderTest {
   private long measureHeldBytes() throws IOException, InterruptedException {
     Path result = output.resolve("result");
     Path printed = output.resolve("printed");
+    // By default, this collector leaves some garbage in place and counts it as used.
+    var options = List.of("-XX:+UseSerialGC", "-XX:MarkSweepDeadRatio=0");
     Process process =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx256m",
-                "-XX:+UseSerialGC",
-                // By default, this collector leaves some garbage in place and counts it as used.
-                "-XX:MarkSweepDeadRatio=0",
-                "-cp",
-                System.getProperty(
-                    "surefire.test.class.path", System.getProperty("java.class.path")),
-                Measurement.class.getName(),
-                log.toString(),
-                result.toString())
+        ChildJvm.command(options, Measurement.class, log.toString(), result.toString())
             .redirectErrorStream(true)
             .redirectOutput(printed.toFile())
             .start();
