@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { test } from 'node:test';
-import { HOME } from '../support/broker.js';
+import { HOME, startDev } from '../support/broker.js';
 import { expectAccessible, screenshots, useConsole } from '../support/console.js';
 
 const installation = `${HOME}clients/console/target/installation`;
@@ -91,6 +91,16 @@ test('should serve a linked example as text', async () => {
 
   assert.equal(response.headers.get('content-type'), 'text/plain; charset=utf-8');
   assert.match(await response.text(), /definitions/);
+});
+
+test('should be served by `skep dev` too', async (t) => {
+  const dev = await startDev({});
+  t.after(() => dev.stop());
+
+  const response = await fetch(`${dev.url}manual/model/order.html`);
+
+  assert.match(await response.text(), /Build an order process/);
+  assert.equal((await (await fetch(`${dev.url}console/settings.json`)).json()).manual, '/manual/');
 });
 
 test('should open the guide of a console page', async () => {

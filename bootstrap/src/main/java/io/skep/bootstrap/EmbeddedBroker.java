@@ -57,7 +57,10 @@ public final class EmbeddedBroker implements AutoCloseable {
     ClassPreloader.start();
     var arguments = new ArrayList<String>();
     settings.forEach((key, value) -> arguments.add(key + "=" + value));
-    var inputs = new Inputs(arguments, Map.of(), Map.of(), null, directory, directory);
+    // Only to find the manual: the installation's configuration and data are not this broker's.
+    String home = System.getProperty("skep.home");
+    Map<String, String> properties = home == null ? Map.of() : Map.of("skep.home", home);
+    var inputs = new Inputs(arguments, properties, Map.of(), null, directory, directory);
     Configuration configuration = Configuration.load(Role.BROKER, inputs);
     Outgoing.install(configuration, Map.of());
     BrokerConfig config = BrokerConfig.ofEmbedded(configuration);

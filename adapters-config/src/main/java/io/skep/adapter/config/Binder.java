@@ -63,12 +63,7 @@ final class Binder {
       Supplier<Configuration> current =
           () ->
               new Configuration(
-                  role,
-                  inputs.locations(),
-                  values,
-                  groups.entries(),
-                  List.copyOf(warnings),
-                  sources.files());
+                  role, inputs, values, groups.entries(), List.copyOf(warnings), sources.files());
       problems.addAll(ValueChecks.problems(current.get()));
       checkAuthentication(current, values, sources);
       HttpTlsKeys.warning(current.get()).ifPresent(warnings::add);
@@ -85,7 +80,7 @@ final class Binder {
     Map<Key<?>, Value<?>> values = new LinkedHashMap<>();
     for (Key<?> key : keys) values.put(key, value(key, List.of(settings)));
     if (!problems.isEmpty()) throw new ConfigurationException(problems);
-    return new Configuration(role, inputs.locations(), values, Map.of(), List.of(), List.of());
+    return new Configuration(role, inputs, values, Map.of(), List.of(), List.of());
   }
 
   /// Whatever asks for a protected API becomes the value of the key that says so.

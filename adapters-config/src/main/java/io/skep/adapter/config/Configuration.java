@@ -12,6 +12,7 @@ public final class Configuration {
 
   private final Role role;
   private final Locations locations;
+  private final Path manual;
   private final Map<Key<?>, Value<?>> values;
   private final Map<String, List<String>> entries;
   private final List<String> warnings;
@@ -19,13 +20,14 @@ public final class Configuration {
 
   Configuration(
       Role role,
-      Locations locations,
+      Inputs inputs,
       Map<Key<?>, Value<?>> values,
       Map<String, List<String>> entries,
       List<String> warnings,
       List<Path> files) {
     this.role = role;
-    this.locations = locations;
+    this.locations = inputs.locations();
+    this.manual = inputs.manual();
     this.values = new LinkedHashMap<>(values);
     this.entries = Map.copyOf(entries);
     this.warnings = List.copyOf(warnings);
@@ -80,9 +82,9 @@ public final class Configuration {
     return locations.file(path);
   }
 
-  /// The directory that has `bin`.
-  public Path installation() {
-    return locations.installation();
+  /// The folder with the site of the manual, which need not exist.
+  public Path manual() {
+    return manual;
   }
 
   /// Where the broker's data are, or will be.

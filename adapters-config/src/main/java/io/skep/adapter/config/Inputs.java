@@ -45,6 +45,13 @@ public record Inputs(
     return new Locations(workingDirectory, home, workingDirectory.resolve(userHome));
   }
 
+  /// The folder with the site of the manual. An embedded broker has a temporary [#home], but may
+  /// belong to the installation that `skep.home` names.
+  Path manual() {
+    String installation = systemProperties.get("skep.home");
+    return (installation == null ? home : workingDirectory.resolve(installation)).resolve("manual");
+  }
+
   /// The same with another environment.
   public Inputs withVariables(Map<String, String> others) {
     return new Inputs(arguments, systemProperties, others, configFile, workingDirectory, home);

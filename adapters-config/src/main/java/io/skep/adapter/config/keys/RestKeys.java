@@ -165,7 +165,7 @@ public final class RestKeys {
         configuration.of(BATCH_IGNORES_NULLS),
         configuration.of(TracingKeys.LINK, ""),
         strictUserAgents(configuration),
-        configuration.installation().resolve("manual"));
+        configuration.manual());
   }
 
   private static List<String> strictUserAgents(Configuration configuration) {
