@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { until } from '../support/console.js';
 import { choose, draftWith, property, shape, tool } from '../support/drawing.js';
-import { useEditor } from '../support/editor.js';
+import { newFile, useEditor } from '../support/editor.js';
 import { bpmn, part } from '../support/models.js';
 
 const skep = useEditor();
@@ -27,6 +27,21 @@ async function withNew(type) {
   await choose(page, 'append', type);
   return page;
 }
+
+test('should name the start event of a new process without a click', async () => {
+  const page = await skep.open('#/editor');
+
+  // The first dialog opens from the start page, and the second from the bar of the first file.
+  for (const name of ['First', 'Second']) {
+    await newFile(page, 'bpmn', name);
+    await page.locator('.bpmn-editor[aria-busy=false] .djs-shape.selected').waitFor();
+    await page.keyboard.press('e');
+    await page.locator('.djs-direct-editing-content').fill(`${name} placed`);
+    await page.keyboard.press('Enter');
+
+    await draftWith(page, `name="${name} placed"`);
+  }
+});
 
 test('should take the ID from the first name, in one undo step', async () => {
   const page = await withNew('Service task');

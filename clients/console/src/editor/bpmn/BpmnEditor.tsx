@@ -23,7 +23,10 @@ const FAILED =
 
 /** Lets a diagram that enters the page take keys, unless something else has the focus. */
 function resume(modeler: Modeler) {
-  modeler.get<Canvas>('canvas').restoreFocus();
+  const canvas = modeler.get<Canvas>('canvas');
+  // A dialog whose opener is gone leaves the focus on the page's content.
+  if (document.activeElement?.id === 'content') canvas.focus();
+  else canvas.restoreFocus();
   // Outside the page, the buttons of the selection are placed in the corner.
   const selection = modeler.get<Selection>('selection').get();
   const contextPad = modeler.get<ContextPad>('contextPad');
