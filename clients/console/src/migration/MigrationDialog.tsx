@@ -48,13 +48,11 @@ async function readVersions(key: string, signal: AbortSignal) {
 }
 
 async function readCounts({ definitionKey, instanceKey, filter }: MigrationDialogProps, signal: AbortSignal) {
-  const { items } = await (instanceKey
-    ? get<ElementStatisticsList>(`process-instances/${instanceKey}/statistics/element-instances`, signal)
-    : post<ElementStatisticsList>(
-        `process-definitions/${definitionKey}/statistics/element-instances`,
-        { filter },
-        signal,
-      ));
+  const { items } = await post<ElementStatisticsList>(
+    `process-definitions/${definitionKey}/statistics/element-instances`,
+    { filter: instanceKey ? { processInstanceKey: instanceKey } : filter, excludeMultiInstanceBodies: true },
+    signal,
+  );
   return new Map(items.map((one) => [one.elementId, one]));
 }
 

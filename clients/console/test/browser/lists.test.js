@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { deploy, expectAccessible, screenshots, until, useConsole, work } from '../support/console.js';
+import { MANY } from '../support/instance-models.js';
 import { bpmn, ORDER_FORM, part, PAYOUT, service } from '../support/models.js';
 
 const skep = useConsole({ users: { ada: 'operate', lou: 'look', rita: '' } });
@@ -559,4 +560,14 @@ test('should list the version of a form that is not staged first', async () => {
 
   await button(page.getByRole('row', { name: /^claim 1 1 other version/ }), '1 other version').click();
   await page.getByRole('row', { name: /^claim 2 Staged or rolled back/ }).waitFor();
+});
+
+test('should count the items of a multi-instance activity on the diagram, without its body', async () => {
+  await deploy(skep.broker, { 'many.bpmn': MANY });
+  for (const count of [2, 3])
+    await api('POST', 'process-instances', { processDefinitionId: 'many', variables: { count } });
+
+  const page = await open('#/instances?process=many&state=active');
+
+  await page.locator('[data-element-id="send"][aria-label*="5 running"]').waitFor();
 });

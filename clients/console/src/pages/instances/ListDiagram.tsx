@@ -42,7 +42,7 @@ async function readCounts(versions: ProcessDefinition[], listed: Filter, signal:
       .map((one) =>
         post<Found<ElementStatistics>>(
           `process-definitions/${one.processDefinitionKey}/statistics/element-instances`,
-          { filter },
+          { filter, excludeMultiInstanceBodies: true },
           signal,
         ),
       ),

@@ -5,6 +5,7 @@ import static io.skep.domain.view.Entity.MESSAGE_SUBSCRIPTION;
 import static io.skep.domain.view.Entity.PROCESS_DEFINITION;
 import static io.skep.domain.view.Entity.PROCESS_INSTANCE;
 import static java.util.Objects.requireNonNull;
+import static java.util.stream.Collectors.toSet;
 
 import io.skep.domain.search.Tally;
 import io.skep.domain.view.ElementInstanceFields;
@@ -18,6 +19,7 @@ import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Field;
 import io.skep.domain.view.field.Hit;
 import io.skep.domain.view.field.TypedField;
+import io.skep.domain.view.value.BpmnElementType;
 import io.skep.domain.view.value.IncidentState;
 import io.skep.domain.view.value.MessageSubscriptionState;
 import io.skep.gateway.query.Instances;
@@ -33,7 +35,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
 /// Statistics of process instances, computed from counts of the history.
 final class InstanceStatisticsUseCase implements InstanceStatistics {
@@ -123,12 +128,46 @@ final class InstanceStatisticsUseCase implements InstanceStatistics {
   @Override
   public CompletionStage<List<OfElement>> elementsOfDefinition(
       TenantScope scope, long definitionKey, Condition filter, boolean withEnded) {
+    return elements(scope, inDefinition(definitionKey, filter, withEnded));
+  }
+
+  @Override
+  public CompletionStage<List<OfElement>> itemsOfDefinition(
+      TenantScope scope, long definitionKey, Condition filter, boolean withEnded) {
+    List<Field> by =
+        List.of(
+            ElementInstanceFields.ELEMENT_ID,
+            ElementInstanceFields.STATE,
+            ElementInstanceFields.HAS_INCIDENT,
+            ElementInstanceFields.TYPE);
+    Condition condition = inDefinition(definitionKey, filter, withEnded);
+    return rows(scope, new Tally(ELEMENT_INSTANCE, condition, by, null))
+        .thenApply(groups -> byElement(withoutBodies(groups)));
+  }
+
+  private static List<Group> withoutBodies(List<Group> groups) {
+    Function<Group, List<?>> place =
+        each ->
+            Arrays.asList(
+                each.value(ElementInstanceFields.ELEMENT_ID),
+                each.value(ElementInstanceFields.STATE));
+    Predicate<Group> isItem =
+        each -> each.value(ElementInstanceFields.TYPE) != BpmnElementType.MULTI_INSTANCE_BODY;
+    Set<List<?>> withItems = groups.stream().filter(isItem).map(place).collect(toSet());
+    return groups.stream()
+        .filter(
+            each ->
+                isItem.test(each)
+                    || each.isTrue(ElementInstanceFields.HAS_INCIDENT)
+                    || !withItems.contains(place.apply(each)))
+        .toList();
+  }
+
+  private static Condition inDefinition(long definitionKey, Condition filter, boolean withEnded) {
     Condition instances = withEnded ? filter : Condition.all(Instances.RUNNING, filter);
-    return elements(
-        scope,
-        Condition.all(
-            ElementInstanceFields.PROCESS_DEFINITION_KEY.equalTo(definitionKey),
-            Instances.having(ElementInstanceFields.PROCESS_INSTANCE_KEY, instances)));
+    return Condition.all(
+        ElementInstanceFields.PROCESS_DEFINITION_KEY.equalTo(definitionKey),
+        Instances.having(ElementInstanceFields.PROCESS_INSTANCE_KEY, instances));
   }
 
   private CompletionStage<List<OfElement>> elements(TenantScope scope, Condition condition) {
@@ -138,15 +177,16 @@ final class InstanceStatisticsUseCase implements InstanceStatistics {
             ElementInstanceFields.STATE,
             ElementInstanceFields.HAS_INCIDENT);
     return rows(scope, new Tally(ELEMENT_INSTANCE, condition, by, null))
-        .thenApply(
-            groups -> {
-              Map<String, OfElement> byId = new LinkedHashMap<>();
-              for (Group group : groups) {
-                OfElement some = element(group);
-                byId.merge(some.elementId(), some, InstanceStatisticsUseCase::sum);
-              }
-              return List.copyOf(byId.values());
-            });
+        .thenApply(InstanceStatisticsUseCase::byElement);
+  }
+
+  private static List<OfElement> byElement(List<Group> groups) {
+    Map<String, OfElement> byId = new LinkedHashMap<>();
+    for (Group group : groups) {
+      OfElement some = element(group);
+      byId.merge(some.elementId(), some, InstanceStatisticsUseCase::sum);
+    }
+    return List.copyOf(byId.values());
   }
 
   private static OfElement element(Group group) {

@@ -1,9 +1,11 @@
 package io.skep.adapter.rest.statistics;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
 import io.skep.adapter.rest.search.ReadCall;
+import io.skep.adapter.rest.search.SearchProblems;
 import io.skep.adapter.rest.search.SearchReader;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.field.Condition;
@@ -14,6 +16,7 @@ import io.skep.port.in.query.InstanceStatistics;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /// Statistics of a diagram's elements: how often each was entered, by state.
 public final class ElementCounts implements RouteTable.Source {
@@ -65,11 +68,22 @@ public final class ElementCounts implements RouteTable.Source {
   private CompletionStage<Response> ofDefinition(Request request) {
     long key = request.key("key");
     JsonNode body = ReadCall.body(request);
+    boolean withoutBodies = takeFlag(body, "excludeMultiInstanceBodies");
     Condition filter = SearchReader.filter(Entity.PROCESS_INSTANCE, body);
     boolean hasState = body != null && body.path("filter").has("state");
-    return statistics
-        .elementsOfDefinition(request.tenants(), key, filter, hasState)
-        .thenApply(ElementCounts::response);
+    var counts =
+        withoutBodies
+            ? statistics.itemsOfDefinition(request.tenants(), key, filter, hasState)
+            : statistics.elementsOfDefinition(request.tenants(), key, filter, hasState);
+    return counts.thenApply(ElementCounts::response);
+  }
+
+  /// Removes the property, so that the rest of the body is that of a search.
+  private static boolean takeFlag(@Nullable JsonNode body, String name) {
+    JsonNode value = body instanceof ObjectNode object ? object.remove(name) : null;
+    if (value == null || value.isNull()) return false;
+    if (!value.isBoolean()) throw SearchProblems.property(name, "true or false", value);
+    return value.booleanValue();
   }
 
   private static Response response(List<InstanceStatistics.OfElement> elements) {

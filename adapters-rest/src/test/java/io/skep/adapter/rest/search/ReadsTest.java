@@ -14,6 +14,7 @@ import io.skep.http.Problem;
 import io.skep.http.Response;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -242,6 +243,32 @@ class ReadsTest {
         api.json(ofDefinition, "{'filter':{'state':'COMPLETED'}}")
             .at("/items/0/completed")
             .intValue());
+  }
+
+  @Test
+  void shouldCountTheItemsOfAMultiInstanceActivityWithoutItsBodyOnRequest() {
+    // given a running loop with two items, one that is stopped before its first, and an empty one
+    api.with(INSTANCE, K + 1, "state", "ACTIVE")
+        .with(ELEMENT, K + 11, ofType("MULTI_INSTANCE_BODY", element(1, "ACTIVE", false)))
+        .with(ELEMENT, K + 12, ofType("SERVICE_TASK", element(1, "ACTIVE", false)))
+        .with(ELEMENT, K + 13, ofType("SERVICE_TASK", element(1, "ACTIVE", false)))
+        .with(ELEMENT, K + 14, ofType("MULTI_INSTANCE_BODY", element(1, "ACTIVE", true)))
+        .with(ELEMENT, K + 15, ofType("MULTI_INSTANCE_BODY", element(1, "COMPLETED", false)));
+    String call = "POST /v2/process-definitions/9/statistics/element-instances";
+
+    // when
+    JsonNode items = api.json(call, "{'excludeMultiInstanceBodies':true}").at("/items/0");
+
+    // then
+    assertEquals(
+        "{\"elementId\":\"pay\",\"active\":2,\"canceled\":0,\"incidents\":1,\"completed\":1}",
+        items.toString());
+    assertEquals(3, api.json(call).at("/items/0/active").intValue());
+    assertThrows(Problem.class, () -> api.json(call, "{'excludeMultiInstanceBodies':'yes'}"));
+  }
+
+  private static Object[] ofType(String type, Object[] element) {
+    return Stream.concat(Stream.of(element), Stream.of("type", type)).toArray();
   }
 
   private static Object[] element(long instance, String state, boolean hasIncident) {

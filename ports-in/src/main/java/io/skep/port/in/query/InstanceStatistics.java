@@ -116,6 +116,11 @@ public interface InstanceStatistics {
   CompletionStage<List<OfElement>> elementsOfDefinition(
       TenantScope scope, long definitionKey, Condition filter, boolean withEnded);
 
+  /// Like [#elementsOfDefinition], but counts only the items of a multi-instance activity. Its
+  /// bodies still count if they have an incident, or if no item is in their state.
+  CompletionStage<List<OfElement>> itemsOfDefinition(
+      TenantScope scope, long definitionKey, Condition filter, boolean withEnded);
+
   /// Counts the items that each element of an instance waits for.
   CompletionStage<List<Waiting>> waiting(TenantScope scope, long processInstanceKey);
 
