@@ -1,5 +1,6 @@
 package io.skep.gateway.instance;
 
+import static java.util.function.Predicate.not;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
@@ -22,18 +23,32 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /// Sends the messages that a [ReceiverSearch] has planned.
 final class MessageDeliveriesUseCase implements MessageDeliveries {
   private static final long CONFIGURED_TIMEOUT = 0;
 
-  /// A search can show a subscription before the partition of its correlation key has it.
-  private static final long OPENING_MS = 5_000;
+  /// How long a subscription may take to reach the partition of its correlation key, and a message
+  /// to reach its instance. A search can show the subscription as open meanwhile.
+  private static final long TRANSIT_MS = 5_000;
+
+  private static final Reply BLOCKED =
+      new Reply.Refused(
+          Reply.Reason.INTERRUPTED,
+          "an instance that has received it still waits for it with the same correlation key",
+          -1);
+
+  private static final Reply MISSED =
+      new Reply.Refused(
+          Reply.Reason.INTERRUPTED,
+          "a selected instance still waits for it, and another instance has received it instead",
+          -1);
 
   private final OpenWork work;
   private final CommandGateway commands;
@@ -107,18 +122,13 @@ final class MessageDeliveriesUseCase implements MessageDeliveries {
         if (!isNotFound(reply)) return new Failed(reply);
       }
       for (List<Message> messages : byAddress(plan.messages())) {
-        List<Receiver> receivers = receiversOf(messages);
-        var takers = new ArrayList<Long>();
-        var unsent = new ArrayList<>(messages);
-        for (Message message : messages) {
-          Reply reply = send(message, receivers, () -> hasOpenTaker(messages, receivers, takers));
-          if (reply instanceof Reply.Answered(MessageTaken taken)) {
-            // The engine has chosen the receiver, and a planned one may have ended meanwhile.
-            int index = receivers.size() == messages.size() ? indexOfTaker(unsent, taken) : 0;
-            sent.put(taken.messageKey(), unsent.remove(index));
-            takers.add(taken.processInstanceKey());
-          } else if (!isNotFound(reply)) return new Failed(sent.isEmpty() ? reply : partial(reply));
+        Reply failure;
+        try {
+          failure = isForOneProcess(messages) ? sendToOne(messages) : sendToSeveral(messages);
+        } catch (CompletionException e) {
+          failure = ReadingException.replyOf(e);
         }
+        if (failure != null) return new Failed(sent.isEmpty() ? failure : partial(failure));
       }
       List<Pending> busy = plan.pending().stream().filter(Pending::isBusy).toList();
       if (selection.mode() == Mode.ALL) return new Found(delivered(plan), null, busy);
@@ -135,67 +145,116 @@ final class MessageDeliveriesUseCase implements MessageDeliveries {
                   ProblemCode.NO_RECEIVER)));
     }
 
+    /// Sends the messages of an address at which the instances of one process wait.
+    ///
+    /// @return the failure, or `null`
+    private @Nullable Reply sendToOne(List<Message> messages) {
+      List<Receiver> receivers = receiversOf(messages);
+      var takers = new ArrayList<Long>();
+      var unsent = new ArrayList<>(messages);
+      for (Message message : messages) {
+        if (hasOpenTaker(receivers, takers)) return BLOCKED;
+        Reply reply = send(message, receivers);
+        if (reply instanceof Reply.Answered(MessageTaken taken)) {
+          // The engine has chosen the receiver, and a planned one may have ended meanwhile.
+          sent.put(taken.messageKey(), unsent.remove(indexOfTaker(unsent, taken)));
+          long taker = taken.processInstanceKey();
+          takers.add(taker);
+          // A start event takes the message if the subscription is still opening.
+          if (receivers.stream().noneMatch(each -> each.processInstanceKey() == taker)
+              && search.countWaiting(receivers) > unsent.size()) return MISSED;
+        } else if (!isNotFound(reply)) return reply;
+      }
+      return null;
+    }
+
+    /// A non-interrupting subscription would take the messages of those that share its address.
+    ///
+    /// @param takers the instance that has taken each message so far
+    private boolean hasOpenTaker(List<Receiver> receivers, List<Long> takers) {
+      if (takers.isEmpty()) return false;
+      long taker = takers.getLast();
+      List<Receiver> own =
+          receivers.stream().filter(each -> each.processInstanceKey() == taker).toList();
+      return !own.isEmpty()
+          && search.countWaiting(own) > own.size() - Collections.frequency(takers, taker);
+    }
+
+    /// Sends the messages of an address that several processes share. A reply names only the first
+    /// taker: the message may still be in transit to the others, or have missed a subscription that
+    /// was opening. So the history decides which messages are left.
+    ///
+    /// @return the failure, or `null`
+    private @Nullable Reply sendToSeveral(List<Message> messages) {
+      List<Message> left = messages;
+      while (!left.isEmpty()) {
+        Message message = left.getFirst();
+        List<Receiver> receivers = receiversOf(left);
+        Reply reply = send(message, receivers);
+        if (!(reply instanceof Reply.Answered(MessageTaken taken)))
+          return isNotFound(reply) ? null : reply;
+        sent.put(taken.messageKey(), message);
+        List<Receiver> takers = awaitTakers(taken.messageKey(), message.receivers());
+        left =
+            Set.copyOf(takers).equals(Set.copyOf(message.receivers()))
+                ? left.subList(1, left.size())
+                : search.replan(message, receivers.stream().filter(not(takers::contains)).toList());
+        if (left.isEmpty()) break;
+        if (search.countWaiting(takers) > 0) return BLOCKED;
+        if (receiversOf(left).size() == receivers.size()) return MISSED;
+      }
+      return null;
+    }
+
+    /// Waits until a message has arrived in each process, or its planned receivers no longer wait.
+    private List<Receiver> awaitTakers(long messageKey, List<Receiver> planned) {
+      var backoff = new Backoff(clock, TRANSIT_MS);
+      while (true) {
+        boolean isOver = search.countWaiting(planned) == 0;
+        List<Receiver> takers =
+            search.takersOf(Set.of(messageKey)).getOrDefault(messageKey, List.of());
+        if (isOver || takers.size() >= planned.size() || !backoff.pause()) return takers;
+      }
+    }
+
+    /// The messages that were sent. Those to several processes get their actual receivers.
     private List<Message> delivered(Found plan) {
       List<Message> planned = List.copyOf(sent.values());
-      if (planned.isEmpty()
-          || plan.messages().stream().allMatch(each -> each.receivers().size() == 1))
-        return planned;
+      if (planned.isEmpty() || isForOneProcess(plan.messages())) return planned;
+      Map<Long, List<Receiver>> takers;
       try {
-        return search.withActualReceivers(sent);
+        takers = search.takersOf(sent.keySet());
       } catch (CompletionException _) {
         // The delivery has succeeded, and an error would make the client repeat it.
         return planned;
       }
+      var messages = new ArrayList<Message>();
+      sent.forEach(
+          (key, each) ->
+              messages.add(
+                  new Message(
+                      each.correlationKey(),
+                      each.businessId(),
+                      takers.getOrDefault(key, List.of()))));
+      return messages;
     }
 
     /// The reply is "not found" only if the receivers no longer wait.
     ///
     /// @param receivers all at the message's address. The engine chooses the subscription that has
     ///   reached it first, which need not be the planned one
-    private Reply send(Message message, List<Receiver> receivers, BooleanSupplier isBlocked) {
-      var backoff = new Backoff(clock, OPENING_MS);
-      try {
-        if (isBlocked.getAsBoolean())
+    private Reply send(Message message, List<Receiver> receivers) {
+      var backoff = new Backoff(clock, TRANSIT_MS);
+      while (true) {
+        Reply reply = correlate(message.correlationKey(), message.businessId());
+        if (!isNotFound(reply) || search.countWaiting(receivers) == 0) return reply;
+        if (!backoff.pause())
           return new Reply.Refused(
-              Reply.Reason.INTERRUPTED,
-              "an instance that has received it still waits for it with the same correlation key",
+              Reply.Reason.UNREACHABLE,
+              "Expected the subscription to the message '%s' to be open on the partition of its correlation key, but it is not yet: try again"
+                  .formatted(selection.name()),
               -1);
-        while (true) {
-          Reply reply = correlate(message.correlationKey(), message.businessId());
-          if (!isNotFound(reply) || search.countWaiting(receivers) == 0) return reply;
-          if (!backoff.pause())
-            return new Reply.Refused(
-                Reply.Reason.UNREACHABLE,
-                "Expected the subscription to the message '%s' to be open on the partition of its correlation key, but it is not yet: try again"
-                    .formatted(selection.name()),
-                -1);
-        }
-      } catch (CompletionException e) {
-        return ReadingException.replyOf(e);
       }
-    }
-
-    /// A non-interrupting subscription would take the messages of those that share its address.
-    ///
-    /// @param messages all to one address
-    /// @param takers the instance that has taken each of them so far
-    private boolean hasOpenTaker(
-        List<Message> messages, List<Receiver> receivers, List<Long> takers) {
-      if (takers.isEmpty()) return false;
-      long taker = takers.getLast();
-      List<Receiver> own =
-          receivers.stream().filter(each -> each.processInstanceKey() == taker).toList();
-      // A message that reaches several processes names only one of its takers. Usually the planned
-      // receivers have taken it, and then the others need no search.
-      if (receivers.size() > messages.size()) {
-        var likely = new ArrayList<>(own);
-        likely.addAll(messages.get(takers.size() - 1).receivers());
-        return search.countWaiting(likely) > 0
-            && search.countWaiting(receivers)
-                > receiversOf(messages.subList(takers.size(), messages.size())).size();
-      }
-      return !own.isEmpty()
-          && search.countWaiting(own) > own.size() - Collections.frequency(takers, taker);
     }
 
     private Reply correlate(String correlationKey, String businessId) {
@@ -229,6 +288,10 @@ final class MessageDeliveriesUseCase implements MessageDeliveries {
                 LinkedHashMap::new,
                 toList()))
         .values();
+  }
+
+  private static boolean isForOneProcess(List<Message> messages) {
+    return messages.stream().allMatch(each -> each.receivers().size() == 1);
   }
 
   /// The first if the taker is not a planned receiver, such as an instance that was started too.

@@ -46,7 +46,6 @@ import io.skep.port.in.query.ReadForbiddenException;
 import io.skep.port.out.Reply;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -285,28 +284,28 @@ final class ReceiverSearch {
 
   /// How many of these receivers still wait for the message.
   int countWaiting(List<Receiver> receivers) {
-    List<Long> elements = receivers.stream().map(Receiver::elementInstanceKey).toList();
-    return subscriptions(ELEMENT_INSTANCE_KEY.in(elements), RECEIVER_LIMIT).size();
+    return waiting(receivers).size();
   }
 
-  /// Corrects the receivers of messages that went to several processes. The engine names only one
-  /// taker of each, and a planned receiver may have ended before its turn.
+  /// The messages for those of some receivers that still wait.
   ///
-  /// @param sent by the message's key, in the order of sending
-  List<Message> withActualReceivers(Map<Long, Message> sent) {
-    List<Long> elements =
-        sent.values().stream()
-            .flatMap(each -> each.receivers().stream())
-            .map(Receiver::elementInstanceKey)
-            .toList();
-    // The message is in transit to a receiver that still waits, so each is in one of two results.
-    Set<Long> waiting =
-        subscriptions(ELEMENT_INSTANCE_KEY.in(elements), RECEIVER_LIMIT).stream()
-            .map(each -> requireNonNull(ELEMENT_INSTANCE_KEY.of(each)))
-            .collect(Collectors.toCollection(HashSet::new));
+  /// @param earlier a message to the address of the receivers
+  List<Message> replan(Message earlier, List<Receiver> receivers) {
+    var address = new Address(earlier.correlationKey(), earlier.businessId());
+    return messagesTo(address, waiting(receivers));
+  }
+
+  private List<Hit> waiting(List<Receiver> receivers) {
+    if (receivers.isEmpty()) return List.of();
+    List<Long> elements = receivers.stream().map(Receiver::elementInstanceKey).toList();
+    return subscriptions(ELEMENT_INSTANCE_KEY.in(elements), RECEIVER_LIMIT);
+  }
+
+  /// The elements that have taken some messages so far, by the message's key.
+  Map<Long, List<Receiver>> takersOf(Set<Long> messageKeys) {
     Condition ofMessages =
         Condition.all(
-            CorrelatedMessageSubscriptionFields.MESSAGE_KEY.in(sent.keySet()),
+            CorrelatedMessageSubscriptionFields.MESSAGE_KEY.in(messageKeys),
             CorrelatedMessageSubscriptionFields.ELEMENT_INSTANCE_KEY.exists(true));
     var takers = new HashMap<Long, List<Receiver>>();
     Entity entity = Entity.CORRELATED_MESSAGE_SUBSCRIPTION;
@@ -319,17 +318,8 @@ final class ReceiverSearch {
               requireNonNull(CorrelatedMessageSubscriptionFields.ELEMENT_INSTANCE_KEY.of(each)));
       long messageKey = requireNonNull(CorrelatedMessageSubscriptionFields.MESSAGE_KEY.of(each));
       takers.computeIfAbsent(messageKey, _ -> new ArrayList<>()).add(taker);
-      waiting.remove(taker.elementInstanceKey());
     }
-    var messages = new ArrayList<Message>();
-    sent.forEach(
-        (key, planned) -> {
-          var receivers = new ArrayList<>(takers.getOrDefault(key, List.of()));
-          for (Receiver each : planned.receivers())
-            if (waiting.contains(each.elementInstanceKey())) receivers.add(each);
-          messages.add(new Message(planned.correlationKey(), planned.businessId(), receivers));
-        });
-    return messages;
+    return takers;
   }
 
   private List<Hit> selected() {

@@ -30,15 +30,17 @@ import io.skep.port.out.Reply;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
 /// Clients repeat a request that has certainly not run, so a partial delivery must not look so.
 class MessageDeliveriesTest {
-  private static final Reply TAKEN = new Reply.Answered(new MessageTaken(1, 7, "<default>"));
   private static final Reply NO_LEADER = new Reply.Refused(Reply.Reason.NOT_LEADER, "none", -1);
   private static final Reply NOT_OPEN =
       new Reply.Answered(new Rejection(Rejection.Reason.NOT_FOUND, "not open"));
@@ -48,12 +50,12 @@ class MessageDeliveriesTest {
     List<Hit> two = List.of(subscription(1, "a"), subscription(2, "b"));
 
     assertEquals(Reply.Reason.NOT_LEADER, reasonOf(deliver(two, NO_LEADER)));
-    assertEquals(Reply.Reason.INTERRUPTED, reasonOf(deliver(two, TAKEN, NO_LEADER)));
+    assertEquals(Reply.Reason.INTERRUPTED, reasonOf(deliver(two, takenBy(1), NO_LEADER)));
   }
 
   @Test
   void shouldRepeatAMessageUntilItsSubscriptionIsOpen() {
-    Result result = deliver(List.of(subscription(1, "a")), NOT_OPEN, NOT_OPEN, TAKEN);
+    Result result = deliver(List.of(subscription(1, "a")), NOT_OPEN, NOT_OPEN, takenBy(1));
 
     assertEquals(1, assertInstanceOf(Found.class, result).messages().size());
   }
@@ -90,7 +92,9 @@ class MessageDeliveriesTest {
     List<Hit> three = List.of(subscription(1, "a"), subscription(2, "a"), other);
 
     Result closed = deliver(three, List.of(List.of(2L, 3L), List.of(1L)), takenBy(3), takenBy(1));
-    Result open = deliver(three, List.of(List.of(2L), List.of(1L)), takenBy(2), takenBy(1));
+    var targets = new Targets(three);
+    targets.nonInterrupting().add(3L);
+    Result open = deliver(targets, "", List.of(List.of(2L, 3L)), takenBy(2));
 
     assertEquals(2, assertInstanceOf(Found.class, closed).messages().size());
     assertEquals(Reply.Reason.INTERRUPTED, reasonOf(open));
@@ -117,11 +121,54 @@ class MessageDeliveriesTest {
     Result oldestEnded = deliver(three, List.of(List.of(-1L, 2L, 3L)), takenBy(3), NOT_OPEN);
     Result otherEnded =
         deliver(three, List.of(List.of(1L, -3L), List.of(2L)), takenBy(1), takenBy(2));
-    Result lastIsSlow = deliver(List.of(three.getFirst(), other), List.of(List.of(1L)), takenBy(1));
 
     assertEquals(List.of(List.of(2L, 3L)), receiversOf(oldestEnded));
     assertEquals(List.of(List.of(1L), List.of(2L)), receiversOf(otherEnded));
-    assertEquals(List.of(List.of(1L, 3L)), receiversOf(lastIsSlow));
+  }
+
+  @Test
+  void shouldWaitForAMessageThatIsInTransitToAnotherProcess() {
+    Hit other = subscription(3, "a", "invoice");
+    var targets = new Targets(List.of(subscription(1, "a"), subscription(2, "a"), other));
+    targets.inTransit().add(3L);
+
+    Result result =
+        deliver(targets, "", List.of(List.of(1L, 3L), List.of(2L)), takenBy(1), takenBy(2));
+
+    assertEquals(List.of(List.of(1L, 3L), List.of(2L)), receiversOf(result));
+  }
+
+  @Test
+  void shouldReachAnotherProcessWhoseSubscriptionOpensLater() {
+    Hit other = subscription(3, "a", "invoice");
+    List<Hit> three = List.of(subscription(1, "a"), subscription(2, "a"), other);
+    List<Hit> two = List.of(subscription(1, "a"), other);
+
+    Result ofThree = deliver(three, List.of(List.of(1L), List.of(2L, 3L)), takenBy(1), takenBy(2));
+    Result ofTwo = deliverClosing(two, takenBy(1), NOT_OPEN, takenBy(3));
+
+    assertEquals(List.of(List.of(1L), List.of(2L, 3L)), receiversOf(ofThree));
+    assertEquals(List.of(List.of(1L), List.of(3L)), receiversOf(ofTwo));
+  }
+
+  @Test
+  void shouldSendOneMessageToNonInterruptingSubscriptionsOfSeveralProcesses() {
+    var targets = new Targets(List.of(subscription(1, "a"), subscription(3, "a", "invoice")));
+    targets.nonInterrupting().addAll(List.of(1L, 3L));
+    targets.inTransit().add(3L);
+
+    Result result = deliver(targets, "", List.of(List.of(1L, 3L)), takenBy(1));
+
+    assertEquals(List.of(List.of(1L, 3L)), receiversOf(result));
+  }
+
+  @Test
+  void shouldReportThatAnInstanceThatWasNotSelectedHasTakenTheMessage() {
+    List<Hit> one = List.of(subscription(1, "a"));
+    List<Hit> two = List.of(subscription(1, "a"), subscription(3, "a", "invoice"));
+
+    assertEquals(Reply.Reason.INTERRUPTED, reasonOf(deliverClosing(one, takenBy(9))));
+    assertEquals(Reply.Reason.INTERRUPTED, reasonOf(deliverClosing(two, takenBy(1), takenBy(9))));
   }
 
   @Test
@@ -137,7 +184,7 @@ class MessageDeliveriesTest {
       closed.add(List.of(key, key + 1));
       replies[i] = takenBy(key);
     }
-    var targets = new Targets(subscriptions, List.of(), new ArrayList<>());
+    var targets = new Targets(subscriptions);
 
     // when
     Result result = deliver(targets, "", closed, replies);
@@ -150,8 +197,8 @@ class MessageDeliveriesTest {
 
   @Test
   void shouldNameTheInstancesThatWereStillBusyWhenTheWaitEnded() {
-    var subscriptions = new ArrayList<>(List.of(subscription(1, "a")));
-    var targets = new Targets(subscriptions, List.of(5L), new ArrayList<>());
+    var targets = new Targets(List.of(subscription(1, "a")));
+    targets.busy().add(5L);
 
     Result result = deliver(targets, "order-1", List.of(), takenBy(1));
 
@@ -211,32 +258,30 @@ class MessageDeliveriesTest {
     return deliver(subscriptions, closed, replies);
   }
 
-  /// @param closed the subscriptions that each message closes; negative for one that ends without
-  ///   it
+  /// @param closed the subscriptions that take each message; negative for one that ends without it
   private static Result deliver(
       List<Hit> subscriptions, List<List<Long>> closed, Reply... replies) {
-    var targets = new Targets(new ArrayList<>(subscriptions), List.of(), new ArrayList<>());
-    return deliver(targets, "", closed, replies);
+    return deliver(new Targets(subscriptions), "", closed, replies);
   }
 
   private static Result deliver(
       Targets targets, String businessId, List<List<Long>> closed, Reply... replies) {
     var left = new ArrayDeque<>(List.of(replies));
     var closing = new ArrayDeque<>(closed);
-    List<Hit> open = targets.subscriptions();
+    var clock = new FastClock();
     var useCase =
         new MessageDeliveriesUseCase(
             new OpenWork(targets, null),
             (_, _, _, listener) -> {
-              List<Long> keys = closing.isEmpty() ? List.of() : closing.remove();
-              open.removeIf(each -> keys.contains(each.id()) || keys.contains(-each.id()));
               Reply reply = left.remove();
-              if (reply instanceof Reply.Answered(MessageTaken taken))
-                for (long key : keys)
-                  if (key > 0) targets.correlations().add(correlation(key, taken.messageKey()));
+              for (long key : closing.isEmpty() ? List.<Long>of() : closing.remove()) {
+                Runnable arrival = () -> targets.take(key, reply);
+                if (targets.inTransit().contains(key)) clock.delay(arrival);
+                else arrival.run();
+              }
               listener.onReply(reply);
             },
-            new StoppedClock());
+            clock);
     JsonObject none = JsonObject.empty();
     var all = new Selection("paid", "<default>", null, businessId, none, none, Mode.ALL, null);
     return useCase
@@ -245,7 +290,15 @@ class MessageDeliveriesTest {
         .join();
   }
 
-  private record StoppedClock() implements Clock {
+  /// Each reading takes a second.
+  private static final class FastClock implements Clock {
+    private final Map<Long, Runnable> delayed = new HashMap<>();
+    private long seconds;
+
+    void delay(Runnable action) {
+      delayed.put(seconds + 3, action);
+    }
+
     @Override
     public long nowMs() {
       return 0;
@@ -253,17 +306,38 @@ class MessageDeliveriesTest {
 
     @Override
     public long nanoTime() {
-      return 0;
+      Runnable due = delayed.remove(++seconds);
+      if (due != null) due.run();
+      return TimeUnit.SECONDS.toNanos(seconds);
     }
   }
 
   /// @param busy the instances that run a listener
+  /// @param inTransit the subscriptions that get a message only after its reply
   /// @param sizes gets the size of each result
   private record Targets(
-      List<Hit> subscriptions, List<Long> busy, List<Integer> sizes, List<Hit> correlations)
+      List<Hit> subscriptions,
+      List<Long> busy,
+      List<Long> inTransit,
+      List<Long> nonInterrupting,
+      List<Integer> sizes,
+      List<Hit> correlations)
       implements CommandTargets {
-    Targets(List<Hit> subscriptions, List<Long> busy, List<Integer> sizes) {
-      this(subscriptions, busy, sizes, new ArrayList<>());
+    Targets(List<Hit> subscriptions) {
+      this(
+          new ArrayList<>(subscriptions),
+          new ArrayList<>(),
+          new ArrayList<>(),
+          new ArrayList<>(),
+          new ArrayList<>(),
+          new ArrayList<>());
+    }
+
+    void take(long key, Reply reply) {
+      if (!nonInterrupting.contains(key))
+        subscriptions.removeIf(each -> each.id() == Math.abs(key));
+      if (key > 0 && reply instanceof Reply.Answered(MessageTaken taken))
+        correlations.add(correlation(key, taken.messageKey()));
     }
 
     @Override
@@ -272,7 +346,7 @@ class MessageDeliveriesTest {
           search.entity() == Entity.MESSAGE_SUBSCRIPTION
               ? subscriptions.stream().filter(each -> selects(search.condition(), each)).toList()
               : search.entity() == Entity.CORRELATED_MESSAGE_SUBSCRIPTION
-                  ? correlations
+                  ? correlations.stream().filter(each -> selects(search.condition(), each)).toList()
                   : busy.stream().flatMap(key -> ofBusy(search.entity(), key).stream()).toList();
       sizes.add(hits.size());
       return completedFuture(hits);
@@ -291,13 +365,16 @@ class MessageDeliveriesTest {
       return List.of(new Hit(key, Arrays.asList(values)));
     }
 
-    /// Applies only conditions on the element instance.
+    /// Applies only conditions on the element instance and the message.
     private static boolean selects(Condition condition, Hit hit) {
       return switch (condition) {
         case Condition.All(var all) -> all.stream().allMatch(each -> selects(each, hit));
         case Condition.Compare(var field, _, var keys)
             when field.equals(MessageSubscriptionFields.ELEMENT_INSTANCE_KEY) ->
             keys.contains(hit.id());
+        case Condition.Compare(var field, _, var keys)
+            when field.equals(CorrelatedMessageSubscriptionFields.MESSAGE_KEY) ->
+            keys.contains(hit.value(field));
         default -> true;
       };
     }
