@@ -5053,7 +5053,7 @@ components:
         filter: {$ref: '#/components/schemas/ProcessInstanceFilter'}
         sort: {type: array, items: {$ref: '#/components/schemas/SortOrder'}, deprecated: true, description: 'Validated as in the process instance search, but has no effect.'}
         page: {$ref: '#/components/schemas/Page', deprecated: true, description: 'Has no effect, because the response contains all items.'}
-        excludeMultiInstanceBodies: {type: boolean, description: 'Counts only the items of a multi-instance activity, and not also its body, which has the same element ID. Bodies still count if they have an incident, or if no item is in their state.', x-extension: true}
+        excludeMultiInstanceBodies: {type: boolean, description: 'Counts only the items of a multi-instance activity, and not also its body, which has the same element ID. An active body still counts if it has an incident or no active item, as while a listener runs.', x-extension: true}
     ElementWithVariables:
       type: object
       properties:

@@ -5,6 +5,8 @@ import static io.skep.domain.view.Entity.MESSAGE_SUBSCRIPTION;
 import static io.skep.domain.view.Entity.PROCESS_DEFINITION;
 import static io.skep.domain.view.Entity.PROCESS_INSTANCE;
 import static java.util.Objects.requireNonNull;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.stream.Collectors.toMap;
 import static java.util.stream.Collectors.toSet;
 
 import io.skep.domain.search.Tally;
@@ -18,8 +20,10 @@ import io.skep.domain.view.WaitStateFields;
 import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Field;
 import io.skep.domain.view.field.Hit;
+import io.skep.domain.view.field.Operator;
 import io.skep.domain.view.field.TypedField;
 import io.skep.domain.view.value.BpmnElementType;
+import io.skep.domain.view.value.ElementInstanceState;
 import io.skep.domain.view.value.IncidentState;
 import io.skep.domain.view.value.MessageSubscriptionState;
 import io.skep.gateway.query.Instances;
@@ -29,6 +33,7 @@ import io.skep.port.in.query.InstanceStatistics;
 import io.skep.port.in.query.Queries;
 import io.skep.port.out.Clock;
 import jakarta.inject.Inject;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -37,8 +42,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
-import java.util.function.Predicate;
 
 /// Statistics of process instances, computed from counts of the history.
 final class InstanceStatisticsUseCase implements InstanceStatistics {
@@ -134,33 +137,60 @@ final class InstanceStatisticsUseCase implements InstanceStatistics {
   @Override
   public CompletionStage<List<OfElement>> itemsOfDefinition(
       TenantScope scope, long definitionKey, Condition filter, boolean withEnded) {
-    List<Field> by =
-        List.of(
-            ElementInstanceFields.ELEMENT_ID,
-            ElementInstanceFields.STATE,
-            ElementInstanceFields.HAS_INCIDENT,
-            ElementInstanceFields.TYPE);
     Condition condition = inDefinition(definitionKey, filter, withEnded);
-    return rows(scope, new Tally(ELEMENT_INSTANCE, condition, by, null))
-        .thenApply(groups -> byElement(withoutBodies(groups)));
+    return elementGroups(scope, condition, ElementInstanceFields.TYPE)
+        .thenCompose(
+            groups -> {
+              List<Group> kept =
+                  groups.stream().filter(each -> !isBody(each) || isActive(each)).toList();
+              return bodiesWithActiveItems(scope, condition, kept)
+                  .thenApply(bodies -> byElement(without(bodies, kept)));
+            });
   }
 
-  private static List<Group> withoutBodies(List<Group> groups) {
-    Function<Group, List<?>> place =
-        each ->
-            Arrays.asList(
-                each.value(ElementInstanceFields.ELEMENT_ID),
-                each.value(ElementInstanceFields.STATE));
-    Predicate<Group> isItem =
-        each -> each.value(ElementInstanceFields.TYPE) != BpmnElementType.MULTI_INSTANCE_BODY;
-    Set<List<?>> withItems = groups.stream().filter(isItem).map(place).collect(toSet());
+  /// Counts the multi-instance bodies that have an active item and no incident, by element ID.
+  private CompletionStage<Map<String, Long>> bodiesWithActiveItems(
+      TenantScope scope, Condition condition, List<Group> groups) {
+    TypedField<String> id = ElementInstanceFields.ELEMENT_ID;
+    Set<String> ids =
+        groups.stream().filter(each -> isBody(each)).map(each -> each.value(id)).collect(toSet());
+    if (ids.isEmpty()) return completedFuture(Map.of());
+    Field body = ElementInstanceFields.ELEMENT_INSTANCE_SCOPE_KEY;
+    Condition items =
+        Condition.all(
+            condition,
+            id.in(ids),
+            ElementInstanceFields.STATE.equalTo(ElementInstanceState.ACTIVE),
+            ElementInstanceFields.TYPE.compare(
+                Operator.NOT_EQUAL, BpmnElementType.MULTI_INSTANCE_BODY),
+            new Condition.Unrelated(
+                new Condition.Related(
+                    ELEMENT_INSTANCE,
+                    ElementInstanceFields.ELEMENT_INSTANCE_KEY,
+                    body,
+                    ElementInstanceFields.HAS_INCIDENT.equalTo(true))));
+    return rows(scope, new Tally(ELEMENT_INSTANCE, items, List.of(id), body))
+        .thenApply(found -> found.stream().collect(toMap(each -> each.value(id), Group::count)));
+  }
+
+  private static List<Group> without(Map<String, Long> bodies, List<Group> groups) {
     return groups.stream()
-        .filter(
-            each ->
-                isItem.test(each)
-                    || each.isTrue(ElementInstanceFields.HAS_INCIDENT)
-                    || !withItems.contains(place.apply(each)))
+        .map(
+            each -> {
+              if (!isBody(each) || each.isTrue(ElementInstanceFields.HAS_INCIDENT)) return each;
+              long others = bodies.getOrDefault(each.value(ElementInstanceFields.ELEMENT_ID), 0L);
+              // More bodies may have started since the first count.
+              return new Group(each.by(), each.values(), Math.max(0, each.count() - others));
+            })
         .toList();
+  }
+
+  private static boolean isBody(Group group) {
+    return group.value(ElementInstanceFields.TYPE) == BpmnElementType.MULTI_INSTANCE_BODY;
+  }
+
+  private static boolean isActive(Group group) {
+    return group.value(ElementInstanceFields.STATE) == ElementInstanceState.ACTIVE;
   }
 
   private static Condition inDefinition(long definitionKey, Condition filter, boolean withEnded) {
@@ -171,13 +201,19 @@ final class InstanceStatisticsUseCase implements InstanceStatistics {
   }
 
   private CompletionStage<List<OfElement>> elements(TenantScope scope, Condition condition) {
-    List<Field> by =
-        List.of(
-            ElementInstanceFields.ELEMENT_ID,
-            ElementInstanceFields.STATE,
-            ElementInstanceFields.HAS_INCIDENT);
-    return rows(scope, new Tally(ELEMENT_INSTANCE, condition, by, null))
-        .thenApply(InstanceStatisticsUseCase::byElement);
+    return elementGroups(scope, condition).thenApply(InstanceStatisticsUseCase::byElement);
+  }
+
+  private CompletionStage<List<Group>> elementGroups(
+      TenantScope scope, Condition condition, Field... alsoBy) {
+    var by =
+        new ArrayList<Field>(
+            List.of(
+                ElementInstanceFields.ELEMENT_ID,
+                ElementInstanceFields.STATE,
+                ElementInstanceFields.HAS_INCIDENT));
+    by.addAll(List.of(alsoBy));
+    return rows(scope, new Tally(ELEMENT_INSTANCE, condition, by, null));
   }
 
   private static List<OfElement> byElement(List<Group> groups) {

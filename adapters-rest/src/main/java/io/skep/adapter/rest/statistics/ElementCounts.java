@@ -5,8 +5,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
 import io.skep.adapter.rest.search.ReadCall;
-import io.skep.adapter.rest.search.SearchProblems;
 import io.skep.adapter.rest.search.SearchReader;
+import io.skep.adapter.rest.search.ValueReader;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.field.Condition;
 import io.skep.http.JsonWriter;
@@ -81,9 +81,7 @@ public final class ElementCounts implements RouteTable.Source {
   /// Removes the property, so that the rest of the body is that of a search.
   private static boolean takeFlag(@Nullable JsonNode body, String name) {
     JsonNode value = body instanceof ObjectNode object ? object.remove(name) : null;
-    if (value == null || value.isNull()) return false;
-    if (!value.isBoolean()) throw SearchProblems.property(name, "true or false", value);
-    return value.booleanValue();
+    return value != null && !value.isNull() && ValueReader.flag(value, name);
   }
 
   private static Response response(List<InstanceStatistics.OfElement> elements) {

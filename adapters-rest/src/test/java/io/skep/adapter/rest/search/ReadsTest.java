@@ -247,13 +247,19 @@ class ReadsTest {
 
   @Test
   void shouldCountTheItemsOfAMultiInstanceActivityWithoutItsBodyOnRequest() {
-    // given a running loop with two items, one that is stopped before its first, and an empty one
+    // given running loops with two items, before the first, and with an incident and an item
     api.with(INSTANCE, K + 1, "state", "ACTIVE")
-        .with(ELEMENT, K + 11, ofType("MULTI_INSTANCE_BODY", element(1, "ACTIVE", false)))
-        .with(ELEMENT, K + 12, ofType("SERVICE_TASK", element(1, "ACTIVE", false)))
-        .with(ELEMENT, K + 13, ofType("SERVICE_TASK", element(1, "ACTIVE", false)))
-        .with(ELEMENT, K + 14, ofType("MULTI_INSTANCE_BODY", element(1, "ACTIVE", true)))
-        .with(ELEMENT, K + 15, ofType("MULTI_INSTANCE_BODY", element(1, "COMPLETED", false)));
+        .with(ELEMENT, K + 11, body("ACTIVE", false))
+        .with(ELEMENT, K + 12, item(K + 11, "ACTIVE"))
+        .with(ELEMENT, K + 13, item(K + 11, "ACTIVE"))
+        .with(ELEMENT, K + 14, body("ACTIVE", false))
+        .with(ELEMENT, K + 15, body("ACTIVE", true))
+        .with(ELEMENT, K + 16, item(K + 15, "ACTIVE"))
+        // and one that runs an end listener, and a completed one
+        .with(ELEMENT, K + 17, body("ACTIVE", false))
+        .with(ELEMENT, K + 18, item(K + 17, "COMPLETED"))
+        .with(ELEMENT, K + 19, body("COMPLETED", false))
+        .with(ELEMENT, K + 20, item(K + 19, "COMPLETED"));
     String call = "POST /v2/process-definitions/9/statistics/element-instances";
 
     // when
@@ -261,14 +267,23 @@ class ReadsTest {
 
     // then
     assertEquals(
-        "{\"elementId\":\"pay\",\"active\":2,\"canceled\":0,\"incidents\":1,\"completed\":1}",
+        "{\"elementId\":\"pay\",\"active\":5,\"canceled\":0,\"incidents\":1,\"completed\":2}",
         items.toString());
-    assertEquals(3, api.json(call).at("/items/0/active").intValue());
+    assertEquals(6, api.json(call).at("/items/0/active").intValue());
     assertThrows(Problem.class, () -> api.json(call, "{'excludeMultiInstanceBodies':'yes'}"));
   }
 
-  private static Object[] ofType(String type, Object[] element) {
-    return Stream.concat(Stream.of(element), Stream.of("type", type)).toArray();
+  private static Object[] body(String state, boolean hasIncident) {
+    return plus(element(1, state, hasIncident), "type", "MULTI_INSTANCE_BODY");
+  }
+
+  private static Object[] item(long bodyKey, String state) {
+    return plus(
+        element(1, state, false), "type", "SERVICE_TASK", "elementInstanceScopeKey", bodyKey);
+  }
+
+  private static Object[] plus(Object[] fields, Object... more) {
+    return Stream.concat(Stream.of(fields), Stream.of(more)).toArray();
   }
 
   private static Object[] element(long instance, String state, boolean hasIncident) {

@@ -116,8 +116,8 @@ public interface InstanceStatistics {
   CompletionStage<List<OfElement>> elementsOfDefinition(
       TenantScope scope, long definitionKey, Condition filter, boolean withEnded);
 
-  /// Like [#elementsOfDefinition], but counts only the items of a multi-instance activity. Its
-  /// bodies still count if they have an incident, or if no item is in their state.
+  /// Like [#elementsOfDefinition], but counts only the items of a multi-instance activity. An
+  /// active body still counts if it has an incident or no active item, as while a listener runs.
   CompletionStage<List<OfElement>> itemsOfDefinition(
       TenantScope scope, long definitionKey, Condition filter, boolean withEnded);
 
