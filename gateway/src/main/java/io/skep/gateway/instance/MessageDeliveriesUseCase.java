@@ -229,14 +229,12 @@ final class MessageDeliveriesUseCase implements MessageDeliveries {
         return planned;
       }
       var messages = new ArrayList<Message>();
-      sent.forEach(
-          (key, each) ->
-              messages.add(
-                  new Message(
-                      each.correlationKey(),
-                      each.businessId(),
-                      takers.getOrDefault(key, List.of()))));
-      return messages;
+      for (var entry : sent.entrySet()) {
+        Message each = entry.getValue();
+        List<Receiver> actual = takers.getOrDefault(entry.getKey(), List.of());
+        messages.add(new Message(each.correlationKey(), each.businessId(), actual));
+      }
+      return List.copyOf(messages);
     }
 
     /// The reply is "not found" only if the receivers no longer wait.
