@@ -1315,6 +1315,7 @@ paths:
       tags: [search]
       operationId: countElementsOfDefinition
       summary: Get element instance statistics of a process definition
+      description: Counts only in running process instances, unless the filter has a `state`.
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/ElementStatisticsRequest'}}}}
       responses:
         '200': {description: The requested data., content: {application/json: {schema: {$ref: '#/components/schemas/ElementStatisticsList'}}}}
