@@ -612,6 +612,9 @@ public enum Feature {
 
   /// The follow-ups of another partition's signal carry its key, for the causes of its receivers.
   SIGNAL_KEYS_IN_FOLLOW_UPS(18),
+
+  /// A correlation can leave out start events, so that a delivery starts each process only once.
+  CORRELATIONS_WITHOUT_STARTS(18),
   ;
 
   /// What decides whether a feature applies.

@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.toList;
 
 import io.skep.domain.engine.Answer.MessageTaken;
 import io.skep.domain.engine.Command;
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.process.message.CorrelationCommand.CorrelateAtOnce;
 import io.skep.domain.json.JsonObject;
@@ -255,10 +256,16 @@ final class MessageDeliveriesUseCase implements MessageDeliveries {
       }
     }
 
+    /// Only the first message of a delivery starts processes.
     private Reply correlate(String correlationKey, String businessId) {
       var command =
           new CorrelateAtOnce(
-              selection.name(), correlationKey, variables, selection.tenantId(), businessId);
+              selection.name(),
+              correlationKey,
+              variables,
+              selection.tenantId(),
+              businessId,
+              !sent.isEmpty() && commands.supports(Feature.CORRELATIONS_WITHOUT_STARTS));
       return commands.ask(envelope.apply(command), CONFIGURED_TIMEOUT).join();
     }
 

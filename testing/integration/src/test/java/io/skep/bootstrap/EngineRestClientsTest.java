@@ -343,6 +343,29 @@ class EngineRestClientsTest {
   }
 
   @Test
+  void shouldStartAnotherProcessOnceForAMessageToSeveralInstances() {
+    // given
+    deploy("fanned", "<task id='a'/>", catching("message", "fanned"));
+    String onMessage =
+        "<startEvent id='s'><messageEventDefinition messageRef='message-fanned'/></startEvent>";
+    upload(
+            "watching.bpmn",
+            model("fanned", USER_TASK.formatted("a"), "<task id='b'/>")
+                .replace("<process id='fanned'", "<process id='watching'")
+                .replace("<startEvent id='s'/>", onMessage))
+        .json();
+    List<String> ids = Stream.of("f1", "f2", "f2").map(key -> start("fanned", key, "{}")).toList();
+
+    // when
+    JsonNode results = post("/message", "{'messageName':'fanned','all':true,'resultEnabled':true}");
+
+    // then
+    assertEquals(Set.copyOf(ids), Set.copyOf(results.findValuesAsText("processInstanceId")));
+    for (String id : ids) assertEquals("last", taskOf(id));
+    assertEquals(1, get("/process-instance?processDefinitionKey=watching").size());
+  }
+
+  @Test
   void shouldLetASignalWaitForADelegateButNotForAnExternalTask() {
     // given
     deploy("alert", DELEGATE.formatted("x.Arm"), catching("signal", "alert"));

@@ -275,6 +275,14 @@ class PinnedMessagesTest {
     assertPinned(name, codec.encode(codec.decode(former)));
   }
 
+  /// Brokers of release 0.5 read a correlation that also starts processes.
+  @Test
+  void shouldWriteAsBeforeACorrelationThatStartsProcesses() {
+    byte[] former = HexFormat.of().parseHex(PINNED.get("CorrelateAtOnce@starts"));
+
+    assertPinned("CorrelateAtOnce@starts", codec.encode(codec.decode(former)));
+  }
+
   /// Brokers without an MCP server read what names no tool.
   @ParameterizedTest
   @ValueSource(strings = {"AttributedCommand@6", "NoteAttempts@6"})

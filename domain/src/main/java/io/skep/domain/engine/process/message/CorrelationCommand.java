@@ -21,8 +21,14 @@ public sealed interface CorrelationCommand extends Command {
   ///
   /// @param correlationKey empty for a message that only starts instances
   /// @param businessId as in [MessageCommand.PublishMessage]
+  /// @param skipsStartEvents whether only waiting instances get the message
   record CorrelateAtOnce(
-      String name, String correlationKey, JsonObject variables, String tenantId, String businessId)
+      String name,
+      String correlationKey,
+      JsonObject variables,
+      String tenantId,
+      String businessId,
+      boolean skipsStartEvents)
       implements CorrelationCommand {
     private static final CommandKind KIND =
         CommandKind.<CorrelateAtOnce>to(
@@ -35,9 +41,26 @@ public sealed interface CorrelationCommand extends Command {
             .variables(
                 (c, f) ->
                     new CorrelateAtOnce(
-                        c.name, c.correlationKey, f.filter(c.variables), c.tenantId, c.businessId))
+                        c.name,
+                        c.correlationKey,
+                        f.filter(c.variables),
+                        c.tenantId,
+                        c.businessId,
+                        c.skipsStartEvents))
             .size(Adds.MESSAGES, c -> Footprint.of(c.variables()));
     private static final CommandKind WITH_BUSINESS_ID = KIND.needing(Feature.BUSINESS_IDS);
+    private static final CommandKind WITHOUT_STARTS =
+        KIND.needing(Feature.CORRELATIONS_WITHOUT_STARTS);
+
+    /// A message that also starts processes.
+    public CorrelateAtOnce(
+        String name,
+        String correlationKey,
+        JsonObject variables,
+        String tenantId,
+        String businessId) {
+      this(name, correlationKey, variables, tenantId, businessId, false);
+    }
 
     /// A message without a business id.
     public CorrelateAtOnce(
@@ -47,6 +70,7 @@ public sealed interface CorrelationCommand extends Command {
 
     @Override
     public CommandKind kind() {
+      if (skipsStartEvents) return WITHOUT_STARTS;
       return businessId.isEmpty() ? KIND : WITH_BUSINESS_ID;
     }
   }

@@ -42,6 +42,7 @@ public final class Correlations {
 
   /// The IDs of the processes that a message would start, except those whose instances take it.
   private static List<String> started(CorrelateAtOnce command, Turn turn) {
+    if (command.skipsStartEvents()) return List.of();
     List<String> waiting = waiting(command, turn);
     return Messages.started(contentOf(command, turn), turn).stream()
         .filter(id -> !waiting.contains(id))
@@ -66,7 +67,7 @@ public final class Correlations {
     MessageContent content = contentOf(command, turn);
     List<MessageSubscription> waiting = MessageQueues.receivers(content, turn);
     if (MessageQueues.refuses(waiting, content, turn)) return;
-    if (waiting.isEmpty() && Messages.started(content, turn).isEmpty()) {
+    if (waiting.isEmpty() && started(command, turn).isEmpty()) {
       turn.reject(Reason.NOT_FOUND, problemOf(content.address(), content.businessId()));
       return;
     }
@@ -78,9 +79,11 @@ public final class Correlations {
       MessageQueues.offer(each, key, content, request, turn);
       request = MessageSubscriptions.NOBODY;
     }
-    long started = Messages.start(key, content, request, turn);
-    if (started == Messages.CLAIMING) turn.answerLater();
-    else if (waiting.isEmpty()) turn.answer(new MessageTaken(key, started, command.tenantId()));
+    if (!command.skipsStartEvents()) {
+      long started = Messages.start(key, content, request, turn);
+      if (started == Messages.CLAIMING) turn.answerLater();
+      else if (waiting.isEmpty()) turn.answer(new MessageTaken(key, started, command.tenantId()));
+    }
     turn.append(new MessageExpired(key, content));
   }
 
