@@ -3,6 +3,7 @@
              id="quotes" targetNamespace="http://example.com">
   <message id="asked" name="asked"/>
   <message id="answered" name="answered"/>
+  <message id="recalled" name="recalled"/>
   <signal id="opened" name="opened"/>
   <process id="buyer" isExecutable="true">
     <startEvent id="buyer-start"/>
@@ -26,5 +27,17 @@
     <intermediateCatchEvent id="opening"><signalEventDefinition signalRef="opened"/></intermediateCatchEvent>
     <sequenceFlow id="o3" sourceRef="opening" targetRef="sell"/>
     <userTask id="sell"/>
+  </process>
+  <process id="owner" isExecutable="true">
+    <startEvent id="owner-start"/>
+    <sequenceFlow id="w1" sourceRef="owner-start" targetRef="recall"/>
+    <intermediateCatchEvent id="recall"><messageEventDefinition messageRef="recalled"/></intermediateCatchEvent>
+    <sequenceFlow id="w2" sourceRef="recall" targetRef="return"/>
+    <userTask id="return"/>
+  </process>
+  <process id="report" isExecutable="true">
+    <startEvent id="report-start"><messageEventDefinition messageRef="recalled"/></startEvent>
+    <sequenceFlow id="r1" sourceRef="report-start" targetRef="write"/>
+    <userTask id="write"/>
   </process>
 </definitions>

@@ -4536,6 +4536,7 @@ components:
         businessId: {type: string, maxLength: 256, description: The message is correlated only to instances with this business ID. An instance that the message starts gets this ID}
         variables: {type: object, additionalProperties: true}
         tenantId: {type: string}
+        skipStartEvents: {type: boolean, description: 'Correlates the message only to waiting instances, and starts no process', x-extension: true}
     CorrelatedMessage:
       type: object
       required: [tenantId, messageKey, processInstanceKey]
@@ -5830,6 +5831,7 @@ components:
       required: [messages, start, pendingInstances]
       properties:
         messages: {type: array, description: The correlations that were sent or would be, items: {$ref: '#/components/schemas/MessageToReceivers'}}
+        canSkipStartEvents: {type: boolean, description: 'Only in a dry run in the mode ALL, if a process has a start event for the message. Then send each correlation after the first with `skipStartEvents`, so that the process starts once'}
         start: {description: The first process that the message starts, oneOf: [{$ref: '#/components/schemas/MessageDeliveryStart'}, {type: 'null'}]}
         pendingInstances: {type: array, description: 'In a dry run that wants more receivers: up to 1,000 selected instances that do not wait for the message. After a delivery in the mode ALL: those that were still busy when the wait ended, and did not get it', items: {$ref: '#/components/schemas/PendingMessageReceiver'}}
     MessageDeliveryDryRunRequest:

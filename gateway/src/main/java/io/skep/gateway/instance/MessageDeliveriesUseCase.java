@@ -65,7 +65,18 @@ final class MessageDeliveriesUseCase implements MessageDeliveries {
   @Override
   public CompletionStage<Result> plan(TenantScope scope, Selection selection, long waitMs) {
     return CompletableFuture.supplyAsync(
-        () -> new ReceiverSearch(work, scope, selection).plan(new Backoff(clock, waitMs)),
+        () -> {
+          var search = new ReceiverSearch(work, scope, selection);
+          Result plan = search.plan(new Backoff(clock, waitMs));
+          // Gateways of 0.5 refuse the option, so it is offered only where it has an effect.
+          return plan instanceof Found found
+                  && selection.mode() == Mode.ALL
+                  && !found.messages().isEmpty()
+                  && commands.supports(Feature.CORRELATIONS_WITHOUT_STARTS)
+                  && search.hasStartEvent()
+              ? new Found(found.messages(), found.start(), found.pending(), true)
+              : plan;
+        },
         Thread::startVirtualThread);
   }
 

@@ -189,8 +189,12 @@ final class ReceiverSearch {
     return pending;
   }
 
-  private @Nullable Start start() {
-    if (selection.processInstanceKey() != null) return null;
+  /// Whether any process has a start event for the message.
+  boolean hasStartEvent() {
+    return startEvent() != null;
+  }
+
+  private @Nullable Hit startEvent() {
     Condition named =
         Condition.all(
             MessageStartFields.MESSAGE_NAME.equalTo(selection.name()),
@@ -199,8 +203,12 @@ final class ReceiverSearch {
         work.find(
             PermissionBypass.toFindTarget(scope),
             new Search(Entity.MESSAGE_START, named, List.of(), Page.first(1), false));
-    if (events.isEmpty()) return null;
-    Hit event = events.getFirst();
+    return events.isEmpty() ? null : events.getFirst();
+  }
+
+  private @Nullable Start start() {
+    Hit event = selection.processInstanceKey() == null ? startEvent() : null;
+    if (event == null) return null;
     String processId = requireNonNull(MessageStartFields.PROCESS_DEFINITION_ID.of(event));
     if (!scope.grants().reach(CREATE).has(processId))
       throw new ReadForbiddenException(

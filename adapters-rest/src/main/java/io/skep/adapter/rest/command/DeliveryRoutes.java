@@ -163,6 +163,7 @@ public final class DeliveryRoutes implements RouteTable.Source {
       out.closeArray().close();
     }
     out.closeArray();
+    if (found.canSkipStartEvents()) out.bool("canSkipStartEvents", true);
     MessageDeliveries.Start start = found.start();
     if (start == null) out.nothing("start");
     else

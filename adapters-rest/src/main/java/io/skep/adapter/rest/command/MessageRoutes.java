@@ -81,7 +81,8 @@ public final class MessageRoutes implements RouteTable.Source {
         body.text("correlationKey", ""),
         body.object("variables"),
         Tenants.of(request),
-        body.text("businessId", ""));
+        body.text("businessId", ""),
+        body.bool("skipStartEvents", false));
   }
 
   private static Response taken(MessageTaken answer) {

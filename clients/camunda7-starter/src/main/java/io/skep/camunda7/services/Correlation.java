@@ -32,6 +32,9 @@ public final class Correlation {
   /// For how many possible receivers the types of replaced variables are looked up.
   private static final int MAX_TYPE_LOOKUPS = 10;
 
+  /// Is left out instead of being `false`, because servers before release 0.6 refuse it.
+  private static final String SKIP_START_EVENTS = "skipStartEvents";
+
   private final Cluster cluster;
   private final String name;
   private final Map<String, JsonNode> payload = new LinkedHashMap<>();
@@ -143,7 +146,7 @@ public final class Correlation {
     // Starts are read before the plan, so that one which is sent meanwhile is not missed.
     List<Expected> unstarted = selected.unstarted();
     if (scope != null && scope.start() != null) {
-      if (!unstarted.isEmpty()) return sendLater(selected, unstarted);
+      if (!unstarted.isEmpty()) return sendLater(selected, unstarted, false);
       String key = cluster.keyOf(scope.instance());
       return key == null ? List.of() : deliver(selected.only(key), unstarted, toAll);
     }
@@ -169,13 +172,13 @@ public final class Correlation {
       }
     }
     if (!toAll)
-      return isEmpty(plan) ? sendLater(selected, expected) : send(plan, selected.tenantId());
+      return isEmpty(plan) ? sendLater(selected, expected, false) : send(plan, selected.tenantId());
     if (waits && plan.pendingInstances().stream().anyMatch(PendingMessageReceiver::isBusy))
       LOG.warn("The message '{}' can miss selected instances whose jobs are still open", name);
     var results = new ArrayList<>(send(plan, selected.tenantId()));
     if (plan.hasStart() || !(stores || isEmpty(plan))) return results;
     for (Expected each : expected)
-      results.addAll(sendLater(selected.only(each.id()), List.of(each)));
+      results.addAll(sendLater(selected.only(each.id()), List.of(each), plan.canSkipStartEvents()));
     return results;
   }
 
@@ -192,10 +195,12 @@ public final class Correlation {
       Map<String, JsonNode> values = Scope.replacing(cluster, first.elementInstanceKey(), payload);
       // A command can name only one instance. Without one, it counts as a change to any receiver.
       String receiverId = planned.receivers().size() == 1 ? idOf(first) : null;
+      boolean skipsStartEvents = plan.canSkipStartEvents() && !results.isEmpty();
       Command message =
           Command.correlate(name, planned.correlationKey(), values)
               .with("businessId", planned.hasBusinessId() ? planned.businessId() : null)
               .with("tenantId", receiverTenant)
+              .with(SKIP_START_EVENTS, skipsStartEvents ? true : null)
               .orderedBy(receiverId, null);
       try {
         cluster.send(message);
@@ -212,13 +217,16 @@ public final class Correlation {
   }
 
   /// Sends one message to whichever selected instance waits for it first.
-  private List<Object> sendLater(Receivers selected, List<Expected> candidates) {
+  private List<Object> sendLater(
+      Receivers selected, List<Expected> candidates, boolean skipsStartEvents) {
     if (candidates.isEmpty()) return List.of();
     Map<String, JsonNode> values = payload;
     for (Expected each : candidates.subList(0, Math.min(candidates.size(), MAX_TYPE_LOOKUPS)))
       values = Scope.replacing(cluster, each.id(), values);
     Command message =
-        Command.deliver(name, selected.filter(), values).with("tenantId", selected.tenantId());
+        Command.deliver(name, selected.filter(), values)
+            .with("tenantId", selected.tenantId())
+            .with(SKIP_START_EVENTS, skipsStartEvents ? true : null);
     Expected only = candidates.size() == 1 ? candidates.get(0) : null;
     try {
       cluster.send(

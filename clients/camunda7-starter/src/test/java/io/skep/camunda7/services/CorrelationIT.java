@@ -21,6 +21,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -177,6 +178,28 @@ class CorrelationIT {
 
     // then
     for (String each : buyers) awaitTask(each, "decide");
+  }
+
+  @Test
+  void shouldStartAnotherProcessOnceForAMessageToAll() {
+    // given two instances that wait, and one that the sending transaction starts
+    Map<String, Object> model = Map.of("model", 7);
+    var owners = new ArrayList<>(List.of(start("owner", model), start("owner", model)));
+
+    // when
+    transaction.executeWithoutResult(
+        _ -> {
+          owners.add(start("owner", model));
+          runtime
+              .createMessageCorrelation("recalled")
+              .processInstanceVariableEquals("model", 7)
+              .correlateAll();
+        });
+
+    // then
+    for (String each : owners) awaitTask(each, "return");
+    assertEquals(
+        1, client.search("process-instances", Map.of("processDefinitionId", "report")).size());
   }
 
   @Test

@@ -68,8 +68,19 @@ public interface MessageDeliveries {
   ///
   /// @param pending in a plan, the selected running instances that do not wait for the message.
   ///   After a delivery to all, those of them that were still busy when the wait ended
-  record Found(List<Message> messages, @Nullable Start start, List<Pending> pending)
-      implements Result {}
+  /// @param canSkipStartEvents in a plan for all, whether a process has a start event for the
+  ///   message, and each correlation after the first can and should skip it
+  record Found(
+      List<Message> messages,
+      @Nullable Start start,
+      List<Pending> pending,
+      boolean canSkipStartEvents)
+      implements Result {
+    /// One without start events to skip.
+    public Found(List<Message> messages, @Nullable Start start, List<Pending> pending) {
+      this(messages, start, pending, false);
+    }
+  }
 
   /// A rejection, or a refusal of a partition. If some receivers have the message and others do
   /// not, it is a refusal for the reason [Reply.Reason#INTERRUPTED].
