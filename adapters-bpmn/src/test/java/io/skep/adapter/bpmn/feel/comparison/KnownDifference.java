@@ -21,7 +21,7 @@ enum KnownDifference {
   NULL_OPERAND(
       d ->
           (d.skep() == null || (d.isCell() && Boolean.FALSE.equals(d.skep())))
-              && (d.operands().contains(null) || (d.is("#numbers :: not(min") && d.size(0) == 0))),
+              && (d.operands().contains(null) || testsNullMinimum(d))),
 
   /// A null item makes the result null.
   NULL_ITEM(
@@ -36,6 +36,10 @@ enum KnownDifference {
 
   /// A year above 9999 is written with a sign.
   SIGNED_YEAR(d -> d.is("string(#date", "string(#local", "string(#zoned") && d.has("+" + d.kie())),
+
+  /// A date with a signed year cannot be read.
+  SIGNED_YEAR_AS_INPUT(
+      d -> d.is("date(string(") && d.skep() == null && String.valueOf(d.kie()).startsWith("+")),
 
   /// An argument that is not a list is added as an item.
   NULL_AS_ITEM(
@@ -64,6 +68,14 @@ enum KnownDifference {
               && Boolean.FALSE.equals(d.skep())
               && d.operand(0) instanceof BigDecimal number
               && number.scale() > 0),
+
+  /// `odd` and `even` fail for a number with more digits than a number keeps.
+  PARITY_OF_ROUNDED(
+      d ->
+          d.is("odd", "even")
+              && d.hasFailed()
+              && d.operand(0) instanceof BigDecimal number
+              && number.precision() - number.scale() > 34),
 
   /// `\w` is Java's: ASCII letters, digits and `_`, without other letters and symbols.
   WORD_CHARACTERS(
@@ -95,9 +107,9 @@ enum KnownDifference {
   /// KIE compares items with Java's `equals`, for which 1.0 is not 1.
   KIE_ITEM_EQUALITY(d -> !d.is("#string in") && d.has(Reference.byEquality(d))),
 
-  /// KIE does not find a string in the result of this function.
-  KIE_IN_DISTINCT_VALUES(
-      d -> d.term().text().contains(" in (distinct values(") && d.has(Reference.byEquality(d))),
+  /// KIE does not find a string in some lists that contain it, such as a result of `distinct
+  /// values`.
+  KIE_STRING_IN_LIST(d -> d.is("#string in") && d.has(true) && d.has(Reference.byEquality(d))),
 
   /// KIE rounds the product of the divisor and the quotient.
   KIE_MODULO(d -> d.is("modulo") && d.has(Reference.modulo(d))),
@@ -139,6 +151,13 @@ enum KnownDifference {
     return null;
   }
 
+  /// The minimum of a list is null if it has no item, or a null item.
+  private static boolean testsNullMinimum(Difference d) {
+    return d.is("#numbers :: not(min")
+        && d.operand(0) instanceof List<?> list
+        && (list.isEmpty() || list.contains(null));
+  }
+
   private static boolean isUndefined(Difference d) {
     if (d.term().form().matches("#[a-z]+ [+-] #[a-z]+"))
       return d.operands().stream().anyMatch(KnownDifference::isBeyondAllDates);
@@ -154,8 +173,9 @@ enum KnownDifference {
 
   private static boolean followsLoop(Difference d) {
     for (int i = 0; i < d.operands().size(); i++) {
-      boolean hasLoop = d.term().operands().get(i).text().contains("for x in");
-      if (hasLoop && (d.size(i) == 0 || d.is("for x in #numbers, y"))) return true;
+      String text = d.term().operands().get(i).text();
+      boolean isEmpty = d.size(i) == 0 || text.contains(" in none return");
+      if (text.contains("for x in") && (isEmpty || d.is("for x in #numbers, y"))) return true;
     }
     return false;
   }
