@@ -4,10 +4,11 @@ import static io.skep.bootstrap.webhook.Models.messageStart;
 import static io.skep.bootstrap.webhook.Models.noneStart;
 import static io.skep.bootstrap.webhook.Models.process;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.harness.Await;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
@@ -94,8 +95,12 @@ class WebhookRolloutTest {
       assertEquals("first", answerTo(broker, "{'order':'no context'}"));
       assertEquals("first", answerTo(broker, large));
 
-      String warnings = broker.json("GET " + ROLLOUT, "").path("warnings").toString();
-      assertTrue(warnings.contains("At least 2 of the webhook requests for version 2"), warnings);
+      // A partition answers the request before its count has reached partition 1.
+      Await.within(Duration.ofMinutes(1))
+          .value(
+              () -> broker.json("GET " + ROLLOUT, "").path("warnings").toString(),
+              warnings -> warnings.contains("At least 2 of the webhook requests for version 2"),
+              warnings -> warnings);
     }
   }
 
