@@ -6,7 +6,7 @@
 
   <groupId>io.skep</groupId>
   <artifactId>skep-parent</artifactId>
-  <version>0.6.0</version>
+  <version>0.7.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Skep</name>
   <description>A process-orchestration cluster for the JVM that speaks the Zeebe gateway protocol</description>

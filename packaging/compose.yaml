@@ -3,7 +3,7 @@
 #   docker compose up dev    skep dev for this folder; open the editor with the link that it prints
 # Both use the same ports, so run one at a time. Neither has authentication, so the ports are published on 127.0.0.1 only.
 x-skep: &skep
-  image: ${SKEP_IMAGE:-skep:0.6.0}
+  image: ${SKEP_IMAGE:-skep:0.7.0-SNAPSHOT}
   ports:
     - 127.0.0.1:8080:8080
     - 127.0.0.1:26500:26500

@@ -67,7 +67,7 @@
         <dependency>
           <groupId>io.skep</groupId>
           <artifactId>skep-camunda7-spring-boot-starter</artifactId>
-          <version>0.6.0</version>
+          <version>0.7.0-SNAPSHOT</version>
         </dependency>
       </dependencies>
     </profile>

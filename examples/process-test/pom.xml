@@ -29,7 +29,7 @@
     <dependency>
       <groupId>io.skep</groupId>
       <artifactId>skep-test</artifactId>
-      <version>0.6.0</version>
+      <version>0.7.0-SNAPSHOT</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -98,7 +98,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: broker
-          image: skep:0.6.0
+          image: skep:0.7.0-SNAPSHOT
           args: [broker]
           env:
             - name: ZEEBE_BROKER_CLUSTER_NODEID
