@@ -75,7 +75,8 @@ class LinksTest {
   private static List<Path> pages() throws IOException {
     try (var documentation = Files.walk(ROOT.resolve("docs"))) {
       return Stream.concat(
-              Stream.of("README.md", "CONTRIBUTING.md", "SECURITY.md").map(ROOT::resolve),
+              Stream.of("README.md", "CHANGELOG.md", "CONTRIBUTING.md", "SECURITY.md")
+                  .map(ROOT::resolve),
               documentation.filter(file -> file.toString().endsWith(".md")))
           .toList();
     }
