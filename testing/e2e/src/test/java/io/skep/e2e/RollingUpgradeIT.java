@@ -96,19 +96,22 @@ class RollingUpgradeIT {
       ProxiedCluster cluster,
       EndedInstances ended,
       DataOfRelease05 of05,
-      LastingInstances lasting) {
+      LastingInstances lasting,
+      boolean hasDelayedSteps) {
     static StoredData create(SkepBuild former, ProxiedCluster cluster) {
       SkepProcess gateway = cluster.gateways.getLast();
       try (var client = gateway.client()) {
         var ended = former.isAtLeastRelease04() ? EndedInstances.create(client) : null;
-        if (!former.isAtLeastRelease05()) return new StoredData(cluster, ended, null, null);
+        if (!former.isAtLeastRelease05()) return new StoredData(cluster, ended, null, null, false);
 
         // One part is only in the former version's snapshots, and the other only in its log.
         var of05 = DataOfRelease05.create(client, rest(gateway));
         var lasting = new LastingInstances(client, rest(gateway));
+        var of06 = former.isAtLeastRelease06() ? DataOfRelease06.create(rest(gateway)) : null;
         LogCompaction.dropCurrentLogs(cluster, rest(gateway));
         of05.change(rest(gateway));
-        return new StoredData(cluster, ended, of05, lasting);
+        if (of06 != null) of06.change(rest(gateway));
+        return new StoredData(cluster, ended, of05, lasting, of06 != null);
       }
     }
 
@@ -121,6 +124,7 @@ class RollingUpgradeIT {
         ended.expect(rest(gateway));
         of05.expect(rest(gateway));
         lasting.expectWaiting(rest(gateway));
+        if (hasDelayedSteps) DataOfRelease06.expectWaiting(rest(gateway));
       }
       lasting.expectNewQueries(rest(cluster.gateways.getFirst()));
     }
@@ -132,6 +136,7 @@ class RollingUpgradeIT {
       of05.expect(api);
       of05.expectShare(api);
       of05.expectChangeable(api);
+      if (hasDelayedSteps) DataOfRelease06.expectEndAfterResuming(api);
     }
 
     void finishLastingInstances() {

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 record SkepBuild(Path home, int logicVersion) {
   private static final int LOGIC_OF_RELEASE_04 = 16;
   private static final int LOGIC_OF_RELEASE_05 = 17;
+  private static final int LOGIC_OF_RELEASE_06 = 18;
 
   /// Reads the logic version from the jar, because no API reports it.
   static SkepBuild in(Path home) throws IOException, ReflectiveOperationException {
@@ -31,5 +32,9 @@ record SkepBuild(Path home, int logicVersion) {
 
   boolean isAtLeastRelease05() {
     return logicVersion >= LOGIC_OF_RELEASE_05;
+  }
+
+  boolean isAtLeastRelease06() {
+    return logicVersion >= LOGIC_OF_RELEASE_06;
   }
 }
