@@ -615,6 +615,12 @@ public enum Feature {
 
   /// A correlation can leave out start events, so that a delivery starts each process only once.
   CORRELATIONS_WITHOUT_STARTS(18),
+
+  // Logic version 19: all features of release 0.7.
+
+  /// The size of a process instance, with the instances that it has called, is limited in bytes
+  /// instead of elements, and new bytes count toward a process's budget in a log entry.
+  MEMORY_LIMIT(19),
   ;
 
   /// What decides whether a feature applies.
