@@ -49,6 +49,7 @@ final class MessageVocabulary {
       case MessageEvent.StartReleased _,
           MessageEvent.StartMigrated _,
           MessageEvent.SubscriptionPaused _,
+          MessageEvent.MessageRetained _,
           MessageEvent.MessageQueued _,
           MessageEvent.MessageDequeued _,
           MessageEvent.MessageMigrated _,

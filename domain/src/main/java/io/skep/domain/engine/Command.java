@@ -51,6 +51,7 @@ import io.skep.domain.engine.process.message.CatchUpCommand;
 import io.skep.domain.engine.process.message.CorrelationCommand;
 import io.skep.domain.engine.process.message.MessageCommand;
 import io.skep.domain.engine.process.message.MessageMoveCommand;
+import io.skep.domain.engine.process.queue.DelayCommand;
 import io.skep.domain.engine.process.queue.QueueCommand;
 import io.skep.domain.engine.process.signal.SignalCommand;
 import io.skep.domain.engine.process.slot.ParkedCommand;
@@ -96,6 +97,7 @@ public sealed interface Command extends PartitionRequest
         SignalCommand,
         TimerCommand,
         QueueCommand,
+        DelayCommand,
         OutboxCommand,
         ExportCommand,
         ConfigureTracing,

@@ -99,7 +99,10 @@ import io.skep.domain.engine.process.message.MessageMoveCommand;
 import io.skep.domain.engine.process.message.Messages;
 import io.skep.domain.engine.process.message.MovedMessages;
 import io.skep.domain.engine.process.message.ProcessSubscriptions;
+import io.skep.domain.engine.process.queue.DelayCommand;
+import io.skep.domain.engine.process.queue.Delays;
 import io.skep.domain.engine.process.queue.QueueCommand;
+import io.skep.domain.engine.process.queue.QueuedSteps;
 import io.skep.domain.engine.process.queue.StepQueues;
 import io.skep.domain.engine.process.signal.SignalCommand;
 import io.skep.domain.engine.process.signal.Signals;
@@ -135,6 +138,7 @@ final class Deciders {
     // Nearly all follow-ups are element commands, which carry no client variables.
     if (command instanceof ElementCommand step) Elements.process(step, turn);
     else if (command.rules().refusesForSize(command, turn)) return;
+    else if (command.kind().isOfClients() && Delays.refusesForSize(command, turn)) return;
     else decideByConcept(command, turn);
     if (!turn.conditions().isEmpty()) Conditions.check(turn);
     if (!turn.summaries().isEmpty()) turn.summaries().refresh(turn);
@@ -160,6 +164,7 @@ final class Deciders {
       case VariableCommand c -> Variables.process(c, turn);
       case TimerCommand c -> Timers.process(c, turn);
       case QueueCommand c -> StepQueues.process(c, turn);
+      case DelayCommand c -> QueuedSteps.process(c, turn);
       case IncidentCommand c -> Incidents.process(c, turn);
       case NoteCommand c -> Notes.process(c, turn);
       case EndedNoteCommand c -> EndedNoteCommand.process(c, turn);

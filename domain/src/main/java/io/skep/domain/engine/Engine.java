@@ -20,6 +20,7 @@ import io.skep.domain.engine.operation.dryrun.DryRun;
 import io.skep.domain.engine.process.deployment.UpgradeOrigin;
 import io.skep.domain.engine.process.element.ElementCommand.ContinueFollowUps;
 import io.skep.domain.engine.process.element.Place;
+import io.skep.domain.engine.process.instance.SuspensionCommand.ResumeProcessInstance;
 import io.skep.domain.engine.process.queue.ProcessName;
 import io.skep.domain.engine.process.queue.QueueCommand.TakeTurns;
 import io.skep.domain.engine.process.queue.Restraints;
@@ -119,7 +120,7 @@ public final class Engine {
   public long nextDueAtMs() {
     long dueAtMs =
         Restraints.exist(state)
-            ? state.due().nextAtMs((key, adds) -> Restraints.allowsTimer(key, adds, state))
+            ? state.due().nextAtMs((key, kind) -> Restraints.allowsTimer(key, kind, state))
             : state.due().nextAtMs();
     long reviewAtMs = Math.min(state.quotas().nextDueAtMs(), state.guards().nextDueAtMs());
     return Math.min(state.clock().machineMsAt(dueAtMs), reviewAtMs);
@@ -297,5 +298,12 @@ public final class Engine {
       background.tryRepair(repair, seed);
     else if (Envelopes.isWrapped(own)) outcome.answer = Deciders.MISPLACED_ENVELOPE;
     else runner.run(own, seed, request, -1);
+    if (own instanceof ResumeProcessInstance(long key)
+        && outcome.answer instanceof Answer.Done done) {
+      turn.sender().use(CommandContext.NONE, 0);
+      turn.refer(0);
+      processes.continueResumed(key, seed);
+      outcome.answer = done;
+    }
   }
 }

@@ -621,6 +621,10 @@ public enum Feature {
   /// The size of a process instance, with the instances that it has called, is limited in bytes
   /// instead of elements, and new bytes count toward a process's budget in a log entry.
   MEMORY_LIMIT(19),
+
+  /// A delayed instance queues whole causes, and runs each to its wait states before the next.
+  /// Messages and signals are kept for it.
+  WHOLE_CAUSES(19),
   ;
 
   /// What decides whether a feature applies.

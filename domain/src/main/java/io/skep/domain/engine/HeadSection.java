@@ -16,6 +16,8 @@ import io.skep.domain.engine.process.deployment.rollout.GuardTable;
 import io.skep.domain.engine.process.deployment.rollout.MappingFallbacks;
 import io.skep.domain.engine.process.deployment.rollout.RolloutCounts;
 import io.skep.domain.engine.process.queue.Holds;
+import io.skep.domain.engine.process.queue.KeptSignals;
+import io.skep.domain.engine.process.queue.Lags;
 import io.skep.domain.engine.process.variable.SignalDigests;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -154,7 +156,9 @@ record HeadSection(
         ofSetting(MappingFallbacks.SETTING),
         ofSetting(NotificationProgress.SETTING),
         ofSetting(Holds.SETTING),
-        ofSetting(PartialMessages.SETTING));
+        ofSetting(PartialMessages.SETTING),
+        ofSetting(Lags.SETTING),
+        ofSetting(KeptSignals.SETTING));
   }
 
   /// A section that is encoded at once, because the next turn may change its source.

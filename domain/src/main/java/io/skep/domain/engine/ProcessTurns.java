@@ -2,7 +2,11 @@ package io.skep.domain.engine;
 
 import io.skep.domain.engine.kernel.due.DueIndex;
 import io.skep.domain.engine.kernel.due.DueIndex.Due;
+import io.skep.domain.engine.kernel.due.DueIndex.TimerKind;
 import io.skep.domain.engine.process.element.ElementInstance;
+import io.skep.domain.engine.process.instance.Instances;
+import io.skep.domain.engine.process.queue.Delay;
+import io.skep.domain.engine.process.queue.Holds;
 import io.skep.domain.engine.process.queue.ProcessLoad;
 import io.skep.domain.engine.process.queue.ProcessName;
 import io.skep.domain.engine.process.queue.QueuedInstances;
@@ -14,6 +18,7 @@ import io.skep.domain.engine.process.timer.Timer;
 import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /// Gives the processes their turns for postponed steps and due timers. The leader names the busy
 /// processes, which get what all others leave of one command's allowance.
@@ -53,6 +58,24 @@ final class ProcessTurns {
       for (long key; isAllowed() && (key = nextOf(definition)) != 0; ) continueInstance(key, seed);
   }
 
+  /// Runs the causes that a suspension has kept, so that the client who has ended it sees their
+  /// effects.
+  void continueResumed(long processInstanceKey, long seed) {
+    ElementInstance resumed = state.elements().get(processInstanceKey);
+    if (resumed == null) return;
+    long rootKey = Instances.rootOf(resumed, turn);
+    beginAllowance();
+    while (isAllowed() && isReady(state.elements().get(rootKey))) continueInstance(rootKey, seed);
+  }
+
+  private boolean isReady(@Nullable ElementInstance root) {
+    return root != null
+        && root.delay() != null
+        && root.delay().status() == Delay.Status.READY
+        && !state.loads().hasExhausted()
+        && !Holds.of(state).isSafeMode();
+  }
+
   /// The oldest instance runs until it waits, so that it can be evicted before the next one grows.
   private void continueInstance(long key, long seed) {
     turnsLeft--;
@@ -73,8 +96,8 @@ final class ProcessTurns {
     for (int rank = -1; rank < busy.size() && isAllowed(); rank++) {
       int wanted = rank;
       DueIndex.Selection timers =
-          (definition, addsWork) ->
-              busy.indexOf(loadOf(definition).name()) == wanted && mayFire(definition, addsWork);
+          (definition, kind) ->
+              busy.indexOf(loadOf(definition).name()) == wanted && mayFire(definition, kind);
       for (Due due : state.due().dueAt(nowMs, turnsLeft, rank < 0, timers)) {
         if (!isAllowed()) break;
         boolean isOutOfOrder = !busy.isEmpty() || state.loads().hasExhausted();
@@ -89,7 +112,7 @@ final class ProcessTurns {
     for (Due earlier : EarlierTimers.of(due, turn)) {
       // A pause or a hold of another process must not stop this one.
       Timer timer = state.timers().get(earlier.key());
-      if (timer == null || !Restraints.allowsTimer(definitionOf(timer), timer.repeats(), state))
+      if (timer == null || !Restraints.allowsTimer(definitionOf(timer), kindOf(timer), state))
         continue;
       if (!isAllowed() || !fire(earlier, seed)) return;
     }
@@ -101,12 +124,12 @@ final class ProcessTurns {
     if (due.kind() == DueIndex.Kind.TIMER) {
       Timer timer = state.timers().get(due.key());
       if (timer == null) return true;
-      if (!mayFire(definitionOf(timer), timer.repeats())) return false;
-      if (!continueStepsAt(timer, seed)) return false;
+      if (!mayFire(definitionOf(timer), kindOf(timer))) return false;
+      if (!turn.has(Feature.WHOLE_CAUSES) && !continueStepsAt(timer, seed)) return false;
       if (!state.due().hasTimer(due.atMs(), due.key())) return true;
     } else if (due.kind() == DueIndex.Kind.START) {
       StartTimer timer = state.startTimers().get(due.key());
-      if (timer != null && !mayFire(timer.definition().key(), true)) return false;
+      if (timer != null && !mayFire(timer.definition().key(), TimerKind.START)) return false;
     }
     turnsLeft--;
     background.trigger(due, seed);
@@ -132,9 +155,13 @@ final class ProcessTurns {
     return timer.place().definition().key();
   }
 
-  private boolean mayFire(long definitionKey, boolean addsWork) {
+  private static TimerKind kindOf(Timer timer) {
+    return timer.repeats() ? TimerKind.CYCLE : TimerKind.SINGLE;
+  }
+
+  private boolean mayFire(long definitionKey, TimerKind kind) {
     return !loadOf(definitionKey).isExhausted()
-        && Restraints.allowsTimer(definitionKey, addsWork, state);
+        && Restraints.allowsTimer(definitionKey, kind, state);
   }
 
   private ProcessLoad loadOf(long definitionKey) {

@@ -79,6 +79,8 @@ import io.skep.domain.engine.process.message.ProcessSubscriptionEvent;
 import io.skep.domain.engine.process.message.ProcessSubscriptionTable;
 import io.skep.domain.engine.process.message.StartLockTable;
 import io.skep.domain.engine.process.queue.Holds;
+import io.skep.domain.engine.process.queue.KeptSignals;
+import io.skep.domain.engine.process.queue.Lags;
 import io.skep.domain.engine.process.queue.ProcessLoads;
 import io.skep.domain.engine.process.queue.StepQueues;
 import io.skep.domain.engine.process.signal.SignalEvent;
@@ -302,6 +304,8 @@ public final class State {
             timers.apply(migrated);
           }
           case ElementEvent.CatchUpEnded ended -> jobs.apply(ended);
+          case ElementEvent.JobWithheld withheld -> jobs.apply(withheld);
+          case ElementEvent.TimerQueued queued -> timers.apply(queued);
           case ElementEvent.MessageHeld held -> processSubscriptions.apply(held);
           case ElementEvent.FollowUpsTaken _ -> backlog.clear();
           case ElementEvent.SignalStartsCounted(_, long total) -> backlog.countSignalStarts(total);
@@ -395,6 +399,8 @@ public final class State {
             MappingFallbacks.SETTING,
             NotificationProgress.SETTING,
             Holds.SETTING,
+            Lags.SETTING,
+            KeptSignals.SETTING,
             PartialMessages.SETTING));
     directory.purged();
     journal.begin();

@@ -17,10 +17,13 @@ import io.skep.domain.engine.process.condition.ConditionEvent.ConditionCreated;
 import io.skep.domain.engine.process.condition.ConditionWatch;
 import io.skep.domain.engine.process.deployment.rollout.InstanceSteps;
 import io.skep.domain.engine.process.element.ElementEvent;
+import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.Place;
 import io.skep.domain.engine.process.incident.IncidentEvent;
 import io.skep.domain.engine.process.job.JobEvent;
 import io.skep.domain.engine.process.job.quota.QuotaEvent;
+import io.skep.domain.engine.process.queue.CauseGate;
+import io.skep.domain.engine.process.queue.Moment;
 import io.skep.domain.engine.process.trace.EndedSpan;
 import io.skep.domain.engine.process.trace.Spans;
 import io.skep.domain.engine.process.usertask.TaskSummaries;
@@ -89,6 +92,7 @@ public final class Turn {
   private long bytesMade;
   private long bytesShared;
   private RecordOrigin origin = RecordOrigin.NONE;
+  private @Nullable CauseGate gate;
   private int logicVersion = Engine.LOGIC_VERSION;
 
   Turn(State state, ProcessReader reader, int partitionCount, Outcome outcome, boolean recording) {
@@ -121,6 +125,7 @@ public final class Turn {
     isDryRun = false;
     tracing = state.sampling() != null;
     traceParent = null;
+    gate = null;
     keyAtBegin = state.lastKey();
     bytesMade = 0;
     bytesShared = 0;
@@ -142,6 +147,33 @@ public final class Turn {
   /// Whether it goes on with follow-ups that others have left.
   public boolean isContinuing() {
     return continuing;
+  }
+
+  /// The gate that keeps the order of causes, `null` if no step of this turn can have to wait.
+  public @Nullable CauseGate gateIfNeeded() {
+    return gate != null || (CauseGate.isNeeded(state) && has(Feature.WHOLE_CAUSES)) ? gate() : null;
+  }
+
+  /// The gate, for a turn that has [Feature#WHOLE_CAUSES].
+  public CauseGate gate() {
+    if (gate == null) gate = new CauseGate(this);
+    return gate;
+  }
+
+  /// Whether an element instance that this step has created must wait for the end of a pause.
+  public boolean stopsBefore(ElementInstance entered) {
+    return gate != null && gate.stopsBefore(entered);
+  }
+
+  /// The moment of the delayed cause that this turn runs, `null` if the turn is on time.
+  public @Nullable Moment lateMoment() {
+    return gate == null ? null : gate.lateMoment();
+  }
+
+  /// When the turn would have run without a delay, epoch milliseconds.
+  public long causeMs() {
+    Moment late = lateMoment();
+    return late == null ? nowMs : Math.min(nowMs, late.atMs());
   }
 
   /// The turn has met a bug and is run again, such that each follow-up can be taken back alone.
@@ -464,9 +496,10 @@ public final class Turn {
     outcome.events.add(event);
     meter.note(event);
     if (recording) record(event, context);
-    // Of an element's events, which most are, only two have anything to note.
+    // Of an element's events, which most are, only three have anything to note.
     if (!(event instanceof ElementEvent)
         || event instanceof ElementEvent.ElementMigrated
+        || event instanceof ElementEvent.JobWithheld
         || event instanceof ElementEvent.CatchUpEnded) note(event);
     if (ended != null) outcome.spans.add(ended);
     if (tracing) Spans.note(event, this);
@@ -480,6 +513,7 @@ public final class Turn {
       // Workers who may update only the target process have not been told of them.
       case ElementEvent.ElementMigrated migrated -> migrated.jobKeys().forEach(availableJobs::note);
       case ElementEvent.CatchUpEnded ended -> ended.jobKeys().forEach(availableJobs::note);
+      case ElementEvent.JobWithheld withheld -> availableJobs.note(withheld.key());
       case OutboxEvent.MessageSent _ -> outcome.hasMail = true;
       case VariableEvent.Assignment change -> {
         conditions.note(change);

@@ -9,6 +9,7 @@ import io.skep.domain.engine.kernel.store.ArchiveException;
 import io.skep.domain.engine.operation.dryrun.DryRun;
 import io.skep.domain.engine.operation.dryrun.Effects;
 import io.skep.domain.engine.process.element.ElementCommand.ContinueFollowUps;
+import io.skep.domain.engine.process.element.ElementEvent.CauseQueued;
 import io.skep.domain.engine.process.element.ElementEvent.FollowUpsLeft;
 import io.skep.domain.engine.process.element.ElementEvent.FollowUpsTaken;
 import io.skep.domain.engine.process.element.ElementEvent.StepsDequeued;
@@ -17,6 +18,9 @@ import io.skep.domain.engine.process.element.Place;
 import io.skep.domain.engine.process.element.limits.StepBudget;
 import io.skep.domain.engine.process.element.limits.StepFaults;
 import io.skep.domain.engine.process.job.quota.Quotas;
+import io.skep.domain.engine.process.queue.CauseGate;
+import io.skep.domain.engine.process.queue.CauseQueue;
+import io.skep.domain.engine.process.queue.Delays;
 import io.skep.domain.engine.process.queue.StepGate;
 import io.skep.domain.engine.process.queue.StepQueues;
 import io.skep.domain.engine.process.signal.SignalChains;
@@ -85,7 +89,7 @@ final class TurnRunner {
       List<Event> events = outcome.events;
       boolean isUnfinished =
           events.subList(decided, events.size()).stream()
-                  .anyMatch(event -> event instanceof StepsQueued)
+                  .anyMatch(event -> event instanceof StepsQueued || event instanceof CauseQueued)
               || (events.size() > decided && events.getLast() instanceof FollowUpsLeft);
       answer =
           outcome.answer instanceof Rejection || outcome.answer instanceof Answer.ResourcesNeeded
@@ -246,6 +250,7 @@ final class TurnRunner {
   /// @return whether no follow-up was left
   private boolean drain(@Nullable StepBudget efforts, int taken, long fromKey) {
     turn.endStep();
+    if (turn.has(Feature.WHOLE_CAUSES)) return drainInOrder(efforts);
     StepGate gate = StepGate.ifNeeded(turn);
     int done = 0;
     int queued = 0;
@@ -256,28 +261,63 @@ final class TurnRunner {
         continue;
       }
       done++;
-      if (efforts != null) efforts.begin(next);
-      if (turn.isIsolating()) decideApart(next);
-      else Deciders.decide(next, turn);
-      if (efforts != null) efforts.end();
-      turn.endStep();
+      runStep(next, efforts);
     }
     if (gate != null) gate.store();
-    Place last = next == null || turn.isContinuing() ? null : turn.running();
-    if (last != null) state.loads().endGrowth(last.definition().deployed());
-    state.loads().checkBudgets();
+    checkBudgets(next != null);
     if (next == null) {
       if (efforts != null) efforts.settle(List.of());
       return true;
     }
-    var rest = new ArrayList<Command>();
-    rest.add(next);
-    rest.addAll(turn.leaveFollowUps());
+    List<Command> rest = restFrom(next);
     List<Command> goOn = efforts == null ? rest : efforts.settle(rest);
     int returned = goOn.size() == rest.size() ? Math.max(0, taken - done - queued) : 0;
     if (turn.has(Feature.PROCESS_QUEUES)) StepQueues.postpone(goOn, returned, fromKey, turn);
     else if (!goOn.isEmpty()) turn.append(new FollowUpsLeft(-1, goOn));
     return false;
+  }
+
+  /// Like [#drain(StepBudget, int, long)], with the order of causes that a [CauseGate] keeps.
+  private boolean drainInOrder(@Nullable StepBudget efforts) {
+    CauseGate gate = turn.gateIfNeeded();
+    int done = 0;
+    Command next = turn.nextFollowUp();
+    for (; next != null && done < maxFollowUps && !turn.isLong(); next = turn.nextFollowUp()) {
+      if (gate != null && gate.queues(next)) continue;
+      done++;
+      runStep(next, efforts);
+      if (gate != null) gate.endStep();
+    }
+    if (next != null) {
+      List<Command> rest = restFrom(next);
+      turn.gate().postpone(efforts == null ? rest : efforts.settle(rest));
+    }
+    gate = turn.gateIfNeeded();
+    if (gate != null) gate.store();
+    checkBudgets(next != null);
+    if (next == null && efforts != null) efforts.settle(List.of());
+    return next == null;
+  }
+
+  private void runStep(Command step, @Nullable StepBudget efforts) {
+    if (efforts != null) efforts.begin(step);
+    if (turn.isIsolating()) decideApart(step);
+    else Deciders.decide(step, turn);
+    if (efforts != null) efforts.end();
+    turn.endStep();
+  }
+
+  private void checkBudgets(boolean hasStepsLeft) {
+    Place last = hasStepsLeft && !turn.isContinuing() ? turn.running() : null;
+    if (last != null) state.loads().endGrowth(last.definition().deployed());
+    state.loads().checkBudgets();
+  }
+
+  private List<Command> restFrom(Command next) {
+    var rest = new ArrayList<Command>();
+    rest.add(next);
+    rest.addAll(turn.leaveFollowUps());
+    return rest;
   }
 
   /// Runs a follow-up in isolation, so that a bug in it stops only its process instance.
@@ -298,28 +338,30 @@ final class TurnRunner {
 
   /// Runs the follow-ups that earlier turns have left in the backlog.
   void continueBacklog(long seed) {
-    continueSteps(state.backlog().commands(), 0, seed, false);
+    continueSteps(0, seed, false);
   }
 
   /// Runs the queued steps of a process instance.
   ///
   /// @return whether the turn has ended without postponing a step for its length
   boolean continueQueue(long processInstanceKey, long seed) {
-    List<Command> steps = state.elements().get(processInstanceKey).queuedSteps().commands();
-    return continueSteps(steps, processInstanceKey, seed, false);
+    return continueSteps(processInstanceKey, seed, false);
   }
 
   /// @param fromKey the process instance whose queue has the steps, 0 for the backlog
-  private boolean continueSteps(List<Command> steps, long fromKey, long seed, boolean isolating) {
+  private boolean continueSteps(long fromKey, long seed, boolean isolating) {
     begin(seed, -1, -1);
     if (isolating) turn.isolate();
     try {
       turn.inputs().commandBegins(CONTINUATION, turn.nowMs(), seed);
-      take(fromKey);
+      List<Command> steps = take(fromKey);
+      CauseQueue later =
+          fromKey == 0 ? CauseQueue.EMPTY : state.elements().get(fromKey).laterCauses();
       turn.continueOthers();
       steps.forEach(turn::then);
       var efforts = turn.has(Feature.RUNAWAY_LIMITS) && !isolating ? new StepBudget(turn) : null;
       boolean isDone = drain(efforts, fromKey == 0 ? 0 : steps.size(), fromKey);
+      if (!later.isEmpty() && state.elements().get(fromKey) == null) Delays.release(later, turn);
       settleLimits();
       SignalChains.forgetIfOver(turn);
       position = turn.position();
@@ -329,24 +371,29 @@ final class TurnRunner {
     } catch (RuntimeException bug) {
       state.undoTurn();
       outcome.rollback();
-      if (!isolating && turn.has(Feature.FAULTS_AS_INCIDENTS))
-        continueSteps(steps, fromKey, seed, true);
-      else runOneByOne(steps, fromKey, seed);
+      if (!isolating && turn.has(Feature.FAULTS_AS_INCIDENTS)) continueSteps(fromKey, seed, true);
+      else runOneByOne(fromKey, seed);
       outcome.fault = bug;
       return false;
     }
   }
 
-  private void take(long fromKey) {
+  private List<Command> take(long fromKey) {
     turn.step(CONTINUATION);
+    if (fromKey != 0 && turn.has(Feature.WHOLE_CAUSES)) return Delays.take(fromKey, turn);
+    List<Command> steps =
+        fromKey == 0
+            ? state.backlog().commands()
+            : state.elements().get(fromKey).queuedSteps().commands();
     turn.append(fromKey == 0 ? new FollowUpsTaken(-1) : new StepsDequeued(fromKey));
+    return steps;
   }
 
   /// Runs each follow-up in its own turn after a bug, so that only the faulty one is skipped.
-  private void runOneByOne(List<Command> steps, long fromKey, long seed) {
+  private void runOneByOne(long fromKey, long seed) {
     long cause = position + 1;
     begin(seed, -1, -1);
-    take(fromKey);
+    List<Command> steps = take(fromKey);
     position = turn.position();
     for (Command step : steps) run(step, seed, -1, cause);
   }

@@ -25,6 +25,7 @@ final class CheckedEngine {
   private final FaultPoints faults;
   private final MessageHistory messages;
   private final Fingerprints fingerprints;
+  private final boolean isChecked;
   private final State replay;
   private final HistoryInvariants history;
   private final List<String> trace = new ArrayList<>();
@@ -51,6 +52,7 @@ final class CheckedEngine {
     this.partitionId = partitionId;
     this.partitionCount = partitionCount;
     fingerprints = shared.fingerprints();
+    isChecked = shared.isChecked();
     engine = newEngine();
     replay = new State(partitionId);
     history = new HistoryInvariants(partitionId);
@@ -79,6 +81,7 @@ final class CheckedEngine {
     spans.addAll(outcome.spans());
     replies.addAll(outcome.replies());
     abandoned.addAll(outcome.abandoned());
+    if (!isChecked) return step;
     trace.addAll(step.trace());
     replay.beginTurn();
     replay.acted(logicVersion);

@@ -69,9 +69,14 @@ public final class EngineFixture {
       FakeResources resources,
       FaultPoints faults,
       MessageHistory messages,
-      Fingerprints fingerprints) {
+      Fingerprints fingerprints,
+      boolean isChecked) {
     Shared(Fingerprints fingerprints) {
-      this(new FakeResources(), new FaultPoints(), new MessageHistory(), fingerprints);
+      this(fingerprints, true);
+    }
+
+    Shared(Fingerprints fingerprints, boolean isChecked) {
+      this(new FakeResources(), new FaultPoints(), new MessageHistory(), fingerprints, isChecked);
     }
   }
 

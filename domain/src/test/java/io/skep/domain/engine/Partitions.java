@@ -44,7 +44,16 @@ public final class Partitions {
 
   /// @param fingerprints by which indexes know texts
   Partitions(int count, Fingerprints fingerprints) {
-    shared = new EngineFixture.Shared(fingerprints);
+    this(count, new EngineFixture.Shared(fingerprints));
+  }
+
+  /// Partitions whose turns are not checked, for tests that compare very many runs.
+  public static Partitions unchecked(int count) {
+    return new Partitions(count, new EngineFixture.Shared(new Fingerprints(), false));
+  }
+
+  private Partitions(int count, EngineFixture.Shared shared) {
+    this.shared = shared;
     first = count;
     for (int id = 1; id <= count; id++) partitions.add(new EngineFixture(id, count, shared));
   }

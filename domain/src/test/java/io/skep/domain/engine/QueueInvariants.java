@@ -1,9 +1,11 @@
 package io.skep.domain.engine;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.ElementState;
+import io.skep.domain.engine.process.queue.Delay;
 import io.skep.domain.engine.process.queue.ProcessLoad;
 import io.skep.domain.engine.process.queue.ProcessName;
 import io.skep.domain.engine.process.queue.QueuedInstances;
@@ -36,11 +38,20 @@ final class QueueInvariants {
       ElementInstance at = state.elements().get(key);
       var name = new ProcessName(at.definition().tenantId(), at.definition().bpmnProcessId());
       sizes.merge(name, Size.of(at), Size::plus);
-      if (at.queuedSteps() == null) continue;
+      Delay delay = at.delay();
+      assertTrue(delay != null || at.laterCauses().isEmpty(), "causes without a delay");
+      assertTrue(delay == null || at.aroundKey() == 0, "a delay below the root instance");
+      boolean isCanceled = at.state() == ElementState.TERMINATING;
+      if (delay == null ? at.queuedSteps() == null : !delay.takesTurns() && !isCanceled) continue;
       long queue =
-          at.state() == ElementState.TERMINATING ? QueuedInstances.CANCELED : at.definition().key();
+          delay == null || delay.definitionKey() == 0
+              ? at.definition().key()
+              : delay.definitionKey();
+      if (isCanceled) queue = QueuedInstances.CANCELED;
       oldest.putIfAbsent(queue, key);
-      if (!at.isQueueRestrained()) oldestUnrestrained.putIfAbsent(queue, key);
+      boolean isRestrained =
+          delay == null ? at.isQueueRestrained() : delay.isStopped() && !isCanceled;
+      if (!isRestrained) oldestUnrestrained.putIfAbsent(queue, key);
     }
 
     var counted = new HashMap<ProcessName, Size>();

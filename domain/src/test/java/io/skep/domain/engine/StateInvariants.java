@@ -100,7 +100,7 @@ public final class StateInvariants {
       Message message = state.messages().get(key);
       if (message == null) continue;
       messages++;
-      due.add(due(message.content().deadlineMs(), Kind.MESSAGE, key));
+      due.add(due(message.dueAtMs(), Kind.MESSAGE, key));
     }
     for (long key : state.aggregates().sortedKeys()) {
       Receipt receipt = state.receipts().get(key);
@@ -159,13 +159,15 @@ public final class StateInvariants {
       assertNotNull(part, () -> kind + " of " + instance.element().id());
       assertEquals(instance.place(), part.place(), () -> "place of " + kind);
       parts.merge(kind, 1, Integer::sum);
-      if (part instanceof ProcessSubscription waiting && waiting.held() != null)
+      if (isQueued(part))
+        assertTrue(isDelayed(instance), () -> kind + " waits for an instance without a delay");
+      else if (part instanceof ProcessSubscription waiting && waiting.held() != null)
         assertNotNull(
             state.elements().get(instance.processInstanceKey()).catchUp(),
             "a message is held without a catch-up");
       switch (part) {
         case Job job -> check(job);
-        case Timer _ when isSuspended(instance) -> {}
+        case Timer timer when isSuspended(instance) || timer.isQueued() -> {}
         case Timer timer
             when timer.repeats()
                 && state.elements().get(instance.processInstanceKey()).isAtElementLimit() -> {}
@@ -173,6 +175,21 @@ public final class StateInvariants {
         default -> {}
       }
     }
+  }
+
+  private static boolean isQueued(Part part) {
+    return switch (part) {
+      case Job job -> job.isWithheld();
+      case Timer timer -> timer.isQueued();
+      case ProcessSubscription waiting -> waiting.held() != null && waiting.held().isQueued();
+      default -> false;
+    };
+  }
+
+  private boolean isDelayed(ElementInstance instance) {
+    ElementInstance root = instance;
+    while (root.aroundKey() != 0) root = state.elements().get(root.aroundKey());
+    return root.delay() != null;
   }
 
   private void checkCatchUp(ElementInstance root) {
@@ -196,6 +213,7 @@ public final class StateInvariants {
     }
     if (job.dueAtMs() != 0) due.add(due(job.dueAtMs(), Kind.JOB, job.key()));
     if (job.state() == JobState.ACTIVATABLE
+        && !job.isWithheld()
         && !state.elements().isHeldByCatchUp(job)
         && !isSuspended(state.elements().get(job.elementInstanceKey()))) {
       activatable.computeIfAbsent(job.queue(), _ -> new TreeSet<>(HAND_OUT)).add(job);

@@ -74,6 +74,7 @@ final class MessageItems {
           MessageEvent.SubscriptionDeleted _,
           MessageEvent.SubscriptionMigrated _,
           MessageEvent.SubscriptionPaused _,
+          MessageEvent.MessageRetained _,
           MessageEvent.StartMigrated _,
           MessageEvent.StartReleased _ -> {}
     }

@@ -97,6 +97,7 @@ record SubscriptionItems(Batch batch, ElementDictionary places, StoredItems stor
           MessageEvent.SubscriptionDeleted _,
           MessageEvent.SubscriptionMigrated _,
           MessageEvent.SubscriptionPaused _,
+          MessageEvent.MessageRetained _,
           MessageEvent.MessageMigrated _,
           MessageEvent.Moved _,
           MessageEvent.StartReleased _ -> {}

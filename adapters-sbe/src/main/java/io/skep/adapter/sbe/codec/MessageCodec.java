@@ -42,7 +42,8 @@ final class MessageCodec {
   static int encode(MessageCommand command, MutableDirectBuffer to, int at) {
     return switch (command) {
       case PublishMessage publish when publish.businessId().isEmpty() -> encode(publish, to, at);
-      case OpenSubscription(Waiting waiting) when waiting.businessId().isEmpty() ->
+      case OpenSubscription(Waiting waiting)
+          when waiting.businessId().isEmpty() && waiting.since() == null ->
           encode(waiting, to, at);
       case CloseSubscription(long key) ->
           new CloseSubscriptionEncoder()

@@ -269,9 +269,11 @@ final class InstanceWaits {
   private boolean isRestrained(Waiter waiter, WaitReason restraint) {
     if (waiter.key == instance.id() && restraint.code() != WaitReason.Code.PROCESS_HELD)
       return true;
+    // Only a pause stops a token at a call activity. Otherwise the caller may not read its child.
     return !waiter.hasOwnReason()
         && waiter.children.isEmpty()
-        && waiter.type != BpmnElementType.CALL_ACTIVITY;
+        && (waiter.type != BpmnElementType.CALL_ACTIVITY
+            || restraint.code() == WaitReason.Code.PROCESS_PAUSED);
   }
 
   /// Adds what follows from the element's type if it has no reason of its own.

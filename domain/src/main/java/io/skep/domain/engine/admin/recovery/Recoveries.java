@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Command;
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.State;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.admin.backup.Backups;
@@ -29,6 +30,7 @@ import io.skep.domain.engine.process.deployment.DeploymentCommand;
 import io.skep.domain.engine.process.deployment.rollout.Rollouts;
 import io.skep.domain.engine.process.job.quota.Quotas;
 import io.skep.domain.engine.process.message.SubscriptionRepairs;
+import io.skep.domain.engine.process.queue.Lags;
 import java.util.HashSet;
 import java.util.List;
 
@@ -192,6 +194,7 @@ public final class Recoveries {
 
   private static void beginRepair(RecoveryMark mark, Turn turn) {
     Quotas.forgetReports(turn);
+    if (turn.has(Feature.WHOLE_CAUSES)) Lags.announce(turn);
     if (idsOf(mark.peers()).stream().anyMatch(mark::disagreesWith)) mark.repairing(0).save(turn);
     else finish(mark, turn);
   }

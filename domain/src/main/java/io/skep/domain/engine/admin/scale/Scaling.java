@@ -30,6 +30,7 @@ import io.skep.domain.engine.process.businessid.UniquenessSwitch;
 import io.skep.domain.engine.process.deployment.DeploymentCommand.NoteDelivery;
 import io.skep.domain.engine.process.deployment.Distributions;
 import io.skep.domain.engine.process.job.quota.Quotas;
+import io.skep.domain.engine.process.queue.Lags;
 import io.skep.domain.engine.process.slot.SlotTable;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
@@ -93,6 +94,7 @@ public final class Scaling {
     turn.append(new PartitionCountSet(-1, count));
     UniquenessSwitch.shrink(count, turn);
     if (count < before) Quotas.shrink(count, turn);
+    else Lags.announceIfAny(turn);
   }
 
   private static boolean refusesCount(int count, Turn turn) {

@@ -49,8 +49,14 @@ public final class DueIndex {
   /// Selects timers by their process definition.
   @FunctionalInterface
   public interface Selection {
-    /// @param addsWork whether the timers repeat or start instances
-    boolean includes(long definitionKey, boolean addsWork);
+    boolean includes(long definitionKey, TimerKind kind);
+  }
+
+  /// What a timer does when it fires.
+  public enum TimerKind {
+    SINGLE,
+    CYCLE,
+    START
   }
 
   /// What is due of one kind.
@@ -224,9 +230,9 @@ public final class DueIndex {
   /// Like [#nextAtMs()], without the timers that are not selected.
   public long nextAtMs(Selection timers) {
     return earliest(
-        singles.nextAtMs(key -> timers.includes(key, false)),
-        cycles.nextAtMs(key -> timers.includes(key, true)),
-        starts.nextAtMs(key -> timers.includes(key, true)));
+        singles.nextAtMs(key -> timers.includes(key, TimerKind.SINGLE)),
+        cycles.nextAtMs(key -> timers.includes(key, TimerKind.CYCLE)),
+        starts.nextAtMs(key -> timers.includes(key, TimerKind.START)));
   }
 
   private long earliest(long singleAtMs, long cycleAtMs, long startAtMs) {
@@ -250,9 +256,9 @@ public final class DueIndex {
     var due = new ArrayList<Due>();
     if (hasOthers)
       for (Kind kind : KINDS) addDue(entries[kind.ordinal()].pairs, kind, nowMs, limit, due);
-    singles.addDue(nowMs, limit, key -> timers.includes(key, false), due);
-    cycles.addDue(nowMs, limit, key -> timers.includes(key, true), due);
-    starts.addDue(nowMs, limit, key -> timers.includes(key, true), due);
+    singles.addDue(nowMs, limit, key -> timers.includes(key, TimerKind.SINGLE), due);
+    cycles.addDue(nowMs, limit, key -> timers.includes(key, TimerKind.CYCLE), due);
+    starts.addDue(nowMs, limit, key -> timers.includes(key, TimerKind.START), due);
     due.sort(ORDER);
     return due.size() <= limit ? due : due.subList(0, limit);
   }

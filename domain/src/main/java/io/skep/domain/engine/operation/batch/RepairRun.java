@@ -6,6 +6,7 @@ import io.skep.domain.engine.Event;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.operation.batch.VariableUpdates.Accepted;
+import io.skep.domain.engine.process.element.ElementEvent.CauseQueued;
 import io.skep.domain.engine.process.element.ElementEvent.FollowUpsLeft;
 import io.skep.domain.engine.process.element.ElementEvent.StepsQueued;
 import io.skep.domain.engine.process.element.ElementInstance;
@@ -154,7 +155,10 @@ public record RepairRun(
     for (IncidentCreated each : raised(incident))
       warnings.add(
           "Afterward, the element '%s' gets an incident.".formatted(each.place().element().id()));
-    if (events.get().stream().anyMatch(e -> e instanceof StepsQueued || e instanceof FollowUpsLeft))
+    if (events.get().stream()
+        .anyMatch(
+            e ->
+                e instanceof StepsQueued || e instanceof CauseQueued || e instanceof FollowUpsLeft))
       warnings.add("Further steps follow later, and were not tried.");
     return warnings;
   }

@@ -6,6 +6,7 @@ import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.condition.ConditionCommand.CheckCondition;
 import io.skep.domain.engine.process.element.ElementCommand.ActivateElement;
+import io.skep.domain.engine.process.element.ElementCommand.BeginElement;
 import io.skep.domain.engine.process.element.ElementCommand.CompleteElement;
 import io.skep.domain.engine.process.element.ElementCommand.ContinueFollowUps;
 import io.skep.domain.engine.process.element.ElementCommand.ContinueListeners;
@@ -17,6 +18,7 @@ import io.skep.domain.engine.process.element.ElementCommand.TerminateElement;
 import io.skep.domain.engine.process.element.ElementCommand.TerminateEmptied;
 import io.skep.domain.engine.process.element.ElementEvent;
 import io.skep.domain.engine.process.element.ElementEvent.Cause;
+import io.skep.domain.engine.process.element.ElementEvent.CausesReplaced;
 import io.skep.domain.engine.process.element.ElementEvent.FollowUpsLeft;
 import io.skep.domain.engine.process.element.ElementEvent.FollowUpsTaken;
 import io.skep.domain.engine.process.element.ElementEvent.HeldStepsMigrated;
@@ -43,6 +45,8 @@ import io.skep.domain.engine.process.element.model.ElementType;
 import io.skep.domain.engine.process.element.model.Flow;
 import io.skep.domain.engine.process.job.JobResult;
 import io.skep.domain.engine.process.message.MessageCommand.OpenSubscription;
+import io.skep.domain.engine.process.queue.Delays;
+import io.skep.domain.engine.process.queue.QueuedCause;
 import io.skep.domain.engine.process.usertask.TaskListenerCommand.ContinueTask;
 import io.skep.domain.json.JsonObject;
 import java.util.ArrayList;
@@ -66,6 +70,9 @@ final class MigratedSteps {
   private final Rewritten queuedAround;
   private final Rewritten held;
   private final Rewritten stopped;
+
+  /// The steps of each of the outermost instance's later causes.
+  private final List<Rewritten> causes;
 
   /// A runaway instance is stopped together with all instances that it has called.
   private final Rewritten stoppedAround;
@@ -108,6 +115,8 @@ final class MigratedSteps {
     backlog = new Rewritten(turn.state().backlog().commands());
     queued = new Rewritten(root.queuedSteps());
     queuedAround = new Rewritten(outermost.key() == root.key() ? null : outermost.queuedSteps());
+    causes =
+        outermost.laterCauses().all().stream().map(each -> new Rewritten(each.steps())).toList();
     held = new Rewritten(root.suspendedSteps());
     stopped = new Rewritten(root.stoppedSteps());
     stoppedAround = new Rewritten(outermost.key() == root.key() ? null : outermost.stoppedSteps());
@@ -117,7 +126,9 @@ final class MigratedSteps {
   ///
   /// @param targets the target element of each element instance, by its key
   void plan(Map<Long, Element> targets) {
-    for (Rewritten steps : List.of(backlog, queued, queuedAround, held, stopped, stoppedAround)) {
+    var all = new ArrayList<>(List.of(backlog, queued, queuedAround, held, stopped, stoppedAround));
+    all.addAll(causes);
+    for (Rewritten steps : all) {
       for (Command step : steps.before()) {
         Command rewritten = rewrite(step, targets);
         if (rewritten != null) steps.after().add(rewritten);
@@ -148,6 +159,17 @@ final class MigratedSteps {
     queueAgain(outermost, queuedAround);
     stopAgain(root, stopped);
     stopAgain(outermost, stoppedAround);
+    if (causes.stream().anyMatch(Rewritten::isChanged)) replaceCauses();
+    Delays.wake(root, turn);
+  }
+
+  private void replaceCauses() {
+    List<QueuedCause> before = outermost.laterCauses().all();
+    var after = new ArrayList<QueuedCause>();
+    for (int i = 0; i < causes.size(); i++)
+      if (!causes.get(i).after().isEmpty())
+        after.add(before.get(i).with(List.copyOf(causes.get(i).after())));
+    turn.append(new CausesReplaced(outermost.key(), after));
   }
 
   private void queueAgain(ElementInstance holder, Rewritten steps) {
@@ -183,6 +205,7 @@ final class MigratedSteps {
       case ContinueAdHoc(_, JobResult choice) -> choice(choice, self, to);
       case TerminateElement _,
           TerminateEmptied _,
+          BeginElement _,
           ResumeElement _,
           ContinueListeners _,
           ContinueLoop _,

@@ -20,6 +20,7 @@ import io.skep.domain.engine.process.element.model.Element;
 import io.skep.domain.engine.process.element.model.ProcessModel;
 import io.skep.domain.engine.process.instance.DirectActivations;
 import io.skep.domain.engine.process.instance.FlowScopes;
+import io.skep.domain.engine.process.queue.Delays;
 import io.skep.domain.engine.process.trace.Spans;
 import io.skep.domain.engine.process.variable.VariableTable;
 import io.skep.domain.engine.process.variable.Variables;
@@ -55,7 +56,7 @@ public final class Modifications {
       return;
     }
     Moves resolved = Moves.resolve(command, root, turn);
-    if (resolved.command() != null) modify(resolved.command(), root, turn);
+    if (resolved.command() != null) modify(resolved.command(), command, root, turn);
     else reject(Reason.INVALID_ARGUMENT, root, requireNonNull(resolved.problem()), turn);
   }
 
@@ -66,7 +67,9 @@ public final class Modifications {
             .formatted(root.definition().bpmnProcessId(), problem));
   }
 
-  private static void modify(ModifyProcessInstance command, ElementInstance root, Turn turn) {
+  /// @param given the command before its moves were resolved
+  private static void modify(
+      ModifyProcessInstance command, ModifyProcessInstance given, ElementInstance root, Turn turn) {
     var ending = new LinkedHashSet<Long>(command.terminations());
     String problem = problemOf(command, root, ending, turn);
     if (problem != null) {
@@ -78,6 +81,7 @@ public final class Modifications {
       reject(Reason.INVALID_STATE, root, obstacle, turn);
       return;
     }
+    if (Delays.isBehind(root, turn) && !runsAhead(given, root, ending, turn)) return;
     // Elements are entered after the terminations. The tokens created here keep their scopes alive.
     List<EnterElement> entered = prepare(command, root, ending, turn);
     if (turn.has(Feature.AWAITED_ENDINGS)) {
@@ -93,6 +97,25 @@ public final class Modifications {
     if (turn.has(Feature.REPAIR_RECORDS))
       Spans.appendNoted(new InstanceModified(root.key(), command), Kind.INSTANCE_MODIFIED, turn);
     turn.answer(new Answer.Done(root.key()));
+  }
+
+  /// Queues a modification behind the causes that wait in its instance, unless it is a repair of a
+  /// stopped token.
+  ///
+  /// @return `false` if the command has been answered
+  private static boolean runsAhead(
+      ModifyProcessInstance command, ElementInstance root, Set<Long> ending, Turn turn) {
+    long doneKey = Delays.withResult(root, ending, turn);
+    if (doneKey != 0) {
+      String problem =
+          "the work of element instance '%d' is done, and its result waits for earlier steps: modify the instance after these have run";
+      reject(Reason.INVALID_STATE, root, problem.formatted(doneKey), turn);
+      return false;
+    }
+    if (Delays.allowsRepair(root, ending, turn)) return true;
+    turn.then(command);
+    turn.answer(new Answer.Done(root.key()));
+    return false;
   }
 
   /// The names of the variables that a modification sets outside the elements that it activates.

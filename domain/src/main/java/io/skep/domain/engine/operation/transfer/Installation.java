@@ -85,7 +85,7 @@ final class Installation {
     // Conditions that were true at the source have already had their effect there.
     turn.conditions().clear();
     if (findings.hasFaults()) return false;
-    steps.release();
+    steps.release(top.key());
     return true;
   }
 

@@ -1,6 +1,7 @@
 package io.skep.domain.engine.operation.transfer;
 
 import io.skep.domain.engine.Command;
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.condition.ConditionCommand.CheckCondition;
 import io.skep.domain.engine.process.element.ElementCommand.ActivateElement;
@@ -19,6 +20,9 @@ import io.skep.domain.engine.process.element.model.Element;
 import io.skep.domain.engine.process.element.model.ElementType;
 import io.skep.domain.engine.process.element.model.Flow;
 import io.skep.domain.engine.process.job.JobResult;
+import io.skep.domain.engine.process.queue.Delays;
+import io.skep.domain.engine.process.queue.Moment;
+import io.skep.domain.engine.process.queue.QueuedCause;
 import io.skep.domain.engine.process.usertask.TaskListenerCommand.ContinueTask;
 import io.skep.domain.engine.process.usertask.TaskListeners;
 import io.skep.domain.json.JsonObject;
@@ -42,6 +46,9 @@ final class PendingSteps {
   private final Map<Long, Imported> byKey = new HashMap<>();
   private final List<Command> listed = new ArrayList<>();
   private final List<Command> added = new ArrayList<>();
+
+  /// The positions of the listed steps with which a later cause begins.
+  private final List<Integer> causeStarts = new ArrayList<>();
 
   /// Indexes of the elements that added tokens are heading for, by scope key.
   private final Map<Long, List<Integer>> aims = new HashMap<>();
@@ -82,6 +89,9 @@ final class PendingSteps {
   /// Reads the lists, once all elements are installed.
   void read(List<Imported> processes) {
     listed.addAll(read(root.get("steps")));
+    List<Given> items = root.get("steps").items();
+    for (int i = 0; i < items.size() && turn.has(Feature.WHOLE_CAUSES); i++)
+      if (items.get(i).get("beginsCause").flag()) causeStarts.add(i);
     for (Imported process : processes) {
       Given list = process.given.get("stoppedSteps");
       // Nothing releases them once their incident has ended with its element's work.
@@ -99,9 +109,26 @@ final class PendingSteps {
   }
 
   /// Adds the steps to the turn as follow-ups. A suspended instance holds its steps back.
-  void release() {
-    listed.forEach(turn::then);
-    added.forEach(turn::then);
+  void release(long rootKey) {
+    var first =
+        new ArrayList<>(
+            listed.subList(0, causeStarts.isEmpty() ? listed.size() : causeStarts.getFirst()));
+    first.addAll(added);
+    if (causeStarts.isEmpty()) {
+      first.forEach(turn::then);
+      return;
+    }
+    queue(first, rootKey);
+    for (int i = 0; i < causeStarts.size(); i++) {
+      int end = i + 1 < causeStarts.size() ? causeStarts.get(i + 1) : listed.size();
+      queue(listed.subList(causeStarts.get(i), end), rootKey);
+    }
+  }
+
+  private void queue(List<Command> steps, long rootKey) {
+    if (steps.isEmpty()) return;
+    var cause = new QueuedCause(Moment.now(turn), List.copyOf(steps), 0);
+    Delays.queue(turn.state().elements().get(rootKey), cause, turn);
   }
 
   private List<Command> read(Given list) {

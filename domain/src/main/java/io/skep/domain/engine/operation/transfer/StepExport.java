@@ -6,6 +6,7 @@ import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.State;
 import io.skep.domain.engine.process.condition.ConditionCommand.CheckCondition;
 import io.skep.domain.engine.process.element.ElementCommand.ActivateElement;
+import io.skep.domain.engine.process.element.ElementCommand.BeginElement;
 import io.skep.domain.engine.process.element.ElementCommand.CompleteElement;
 import io.skep.domain.engine.process.element.ElementCommand.ContinueFollowUps;
 import io.skep.domain.engine.process.element.ElementCommand.ContinueListeners;
@@ -25,6 +26,10 @@ import io.skep.domain.engine.process.message.CatchUpCommand.ContinueCatchUp;
 import io.skep.domain.engine.process.message.CorrelationCommand.CorrelateAwaited;
 import io.skep.domain.engine.process.message.MessageCommand.CorrelateMessage;
 import io.skep.domain.engine.process.message.MessageCommand.ReopenSubscription;
+import io.skep.domain.engine.process.queue.DelayCommand;
+import io.skep.domain.engine.process.queue.DelayCommand.OfferJob;
+import io.skep.domain.engine.process.queue.DelayCommand.TriggerQueuedTimer;
+import io.skep.domain.engine.process.queue.QueuedCause;
 import io.skep.domain.engine.process.signal.SignalCommand.ReachListeners;
 import io.skep.domain.engine.process.usertask.TaskListenerCommand.ContinueTask;
 import io.skep.domain.json.JsonObject;
@@ -45,6 +50,7 @@ final class StepExport {
 
   private final List<Command> held = new ArrayList<>();
   private final List<Command> queued = new ArrayList<>();
+  private final List<QueuedCause> later = new ArrayList<>();
   private final List<Long> signals = new ArrayList<>();
 
   StepExport(State state) {
@@ -62,6 +68,7 @@ final class StepExport {
     }
     if (self.isSuspended()) held.addAll(self.heldSteps());
     if (self.queuedSteps() != null) queued.addAll(self.queuedSteps().commands());
+    later.addAll(self.laterCauses().all());
   }
 
   /// Returns the held and waiting steps. Call it after [#know] has seen all elements.
@@ -71,7 +78,28 @@ final class StepExport {
       if (step instanceof EventDelivery delivery && bringsEvent(delivery)) throw beingDelivered();
     held.addAll(left);
     held.addAll(queued);
-    return write(held);
+    var waiting = new ArrayList<>(queued);
+    later.forEach(cause -> waiting.addAll(cause.steps()));
+    checkExportable(waiting);
+    var written = new ArrayList<>(write(held, false));
+    for (QueuedCause cause : later) written.addAll(write(cause.steps(), true));
+    return written;
+  }
+
+  /// An import opens the subscriptions, offers the jobs and fires the due timers by itself. A timer
+  /// would lose its place before a later cause.
+  private void checkExportable(List<Command> waiting) {
+    boolean hasTimer = false;
+    for (Command step : waiting) {
+      if (step instanceof EventDelivery delivery && bringsEvent(delivery)) throw beingDelivered();
+      if (step instanceof TriggerQueuedTimer(_, boolean isManual) && !isManual) hasTimer = true;
+      else if (step.kind().isOfClients()
+          || (step instanceof DelayCommand && !(step instanceof OfferJob))
+          || (hasTimer && step instanceof ElementStep))
+        throw new NotExportable(
+            Reason.INVALID_STATE,
+            "events or requests wait behind its next step: resume it and its process, and try again");
+    }
   }
 
   private static NotExportable beingDelivered() {
@@ -107,16 +135,18 @@ final class StepExport {
             Reason.INVALID_STATE,
             "an incident blocks a step %s, which cannot be exported: resolve it, and try again"
                 .formatted(SealedForm.nameOf(step)));
-    List<JsonObject> written = write(steps);
+    List<JsonObject> written = write(steps, false);
     if (written.isEmpty()) out.json("stoppedSteps", new byte[] {'[', ']'});
     else out.list("stoppedSteps", written);
   }
 
-  private List<JsonObject> write(List<Command> steps) {
+  /// @param isLaterCause whether the steps begin only after those before them have come to wait
+  private List<JsonObject> write(List<Command> steps, boolean isLaterCause) {
     var written = new ArrayList<JsonObject>();
     for (Command step : steps) {
       Members members = step instanceof ElementStep own ? write(own) : null;
-      if (members != null) written.add(members.build());
+      if (members != null)
+        written.add(members.flag("beginsCause", isLaterCause && written.isEmpty()).build());
     }
     return written;
   }
@@ -156,6 +186,7 @@ final class StepExport {
       case ContinueListeners(long key, JsonObject variables) ->
           at(key, self -> step(StepKind.CONTINUE_LISTENERS, self).object("variables", variables));
       case ContinueLoop(long key) -> inActive(key, self -> step(StepKind.CONTINUE_LOOP, self));
+      case BeginElement(long key) -> at(key, self -> step(StepKind.RETRY, self));
       case ResumeElement(long key) -> at(key, self -> step(StepKind.RETRY, self));
       case TerminateElement(long key) -> at(key, self -> step(StepKind.TERMINATE, self));
       case TerminateEmptied(long key) -> at(key, self -> step(StepKind.TERMINATE_EMPTIED, self));

@@ -10,6 +10,8 @@ import io.skep.domain.engine.process.element.limits.ElementAllowance;
 import io.skep.domain.engine.process.element.limits.StepUsage;
 import io.skep.domain.engine.process.element.model.Flow;
 import io.skep.domain.engine.process.instance.note.Note;
+import io.skep.domain.engine.process.queue.CauseQueue;
+import io.skep.domain.engine.process.queue.Delay;
 import io.skep.domain.json.JsonObject;
 import java.util.Arrays;
 import java.util.List;
@@ -84,6 +86,12 @@ final class Attachments implements Cloneable {
 
   /// Whether a hold or a pause has stopped all of the queued steps.
   boolean isQueueRestrained;
+
+  /// Of a root instance that has not finished its causes, `null` if it has.
+  Delay delay;
+
+  /// The causes of a root instance that have not begun.
+  CauseQueue laterCauses = CauseQueue.EMPTY;
 
   /// How far a process instance may grow; `null` unless it has been large.
   ElementAllowance allowance;

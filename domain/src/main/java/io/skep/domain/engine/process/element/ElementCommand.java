@@ -61,6 +61,16 @@ public sealed interface ElementCommand extends Command, ElementStep {
     public static final int AFTER_TERMINATIONS = -1;
   }
 
+  /// Applies the inputs of an element at which a pause has stopped a token, and enters it.
+  record BeginElement(long elementInstanceKey) implements ElementCommand {
+    private static final CommandKind KIND = CommandKind.step();
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
   /// Leaves an element whose work is done.
   ///
   /// @param variables what the work gave

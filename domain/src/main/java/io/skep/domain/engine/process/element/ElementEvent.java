@@ -10,6 +10,8 @@ import io.skep.domain.engine.process.element.limits.StepUsage;
 import io.skep.domain.engine.process.element.model.Flow;
 import io.skep.domain.engine.process.job.secret.SecretPlaces;
 import io.skep.domain.engine.process.message.HeldMessage;
+import io.skep.domain.engine.process.queue.Delay;
+import io.skep.domain.engine.process.queue.QueuedCause;
 import io.skep.domain.engine.process.usertask.TaskSummary;
 import io.skep.domain.json.JsonObject;
 import java.util.List;
@@ -322,6 +324,29 @@ public sealed interface ElementEvent extends Event {
 
   /// The queued steps of a process instance come next.
   record StepsDequeued(long key) implements Internal {}
+
+  /// @param key of the root instance
+  /// @param delay `null` if the instance has finished its causes
+  record DelayChanged(long key, Delay delay) implements Internal {}
+
+  /// A cause waits in a root instance, behind those that are not later.
+  record CauseQueued(long key, QueuedCause cause) implements Internal {}
+
+  /// The first of the later causes of a root instance begins.
+  record CauseTaken(long key) implements Internal {}
+
+  /// A migration has rewritten the later causes of a root instance, or a cancellation ends them.
+  record CausesReplaced(long key, List<QueuedCause> causes) implements Internal {}
+
+  /// Workers cannot activate a job until the causes before it have run, or can again.
+  ///
+  /// @param key of the job
+  record JobWithheld(long key, boolean isWithheld) implements Internal {}
+
+  /// A due timer waits among the causes of its instance instead of in the due index, or returns.
+  ///
+  /// @param key of the timer
+  record TimerQueued(long key, boolean isQueued) implements Internal {}
 
   /// So many instances have been started by thrown signals since there last were no follow-ups
   /// left.

@@ -18,6 +18,8 @@ import io.skep.domain.engine.process.element.model.Element;
 import io.skep.domain.engine.process.element.model.Flow;
 import io.skep.domain.engine.process.element.multiinstance.MultiInstance;
 import io.skep.domain.engine.process.instance.note.Note;
+import io.skep.domain.engine.process.queue.CauseQueue;
+import io.skep.domain.engine.process.queue.Delay;
 import io.skep.domain.engine.process.usertask.TaskSummary;
 import io.skep.domain.json.JsonObject;
 import java.util.Arrays;
@@ -108,6 +110,10 @@ public final class ElementInstance extends Row implements Stored {
     byte[] marks = fields.bytes(140, RolloutMark.toBytes(attachments.rolloutMarks));
     if (marks != null && rolloutMarks().isEmpty())
       attach().rolloutMarks = RolloutMark.listOf(marks);
+    byte[] delay = fields.bytes(150, delay() == null ? null : Delay.FORM.toBytes(delay()));
+    if (delay != null && delay() == null) attach().delay = Delay.FORM.read(new StateReader(delay));
+    byte[] later = fields.bytes(151, laterCauses().isEmpty() ? null : laterCauses().toBytes());
+    if (later != null && laterCauses().isEmpty()) attach().laterCauses = CauseQueue.of(later);
   }
 
   /// The deployment keys of the releases that a root instance has chosen, and the negated keys of
@@ -490,6 +496,16 @@ public final class ElementInstance extends Row implements Stored {
   /// Whether a hold or a pause has stopped all of the [#queuedSteps].
   public boolean isQueueRestrained() {
     return attachments.isQueueRestrained;
+  }
+
+  /// The state of a root instance that has not finished its causes; `null` for all others.
+  public Delay delay() {
+    return attachments.delay;
+  }
+
+  /// The causes of a root instance that wait behind the [#queuedSteps].
+  public CauseQueue laterCauses() {
+    return attachments.laterCauses;
   }
 
   /// How far a process instance may grow; `null` unless it has been large.

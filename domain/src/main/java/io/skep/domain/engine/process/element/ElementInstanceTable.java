@@ -26,7 +26,10 @@ import io.skep.domain.engine.process.element.limits.StepUsage;
 import io.skep.domain.engine.process.element.model.Element;
 import io.skep.domain.engine.process.element.model.Flow;
 import io.skep.domain.engine.process.instance.note.NoteEvent;
+import io.skep.domain.engine.process.queue.CauseQueue;
+import io.skep.domain.engine.process.queue.Delay;
 import io.skep.domain.engine.process.queue.ProcessLoads;
+import io.skep.domain.engine.process.queue.QueuedCause;
 import io.skep.domain.engine.process.queue.QueuedInstances;
 import io.skep.domain.engine.process.usertask.TaskSummary;
 import io.skep.domain.json.JsonObject;
@@ -155,9 +158,9 @@ public final class ElementInstanceTable implements IndexedTable {
       case ElementCompleting(Place place) -> rows.edit(place.key()).become(ElementState.COMPLETING);
       case ElementTerminating(Place place) -> {
         ElementInstance ending = rows.edit(place.key());
-        leaveQueue(ending);
+        queued.remove(ending);
         ending.become(ElementState.TERMINATING);
-        joinQueue(ending);
+        queued.add(ending);
       }
       case ElementCompleted(Place place) -> remove(place.key());
       case ElementTerminated(Place place) -> remove(place.key());
@@ -260,7 +263,23 @@ public final class ElementInstanceTable implements IndexedTable {
       case ElementEvent.CatchUpChanged(long key, CatchUp catchUp) ->
           rows.edit(key).attach().catchUp = catchUp;
       case ElementEvent.CatchUpEnded(long key, _) -> rows.edit(key).attach().catchUp = null;
-      case ElementEvent.MessageHeld _ -> {}
+      case ElementEvent.MessageHeld _, ElementEvent.JobWithheld _, ElementEvent.TimerQueued _ -> {}
+      case ElementEvent.DelayChanged(long key, Delay delay) -> {
+        ElementInstance root = rows.edit(key);
+        queued.remove(root);
+        root.attach().delay = delay;
+        queued.add(root);
+      }
+      case ElementEvent.CauseQueued(long key, QueuedCause cause) -> {
+        Attachments root = rows.edit(key).attach();
+        root.laterCauses = root.laterCauses.with(cause);
+      }
+      case ElementEvent.CauseTaken(long key) -> {
+        Attachments root = rows.edit(key).attach();
+        root.laterCauses = root.laterCauses.withoutFirst();
+      }
+      case ElementEvent.CausesReplaced(long key, List<QueuedCause> causes) ->
+          rows.edit(key).attach().laterCauses = CauseQueue.of(causes);
       case EffortCounted(long key, StepUsage effort) -> rows.edit(key).attach().effort = effort;
       case StepsStopped(long key, long incidentKey, List<Command> steps) -> {
         Attachments root = rows.edit(key).attach();
@@ -276,13 +295,14 @@ public final class ElementInstanceTable implements IndexedTable {
         HeldSteps all = process.queuedSteps() == null ? HeldSteps.NONE : process.queuedSteps();
         for (Command step : steps) all = all.and(step, storesValuesOnce.getAsBoolean());
         process.attach().queued = all;
-        joinQueue(process);
+        queued.add(process);
       }
       case ElementEvent.StepsDequeued(long key) -> {
         ElementInstance process = rows.edit(key);
-        leaveQueue(process);
+        queued.remove(process);
         process.attach().queued = null;
         process.attach().isQueueRestrained = false;
+        queued.add(process);
       }
       case ElementEvent.AllowanceChanged(long key, var allowance) ->
           rows.edit(key).attach().allowance = allowance;
@@ -361,21 +381,6 @@ public final class ElementInstanceTable implements IndexedTable {
     if (owner.elements() > largestInMemory()) largest = owner;
   }
 
-  private void joinQueue(ElementInstance process) {
-    if (process.queuedSteps() != null)
-      queued.add(queueOf(process), process.key(), process.isQueueRestrained());
-  }
-
-  private void leaveQueue(ElementInstance process) {
-    if (process.queuedSteps() != null) queued.remove(queueOf(process), process.key());
-  }
-
-  private static long queueOf(ElementInstance process) {
-    return process.state() == ElementState.TERMINATING
-        ? QueuedInstances.CANCELED
-        : process.definition().key();
-  }
-
   private void take(FlowTaken event) {
     ElementInstance scope = rows.edit(event.place().scopeKey());
     scope.tokens++;
@@ -386,9 +391,9 @@ public final class ElementInstanceTable implements IndexedTable {
     Place place = event.place();
     ElementInstance instance = rows.edit(place.key());
     count(instance, -1);
-    leaveQueue(instance);
+    queued.remove(instance);
     instance.move(place);
-    joinQueue(instance);
+    queued.add(instance);
     count(instance, 1);
     if (!event.countedTokens().isEmpty())
       instance.attach().countedTokens =
@@ -445,7 +450,7 @@ public final class ElementInstanceTable implements IndexedTable {
     ElementInstance gone = rows.remove(key);
     count(gone, -1);
     if (gone.scopeKey() == 0) {
-      leaveQueue(gone);
+      queued.remove(gone);
       suspended.remove(key);
       detailed.remove(gone);
       aggregates.end(gone.owner());
@@ -505,9 +510,7 @@ public final class ElementInstanceTable implements IndexedTable {
     ElementInstance root = rows.get(processInstanceKey);
     out.writeLong(root.definition().key()).writeBoolean(root.isSuspended());
     out.writeInt(root.owner().elements()).writeInt(waitsIn(root));
-    out.writeBoolean(root.queuedSteps() != null);
-    if (root.queuedSteps() != null)
-      out.writeLong(queueOf(root)).writeBoolean(root.isQueueRestrained());
+    QueuedInstances.writeIndexEntry(root, out);
     detailed.writeIndexEntry(root, out);
     writeIndexedParts(root, processInstanceKey, out);
   }
@@ -538,7 +541,7 @@ public final class ElementInstanceTable implements IndexedTable {
     counts.restore(definitionKey);
     if (in.readBoolean()) suspended.add(processInstanceKey);
     loads.restore(definitionKey, in.readInt(), in.readInt());
-    if (in.readBoolean()) queued.add(in.readLong(), processInstanceKey, in.readBoolean());
+    queued.restoreIndexEntry(processInstanceKey, in);
     detailed.restoreIndexEntry(processInstanceKey, in);
     while (!in.atEnd())
       parts(Numbered.of(in.readByte(), PartKind.ALL))

@@ -48,7 +48,11 @@ public record HeldSteps(Command last, HeldSteps before, boolean storesValuesOnce
   }
 
   static HeldSteps of(byte[] bytes) {
-    var in = new StateReader(bytes);
+    return read(new StateReader(bytes));
+  }
+
+  /// Reads what [PendingResults#writeAll] has written.
+  public static HeldSteps read(StateReader in) {
     HeldSteps steps = NONE;
     var results = new PendingResults();
     for (int left = in.readCount(); left > 0; left--) {

@@ -12,8 +12,13 @@ import io.skep.domain.engine.process.element.PartKind;
 import io.skep.domain.engine.process.job.Jobs;
 import io.skep.domain.engine.process.message.CatchUpStarts;
 import io.skep.domain.engine.process.message.CatchUps;
+import io.skep.domain.engine.process.message.MessageCommand.ReopenSubscription;
 import io.skep.domain.engine.process.message.ProcessSubscriptions;
+import io.skep.domain.engine.process.queue.Delays;
+import io.skep.domain.engine.process.queue.Moment;
+import io.skep.domain.engine.process.queue.QueuedCause;
 import io.skep.domain.engine.process.timer.Timers;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -38,7 +43,8 @@ public final class Suspensions {
 
   /// Suspends a process instance that is neither suspended nor being canceled.
   public static void suspend(ElementInstance root, Turn turn) {
-    CatchUps.abort(root, turn);
+    // The catch-up of a delayed instance belongs to a cause from before the suspension.
+    if (!Delays.isBehind(root, turn)) CatchUps.abort(root, turn);
     turn.append(new InstanceSuspended(root.place()));
     forEach(
         root,
@@ -61,6 +67,11 @@ public final class Suspensions {
               .formatted(key));
       return;
     }
+    if (Delays.isBehind(root, turn) || root.catchUp() != null) {
+      resumeInOrder(turn.state().elements().get(key), turn);
+      turn.answer(new Answer.Done(key));
+      return;
+    }
     boolean catchesUp = CatchUpStarts.beforeResume(root, turn);
     end(root, turn).forEach(turn::then);
     forEach(
@@ -74,12 +85,26 @@ public final class Suspensions {
     turn.answer(new Answer.Done(key));
   }
 
+  /// The buffered messages take their places among the causes that wait, as the due timers have.
+  private static void resumeInOrder(ElementInstance root, Turn turn) {
+    var reopen = new ArrayList<Command>(end(root, turn));
+    forEach(
+        root,
+        instance -> {
+          for (long subscription : instance.parts(PartKind.MESSAGE_SUBSCRIPTION))
+            reopen.add(new ReopenSubscription(subscription));
+        },
+        turn);
+    if (!reopen.isEmpty()) Delays.queue(root, new QueuedCause(Moment.FIRST, reopen, 0), turn);
+  }
+
   /// Ends a suspension.
   ///
   /// @return the steps that were held
   static List<Command> end(ElementInstance root, Turn turn) {
     List<Command> steps = root.heldSteps();
     turn.append(new InstanceResumed(root.place()));
+    Delays.wake(root, turn);
     forEach(
         root,
         instance -> {

@@ -16,6 +16,9 @@ public final class Job extends Part {
 
   long incidentKey;
 
+  /// Whether workers get it only after the causes that wait in its instance.
+  boolean isWithheld;
+
   Job(JobOrigin origin, int retries) {
     this.origin = origin;
     this.retries = retries;
@@ -36,6 +39,7 @@ public final class Job extends Part {
     dueAtMs = fields.number(5, dueAtMs);
     incidentKey = fields.number(6, incidentKey);
     origin = origin.fields(fields, type);
+    isWithheld = fields.laterInteger(40, isWithheld ? 1 : 0) == 1;
   }
 
   @Override
@@ -83,6 +87,10 @@ public final class Job extends Part {
 
   public JobState state() {
     return state;
+  }
+
+  public boolean isWithheld() {
+    return isWithheld;
   }
 
   public int retries() {

@@ -7,6 +7,8 @@ import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.kernel.permission.OnlyProcesses;
 import io.skep.domain.engine.process.deployment.ProcessDefinition;
+import io.skep.domain.engine.process.element.ElementEvent.JobWithheld;
+import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.InstanceDetails;
 import io.skep.domain.engine.process.incident.IncidentType;
 import io.skep.domain.engine.process.incident.Incidents;
@@ -17,6 +19,8 @@ import io.skep.domain.engine.process.job.JobEvent.JobActivated;
 import io.skep.domain.engine.process.job.JobEvent.JobBlocked;
 import io.skep.domain.engine.process.job.secret.Secrets;
 import io.skep.domain.engine.process.job.type.JobWaits;
+import io.skep.domain.engine.process.queue.DelayCommand.OfferJob;
+import io.skep.domain.engine.process.queue.Delays;
 import io.skep.domain.engine.process.trace.Traces;
 import io.skep.domain.engine.process.usertask.TaskListeners;
 import io.skep.domain.engine.process.variable.Variables;
@@ -120,6 +124,7 @@ final class JobActivations {
     ///
     /// @return whether more may fit in
     boolean add(Job job) {
+      if (withholds(job)) return !truncated;
       long least = leastBytesIfLarge(job);
       if (least > command.maxBytes()) {
         block(job, least, command.maxBytes(), turn);
@@ -142,6 +147,16 @@ final class JobActivations {
         jobs.add(withRulesIfFetched(handedOut, origin));
       }
       return !truncated;
+    }
+
+    /// The causes that wait in a job's instance may still change its variables, or cancel it.
+    private boolean withholds(Job job) {
+      if (turn.gateIfNeeded() == null) return false;
+      ElementInstance at = turn.state().elements().get(job.elementInstanceKey());
+      if (!Delays.isBehind(at, turn)) return false;
+      turn.append(new JobWithheld(job.key(), true));
+      Delays.queue(at, Delays.arrival(at, turn), new OfferJob(job.key()), turn);
+      return true;
     }
 
     private ActivatedJob withRulesIfFetched(ActivatedJob job, JobOrigin origin) {

@@ -10,6 +10,7 @@ import io.skep.domain.engine.kernel.store.Journal;
 import io.skep.domain.engine.process.deployment.DeployedProcess;
 import io.skep.domain.engine.process.element.ElementEvent.CatchUpEnded;
 import io.skep.domain.engine.process.element.ElementEvent.ElementMigrated;
+import io.skep.domain.engine.process.element.ElementEvent.JobWithheld;
 import io.skep.domain.engine.process.element.ElementInstanceTable;
 import io.skep.domain.engine.process.element.PartIndex;
 import io.skep.domain.engine.process.element.PartKind;
@@ -57,7 +58,9 @@ public final class JobTable implements PartIndex<Job> {
   }
 
   private boolean isSuspended(Job job) {
-    return suspended.has(job.place().processInstanceKey()) || elements.isHeldByCatchUp(job);
+    return job.isWithheld
+        || suspended.has(job.place().processInstanceKey())
+        || elements.isHeldByCatchUp(job);
   }
 
   /// @param queue see [JobOrigin#queue]; likewise below
@@ -132,7 +135,10 @@ public final class JobTable implements PartIndex<Job> {
       case JobYielded(JobOrigin origin) -> become(origin.key(), JobState.ACTIVATABLE, 0);
       case JobEvent.JobAssigned(JobOrigin origin) -> rows.edit(origin.key()).follow(origin);
       case JobBlocked(JobOrigin origin) -> become(origin.key(), JobState.FAILED, 0);
-      case JobSuspended(JobOrigin origin) -> withdraw(rows.get(origin.key()).origin());
+      case JobSuspended(JobOrigin origin) -> {
+        Job job = rows.get(origin.key());
+        if (!job.isWithheld && !elements.isHeldByCatchUp(job)) withdraw(job.origin());
+      }
       case JobResumed(JobOrigin origin) -> offerIfActivatable(origin.key());
       case JobErrorThrown(JobOrigin origin, _, _) -> become(origin.key(), JobState.ERROR_THROWN, 0);
       case JobRetriesUpdated(JobOrigin origin, int retries) ->
@@ -155,6 +161,13 @@ public final class JobTable implements PartIndex<Job> {
 
   public void apply(CatchUpEnded event) {
     event.jobKeys().forEach(this::offerIfActivatable);
+  }
+
+  public void apply(JobWithheld event) {
+    Job job = rows.edit(event.key());
+    if (isActivatable(job)) withdraw(job.origin());
+    job.isWithheld = event.isWithheld();
+    offerIfActivatable(event.key());
   }
 
   private void offerIfActivatable(long key) {
@@ -228,7 +241,8 @@ public final class JobTable implements PartIndex<Job> {
   public void writeIndexEntry(Job job, StateWriter out) {
     IndexedJob.write(job.origin(), out);
     elements.large().noteJob(job.place().processInstanceKey(), job.type());
-    out.writeBoolean(job.state == JobState.ACTIVATABLE && !elements.isHeldByCatchUp(job));
+    out.writeBoolean(
+        job.state == JobState.ACTIVATABLE && !job.isWithheld && !elements.isHeldByCatchUp(job));
     out.writeBoolean(job.state == JobState.ACTIVATED).writeLong(job.dueAtMs);
   }
 

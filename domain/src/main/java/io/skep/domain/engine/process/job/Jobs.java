@@ -31,6 +31,9 @@ import io.skep.domain.engine.process.job.JobDecisionCommand.ChangeJob;
 import io.skep.domain.engine.process.job.JobDecisionCommand.UpdateJob;
 import io.skep.domain.engine.process.job.JobEvent.*;
 import io.skep.domain.engine.process.message.CatchUps;
+import io.skep.domain.engine.process.queue.DelayCommand.CatchJobError;
+import io.skep.domain.engine.process.queue.DelayCommand.SetJobVariables;
+import io.skep.domain.engine.process.queue.Delays;
 import io.skep.domain.engine.process.queue.StepGate;
 import io.skep.domain.engine.process.usertask.TaskEntry;
 import io.skep.domain.engine.process.usertask.TaskListenerCommand.ContinueTask;
@@ -169,12 +172,15 @@ public final class Jobs {
           "Expected to complete job with key '%d', but %s".formatted(key, problem));
       return;
     }
+    boolean setsTaskVariables = job.origin().kind().isTaskListener() && !variables.isEmpty();
+    if (setsTaskVariables && Delays.refuses(elementOf(job, turn), "complete the job", turn)) return;
     if (!command.businessId().isEmpty() && !assigns(job, command.businessId(), turn)) return;
     boolean isOfPeople = job.type().equals(UserJobTask.JOB_TYPE);
     TaskEntry entry = isOfPeople ? new TaskEntry(turn.sender().username(), variables) : null;
     turn.append(new JobCompleted(job.origin(), entry));
-    if (job.origin().kind() == JobKind.AD_HOC_SUB_PROCESS) setLocal(job, variables, turn);
-    if (job.origin().kind().isTaskListener() && !variables.isEmpty())
+    if (job.origin().kind() == JobKind.AD_HOC_SUB_PROCESS)
+      setVariables(job.elementInstanceKey(), variables, /* hasFailed= */ false, turn);
+    if (setsTaskVariables)
       TaskListeners.takeVariables(job.origin().elementInstanceKey(), variables, turn);
     turn.then(next(job.origin(), variables, result));
     turn.answer(new Answer.Done(key));
@@ -224,9 +230,7 @@ public final class Jobs {
     String message = cut(command.errorMessage(), turn);
     JobFailed failed = Retries.failure(job, command, message, turn);
     turn.append(failed);
-    ElementInstance self = turn.state().elements().get(job.origin().elementInstanceKey());
-    if (Camunda7Rules.applyTo(self, turn)) Camunda7Variables.set(self, command.variables(), turn);
-    else setLocal(job, command.variables(), turn);
+    setVariables(job.elementInstanceKey(), command.variables(), /* hasFailed= */ true, turn);
     if (failed.retries() <= 0) {
       Incidents.raise(
           job,
@@ -267,18 +271,38 @@ public final class Jobs {
                   job.origin().place().processInstanceKey()));
       return;
     }
+    ElementInstance thrower = elementOf(job, turn);
+    if (isOfTaskListener && Delays.refuses(thrower, "throw an error", turn)) return;
     String message = cut(command.errorMessage(), turn);
     turn.append(new JobErrorThrown(job.origin(), code, message));
-    ElementInstance thrower = turn.state().elements().get(job.origin().elementInstanceKey());
     if (isOfTaskListener) TaskListeners.endByError(thrower, turn);
+    if (Delays.isBehind(thrower, turn))
+      turn.then(new CatchJobError(job.key(), code, message, command.variables()));
+    else catchError(job, thrower, code, message, command.variables(), turn);
+    turn.answer(new Answer.Done(job.key()));
+  }
+
+  /// Continues with an error that has waited for earlier causes, unless they have ended its job.
+  public static void catchError(
+      long jobKey, String code, String message, JsonObject variables, Turn turn) {
+    Job job = turn.state().jobs().get(jobKey);
+    if (job != null) catchError(job, elementOf(job, turn), code, message, variables, turn);
+  }
+
+  private static void catchError(
+      Job job,
+      ElementInstance thrower,
+      String code,
+      String message,
+      JsonObject variables,
+      Turn turn) {
     Catcher catcher = Catcher.of(thrower, ErrorDefinition.class, code, turn);
     if (catcher == null) {
       String problem = Catcher.describeUncaught(thrower, code, message, turn);
       Incidents.raise(job, IncidentType.UNHANDLED_ERROR_EVENT, problem, turn);
     } else {
-      catcher.take(code, message, command.variables(), turn);
+      catcher.take(code, message, variables, turn);
     }
-    turn.answer(new Answer.Done(job.key()));
   }
 
   /// An incident for an uncaught error would leave the task's caller waiting, so such a listener
@@ -292,10 +316,20 @@ public final class Jobs {
         && Catcher.of(task, ErrorDefinition.class, code, turn) != null;
   }
 
-  private static void setLocal(Job job, JsonObject variables, Turn turn) {
-    JobOrigin origin = job.origin();
-    Variables.setLocal(
-        origin.elementInstanceKey(), origin.place().processInstanceKey(), variables, turn);
+  private static ElementInstance elementOf(Job job, Turn turn) {
+    return turn.state().elements().get(job.elementInstanceKey());
+  }
+
+  /// Sets the variables of a job that does not end its element, after the earlier causes.
+  public static void setVariables(
+      long elementInstanceKey, JsonObject variables, boolean hasFailed, Turn turn) {
+    ElementInstance self = turn.state().elements().get(elementInstanceKey);
+    if (self == null) return;
+    if (!variables.isEmpty() && Delays.isBehind(self, turn))
+      turn.then(new SetJobVariables(elementInstanceKey, variables, hasFailed));
+    else if (hasFailed && Camunda7Rules.applyTo(self, turn))
+      Camunda7Variables.set(self, variables, turn);
+    else Variables.setLocal(self.key(), self.processInstanceKey(), variables, turn);
   }
 
   private static void giveBack(Activation activation, Turn turn) {

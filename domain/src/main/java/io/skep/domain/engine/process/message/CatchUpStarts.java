@@ -8,6 +8,7 @@ import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.PartKind;
 import io.skep.domain.engine.process.instance.Children;
 import io.skep.domain.engine.process.message.CatchUpCommand.ContinueCatchUp;
+import io.skep.domain.engine.process.queue.Moment;
 import io.skep.domain.engine.process.queue.StepQueues;
 import io.skep.domain.engine.process.slot.Homes;
 import io.skep.domain.engine.process.timer.Timer;
@@ -29,7 +30,7 @@ public final class CatchUpStarts {
       List<ProcessSubscription.Start> messages,
       List<Timer.Start> timers,
       Turn turn) {
-    if (messages.isEmpty() && !hasDueBefore(turn.nowMs(), timers)) return;
+    if (messages.isEmpty() && !hasDueBefore(turn.causeMs(), timers)) return;
     if (!turn.has(Feature.CATCH_UP)) return;
     ElementInstance root = turn.state().elements().get(self.processInstanceKey());
     if (root.isSuspended() || root.isTerminating()) return;
@@ -38,7 +39,7 @@ public final class CatchUpStarts {
 
     long[] keys = turn.state().elements().get(self.key()).parts(PartKind.MESSAGE_SUBSCRIPTION);
     if (!isRunning) {
-      boolean isNeeded = hasDueBefore(turn.nowMs(), timers);
+      boolean isNeeded = hasDueBefore(turn.causeMs(), timers);
       for (long key : keys) isNeeded |= key > afterKey && mayHaveBuffered(key, turn);
       if (!isNeeded) return;
       start(root, turn.lastKey(), turn);
@@ -162,7 +163,10 @@ public final class CatchUpStarts {
     if (!Homes.isHere(subscription.start().correlationKey(), turn)) return true;
     ElementInstance holder = turn.state().elements().get(subscription.elementInstanceKey());
     Waiting waiting = ProcessSubscriptions.waitingOf(key, holder, subscription.start(), turn);
-    return turn.state().messages().oldestFor(waiting, turn.nowMs()) != null;
+    Moment late = turn.lateMoment();
+    Message oldest = turn.state().messages().oldestFor(waiting.since(late), turn.nowMs());
+    // A message that was published after a delayed cause is a cause of its own.
+    return oldest != null && (late == null || !oldest.moment().isAfter(late));
   }
 
   static void start(ElementInstance root, long heldAfterKey, Turn turn) {

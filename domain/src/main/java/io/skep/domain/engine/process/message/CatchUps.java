@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.kernel.outbox.Mail;
 import io.skep.domain.engine.process.element.CatchUp;
@@ -21,6 +22,8 @@ import io.skep.domain.engine.process.instance.Children;
 import io.skep.domain.engine.process.message.CatchUpCommand.ContinueCatchUp;
 import io.skep.domain.engine.process.message.CatchUpCommand.QueryBuffer;
 import io.skep.domain.engine.process.message.CatchUpCommand.ReportBuffer;
+import io.skep.domain.engine.process.queue.Delays;
+import io.skep.domain.engine.process.queue.Moment;
 import io.skep.domain.engine.process.queue.StepQueues;
 import io.skep.domain.engine.process.slot.Homes;
 import io.skep.domain.engine.process.timer.Timers;
@@ -53,6 +56,9 @@ public final class CatchUps {
   /// @return whether the command has been answered
   public static boolean defers(Part work, Turn turn) {
     var elements = turn.state().elements();
+    // The rest of a stopped catch-up is ahead of the work in the queue of causes.
+    if (turn.gateIfNeeded() != null
+        && Delays.isStopped(elements.get(work.elementInstanceKey()), turn)) return false;
     long workKey = work.key();
     long holderKey = work.elementInstanceKey();
     ElementInstance root = elements.get(work.place().processInstanceKey());
@@ -89,12 +95,13 @@ public final class CatchUps {
     var start = turn.state().processSubscriptions().get(subscriptionKey).start();
     var query = new QueryBuffer(processInstanceKey, catchUp.key(), subscriptionKey);
     Homes.deliver(start.correlationKey(), query, turn);
+    QueuedMessages.awaitHome(subscriptionKey, processInstanceKey, start.correlationKey(), turn);
   }
 
   private static void report(QueryBuffer query, Turn turn) {
     // Within one partition, the query must not overtake an answer that an earlier turn has left.
     boolean isLocal = Routing.ofKey(query.processInstanceKey()) == turn.state().partitionId();
-    if (isLocal && !turn.state().backlog().isEmpty()) {
+    if (isLocal && hasStepsInBacklog(turn)) {
       turn.append(new FollowUpsLeft(-1, List.of(query)));
       return;
     }
@@ -114,9 +121,18 @@ public final class CatchUps {
   }
 
   private static void receive(ReportBuffer report, Turn turn) {
+    if (report.catchUpKey() == QueuedMessages.NO_CATCH_UP) {
+      QueuedMessages.receive(report, turn);
+      return;
+    }
     ElementInstance root = turn.state().elements().get(report.processInstanceKey());
     CatchUp catchUp = root == null ? null : root.catchUp();
     if (catchUp == null || catchUp.key() != report.catchUpKey()) return;
+    if (Delays.isBehind(root, turn)) {
+      QueuedMessages.moveToPublication(report, turn);
+      Delays.queue(root, Moment.FIRST, report, turn);
+      return;
+    }
 
     var subscription = turn.state().processSubscriptions().get(report.subscriptionKey());
     HeldMessage held = subscription == null ? null : subscription.held();
@@ -133,7 +149,7 @@ public final class CatchUps {
     CatchUp catchUp = root.catchUp();
     if (catchUp == null || catchUp.pendingReports() > 0 || waitsForCaller(root, turn)) return;
     // The steps of the previous event come first, including those that an earlier turn has left.
-    if (!turn.state().backlog().isEmpty()) {
+    if (hasStepsInBacklog(turn)) {
       turn.append(new FollowUpsLeft(-1, List.of(step)));
       return;
     }
@@ -166,6 +182,11 @@ public final class CatchUps {
         query(root.key(), next.partKey(), turn);
     }
     turn.then(step);
+  }
+
+  /// With [Feature#WHOLE_CAUSES], the message steps of an instance wait in its own queue.
+  private static boolean hasStepsInBacklog(Turn turn) {
+    return !turn.state().backlog().isEmpty() && !turn.has(Feature.WHOLE_CAUSES);
   }
 
   /// Whether an instance was called during a catch-up of its caller that has not ended.

@@ -9,8 +9,8 @@ import io.skep.domain.engine.kernel.permission.PermissionGate;
 import io.skep.domain.engine.process.message.CorrelationCommand.AnswerAwaited;
 import io.skep.domain.engine.process.message.CorrelationCommand.CorrelateAtOnce;
 import io.skep.domain.engine.process.message.CorrelationCommand.CorrelateAwaited;
-import io.skep.domain.engine.process.message.MessageEvent.MessageExpired;
 import io.skep.domain.engine.process.message.MessageEvent.MessagePublished;
+import io.skep.domain.engine.process.queue.Lags;
 import java.util.List;
 
 /// Correlates messages whose sender waits for the result. Instances of several processes may take
@@ -68,13 +68,20 @@ public final class Correlations {
     List<MessageSubscription> waiting = MessageQueues.receivers(content, turn);
     if (MessageQueues.refuses(waiting, content, turn)) return;
     if (waiting.isEmpty() && started(command, turn).isEmpty()) {
-      turn.reject(Reason.NOT_FOUND, problemOf(content.address(), content.businessId()));
+      if (!RetainedMessages.refusesCorrelation(content, turn))
+        turn.reject(Reason.NOT_FOUND, problemOf(content.address(), content.businessId()));
       return;
     }
     long key = turn.nextKey();
     turn.append(new MessagePublished(key, content));
-    if (!waiting.isEmpty()) turn.answerLater();
     long request = turn.request();
+    // The receiver may be stopped, and would answer only after its earlier causes.
+    if (!waiting.isEmpty()
+        && Lags.of(turn.state()).awaitMessageForLong(command.tenantId(), command.name())) {
+      long instanceKey = waiting.getFirst().waiting().processInstanceKey();
+      turn.answer(new MessageTaken(key, instanceKey, command.tenantId()));
+      request = MessageSubscriptions.NOBODY;
+    } else if (!waiting.isEmpty()) turn.answerLater();
     for (MessageSubscription each : waiting) {
       MessageQueues.offer(each, key, content, request, turn);
       request = MessageSubscriptions.NOBODY;
@@ -84,7 +91,7 @@ public final class Correlations {
       if (started == Messages.CLAIMING) turn.answerLater();
       else if (waiting.isEmpty()) turn.answer(new MessageTaken(key, started, command.tenantId()));
     }
-    turn.append(new MessageExpired(key, content));
+    RetainedMessages.expire(key, content, turn);
   }
 
   static String problemOf(Address address, String businessId) {

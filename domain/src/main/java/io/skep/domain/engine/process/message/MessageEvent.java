@@ -17,6 +17,11 @@ public sealed interface MessageEvent extends Event {
   /// @param key of this partition: tells the order in which subscriptions were opened
   record SubscriptionCreated(long key, Waiting waiting) implements MessageEvent {}
 
+  /// The message's time to live has passed, but a delayed instance may still need it.
+  ///
+  /// @param reviewAtMs when it expires, unless that is still so; epoch milliseconds
+  record MessageRetained(long key, long reviewAtMs) implements MessageEvent {}
+
   /// The message is on its way to an instance.
   ///
   /// @param key of the subscription on this partition

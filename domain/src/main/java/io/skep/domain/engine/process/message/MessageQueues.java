@@ -7,6 +7,7 @@ import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.message.MessageEvent.MessageDequeued;
 import io.skep.domain.engine.process.message.MessageEvent.MessageQueued;
+import io.skep.domain.engine.process.queue.Lags;
 import io.skep.domain.problem.ProblemCode;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -37,19 +38,23 @@ public final class MessageQueues {
   ///
   /// @return whether it was rejected
   static boolean refuses(List<MessageSubscription> receivers, MessageContent content, Turn turn) {
-    if (content.isKept()) return false;
+    // In the buffer, a message could expire before a stopped instance has emptied its queue.
+    if (content.isKept()
+        && !Lags.of(turn.state()).awaitMessageForLong(content.tenantId(), content.name()))
+      return false;
     for (int i = 0; i < receivers.size(); i++) {
       MessageSubscription receiver = receivers.get(i);
       if (!isFull(receiver)) continue;
       String problem =
-          "Expected fewer than %d messages and %d bytes of variables to be queued for the subscription to message '%s' with correlation key '%s', but there are %d messages and %d bytes. Retry later, or publish the message with a time to live."
+          "Expected fewer than %d messages and %d bytes of variables to be queued for the subscription to message '%s' with correlation key '%s', but there are %d messages and %d bytes. Retry later%s."
               .formatted(
                   MAX_MESSAGES,
                   MAX_BYTES,
                   content.name(),
                   content.correlationKey(),
                   receiver.queue().size(),
-                  bytesOf(receiver));
+                  bytesOf(receiver),
+                  content.isKept() ? "" : ", or publish the message with a time to live");
       turn.reject(new Rejection(Reason.INVALID_STATE, problem, ProblemCode.MESSAGE_QUEUE_FULL));
       return true;
     }
@@ -132,7 +137,7 @@ public final class MessageQueues {
       MessageSubscription subscription, QueuedMessage message, Turn turn) {
     if (!message.isOlderThan(subscription.key())) return false;
     Message buffered = turn.state().messages().get(message.messageKey());
-    return buffered == null || !buffered.isLive(turn.nowMs());
+    return buffered == null || !buffered.isLiveFor(subscription.waiting(), turn.nowMs());
   }
 
   private static String businessIdOf(QueuedMessage message, Waiting waiting) {

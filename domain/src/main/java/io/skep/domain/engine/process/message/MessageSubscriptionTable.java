@@ -12,6 +12,7 @@ import io.skep.domain.engine.kernel.store.Journal;
 import io.skep.domain.engine.kernel.store.KeyMap;
 import io.skep.domain.engine.kernel.store.Table;
 import io.skep.domain.engine.process.message.MessageEvent.*;
+import io.skep.domain.engine.process.queue.Moment;
 import io.skep.domain.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -171,6 +172,7 @@ public final class MessageSubscriptionTable implements IndexedTable {
           rows.edit(keys.get(subscriptionKey)).enqueue(message);
       case SubscriptionLeft(long rowKey) -> remove(rowKey);
       case MessageEvent.MessageMigrated _, MessageEvent.StartMigrated _, Moved _ -> {}
+      case MessageEvent.MessageRetained _ -> {}
       case MessagePublished _, MessageExpired _, InstanceStarted _, StartReleased _ -> {}
     }
   }
@@ -227,10 +229,15 @@ public final class MessageSubscriptionTable implements IndexedTable {
     out.writeLong(row.messageKey).writeBoolean(row.closing);
     if (row.messageKey > 0) out.writeBytes(row.variables.text());
     String businessId = row.waiting().businessId();
-    if (!businessId.isEmpty() || !row.queue().isEmpty())
+    Moment since = row.waiting().since();
+    if (!businessId.isEmpty() || !row.queue().isEmpty() || since != null)
       out.writeText(businessId).writeBoolean(row.isNarrowed);
     for (QueuedMessage message : row.queue())
       RecordForm.of(QueuedMessage.class).write(message, out);
+    if (since == null) return;
+    // A null ends the queue.
+    RecordForm.of(QueuedMessage.class).write(null, out);
+    RecordForm.of(Moment.class).write(since, out);
   }
 
   public void load(Aggregate owner, boolean hasMoved, StateReader in) {
@@ -243,7 +250,11 @@ public final class MessageSubscriptionTable implements IndexedTable {
       row.migrate(row.waiting().about(in.readText()));
       row.isNarrowed = in.readBoolean();
     }
-    while (!in.atEnd()) row.enqueue(RecordForm.of(QueuedMessage.class).read(in));
+    while (!in.atEnd()) {
+      QueuedMessage message = RecordForm.of(QueuedMessage.class).read(in);
+      if (message != null) row.enqueue(message);
+      else row.migrate(row.waiting().since(RecordForm.of(Moment.class).read(in)));
+    }
     rows.load(owner.key(), owner, row);
   }
 

@@ -50,7 +50,8 @@ final class MessageSubscriptions {
 
   /// Delivers the oldest queued or buffered message to a subscription that is free.
   private static void takeNext(Waiting waiting, Turn turn) {
-    Message message = turn.state().messages().oldestFor(waiting, turn.nowMs());
+    Message message =
+        turn.state().messages().oldestFor(waiting.since(turn.lateMoment()), turn.nowMs());
     var subscription = turn.state().messageSubscriptions().get(waiting.subscriptionKey());
     List<QueuedMessage> queue = subscription.queue();
     if (!queue.isEmpty() && (message == null || queue.getFirst().isOlderThan(message.key())))

@@ -111,7 +111,7 @@ public final class MessageTable implements IndexedTable {
       if (key == 0) return null;
       Message message = rows.get(key);
       MessageContent content = message.content();
-      if (message.isLive(nowMs)
+      if (message.isLiveFor(waiting, nowMs)
           && message.isFor(waiting.bpmnProcessId())
           && content.address().equals(address)
           && (content.businessId().isEmpty() || content.businessId().equals(businessId)))
@@ -147,6 +147,7 @@ public final class MessageTable implements IndexedTable {
     long fingerprint = fingerprintOf(address, messageId);
     for (long key = 0; (key = byId.after(fingerprint, key)) != 0; ) {
       MessageContent content = rows.get(key).content();
+      if (rows.get(key).reviewAtMs != 0) continue;
       if (content.messageId().equals(messageId) && content.address().equals(address)) return true;
     }
     return false;
@@ -168,11 +169,18 @@ public final class MessageTable implements IndexedTable {
       case MessageArrived(long rowKey, long key, MessageContent content, List<String> takers) -> {
         var message = new Message(key, rowKey, content);
         takers.forEach(message::take);
+        if (!content.isKept()) message.reviewAtMs = content.deadlineMs();
         rows.insert(rowKey, aggregates.begin(Kind.MESSAGE, rowKey), message);
         index(rowKey);
       }
       case MessageLeft(long key) -> remove(key);
       case MessageExpired(long key, _) -> remove(key);
+      case MessageEvent.MessageRetained(long key, long reviewAtMs) -> {
+        Message message = rows.edit(get(key).rowKey());
+        unschedule(message);
+        message.reviewAtMs = reviewAtMs;
+        due.add(reviewAtMs, DueIndex.Kind.MESSAGE, message.rowKey());
+      }
       case MessageCorrelating(_, Waiting waiting, long messageKey, _, _) -> {
         if (get(messageKey) != null)
           changeTakers(messageKey, message -> message.take(waiting.bpmnProcessId()));
@@ -215,7 +223,12 @@ public final class MessageTable implements IndexedTable {
     if (!content.messageId().isEmpty())
       byId.remove(fingerprintOf(content.address(), content.messageId()), rowKey);
     if (isAlias(gone)) byId.remove(fingerprintOf(gone.key()), rowKey);
-    if (content.isKept()) due.remove(content.deadlineMs(), DueIndex.Kind.MESSAGE, rowKey);
+    unschedule(gone);
+  }
+
+  private void unschedule(Message message) {
+    if (message.dueAtMs() != 0)
+      due.remove(message.dueAtMs(), DueIndex.Kind.MESSAGE, message.rowKey());
   }
 
   /// Whether a message needs an entry by its key, besides the one by its ID.
@@ -258,7 +271,7 @@ public final class MessageTable implements IndexedTable {
     if (!content.messageId().isEmpty())
       byId.add(fingerprintOf(content.address(), content.messageId()), key);
     if (isAlias(message)) byId.add(fingerprintOf(message.key()), key);
-    if (content.isKept()) due.add(content.deadlineMs(), DueIndex.Kind.MESSAGE, key);
+    if (message.dueAtMs() != 0) due.add(message.dueAtMs(), DueIndex.Kind.MESSAGE, key);
   }
 
   @Override
@@ -277,8 +290,8 @@ public final class MessageTable implements IndexedTable {
     }
     out.writeBoolean(!content.messageId().isEmpty());
     if (!content.messageId().isEmpty()) out.writeLong(fingerprintOf(address, content.messageId()));
-    out.writeBoolean(content.isKept());
-    if (content.isKept()) out.writeLong(content.deadlineMs());
+    out.writeBoolean(message.dueAtMs() != 0);
+    if (message.dueAtMs() != 0) out.writeLong(message.dueAtMs());
     if (isAlias(message)) out.writeLong(fingerprintOf(message.key()));
   }
 
@@ -315,8 +328,10 @@ public final class MessageTable implements IndexedTable {
     message.takers().forEach(out::writeText);
     String businessId = message.content().businessId();
     TraceContext trace = message.content().trace();
-    if (!businessId.isEmpty() || trace != null) out.writeText(businessId);
-    if (trace != null) RecordForm.of(TraceContext.class).write(trace, out);
+    boolean isRetained = message.reviewAtMs != 0;
+    if (!businessId.isEmpty() || trace != null || isRetained) out.writeText(businessId);
+    if (trace != null || isRetained) RecordForm.of(TraceContext.class).write(trace, out);
+    if (isRetained) out.writeLong(message.reviewAtMs);
   }
 
   public void load(Aggregate owner, boolean hasMoved, StateReader in) {
@@ -330,6 +345,7 @@ public final class MessageTable implements IndexedTable {
           content.with(businessId, in.atEnd() ? null : RecordForm.of(TraceContext.class).read(in));
     }
     var message = new Message(key, owner.key(), content);
+    if (!in.atEnd()) message.reviewAtMs = in.readLong();
     for (String taker : takers) message.take(taker);
     rows.load(owner.key(), owner, message);
   }

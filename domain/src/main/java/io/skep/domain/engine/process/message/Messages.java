@@ -14,7 +14,6 @@ import io.skep.domain.engine.process.element.event.SubscribedStartEvent.Trigger;
 import io.skep.domain.engine.process.element.lifecycle.Elements;
 import io.skep.domain.engine.process.message.MessageCommand.*;
 import io.skep.domain.engine.process.message.MessageEvent.*;
-import io.skep.domain.engine.process.message.MessageEvent.MessageExpired;
 import io.skep.domain.engine.process.message.StartLockTable.Subject;
 import io.skep.domain.engine.process.slot.Homes;
 import java.util.List;
@@ -34,7 +33,8 @@ public final class Messages {
       case ExpireMessage(long key) -> expire(key, turn);
       case StartNext(String processId, String correlationKey, String tenantId) ->
           startNext(new Subject(tenantId, processId, correlationKey), 0, turn);
-      case OpenSubscription(Waiting waiting) -> MessageSubscriptions.open(waiting, turn);
+      case OpenSubscription(Waiting waiting) ->
+          MessageSubscriptions.open(waiting.since(turn.lateMoment()), turn);
       case MessageCommand.PauseSubscription(long key) -> MessageSubscriptions.pause(key, turn);
       case MessageCommand.ReopenSubscription(long key) -> ProcessSubscriptions.reopen(key, turn);
       case CloseSubscription(long key) -> MessageSubscriptions.close(key, turn);
@@ -82,7 +82,7 @@ public final class Messages {
     for (MessageSubscription receiver : receivers)
       MessageQueues.offer(receiver, key, content, MessageSubscriptions.NOBODY, turn);
     start(key, content, MessageSubscriptions.NOBODY, turn);
-    if (!content.isKept()) turn.append(new MessageExpired(key, content));
+    if (!content.isKept()) RetainedMessages.expire(key, content, turn);
   }
 
   /// Rejects a message whose business id no instance can have, and tells whether it has.
@@ -97,7 +97,7 @@ public final class Messages {
 
   private static void expire(long key, Turn turn) {
     Message message = turn.state().messages().get(key);
-    if (message != null) turn.append(new MessageExpired(message.key(), message.content()));
+    if (message != null) RetainedMessages.expire(message.key(), message.content(), turn);
   }
 
   /// Starts an instance of each process that begins with such a message.
@@ -223,6 +223,6 @@ public final class Messages {
         tried != null
             ? tried.rowKey()
             : Routing.key(turn.state().partitionId(), Routing.counterOf(afterKey));
-    return messages.oldest(address, subject.bpmnProcessId(), turn.nowMs(), afterRowKey);
+    return messages.oldest(address, subject.bpmnProcessId(), turn.causeMs(), afterRowKey);
   }
 }

@@ -95,14 +95,14 @@ record OverdueEvent(
     long key = holder.partKey(partIndex);
     if (part == PartKind.MESSAGE_SUBSCRIPTION) {
       HeldMessage held = turn.state().processSubscriptions().get(key).held();
-      return held == null
+      return held == null || held.isQueued()
           ? null
           : new OverdueEvent(
               held.publishedAtMs(), Kind.MESSAGE, held.messageKey(), key, holder.key(), false);
     }
     if (part != PartKind.TIMER) return null;
     Timer timer = turn.state().timers().get(key);
-    if (turn.state().timers().isStopped(timer)) return null;
+    if (turn.state().timers().isAtLimit(timer)) return null;
     if (!Timers.isOverdue(timer, turn) || WithheldDeadlines.isDeadline(timer, catchUp, turn))
       return null;
     boolean waitsForWork = WithheldDates.waitsForWork(timer, catchUp, turn);

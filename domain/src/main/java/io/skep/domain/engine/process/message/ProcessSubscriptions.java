@@ -33,7 +33,9 @@ public final class ProcessSubscriptions {
 
   private static void announce(long key, ElementInstance self, Start start, Turn turn) {
     Waiting waiting = waitingOf(key, self, start, turn);
-    Homes.deliver(start.correlationKey(), new OpenSubscription(waiting), turn);
+    Homes.deliver(
+        start.correlationKey(), new OpenSubscription(waiting.since(turn.lateMoment())), turn);
+    QueuedMessages.awaitHome(key, self.key(), start.correlationKey(), turn);
   }
 
   static Waiting waitingOf(long key, ElementInstance self, Start start, Turn turn) {
@@ -113,11 +115,27 @@ public final class ProcessSubscriptions {
       answer(key, messageKey, request, slot, false, turn);
       return;
     }
+    if (turn.gateIfNeeded() == null
+        || !QueuedMessages.queues(
+            subscription,
+            new HeldMessage(messageKey, turn.nowMs(), variables, request, trace, false),
+            turn)) correlateNow(key, messageKey, variables, trace, request, turn);
+  }
+
+  /// Correlates a message whose turn has come, or leaves it to a catch-up.
+  static void correlateNow(
+      long key,
+      long messageKey,
+      JsonObject variables,
+      TraceContext trace,
+      long request,
+      Turn turn) {
+    ProcessSubscription subscription = turn.state().processSubscriptions().get(key);
     CatchUpStarts.onMessage(key, turn);
     if (turn.state().elements().get(subscription.place().processInstanceKey()).catchUp() != null)
       turn.append(
           new MessageHeld(
-              key, new HeldMessage(messageKey, turn.nowMs(), variables, request, trace)));
+              key, new HeldMessage(messageKey, turn.causeMs(), variables, request, trace, false)));
     else take(key, messageKey, variables, trace, request, turn);
   }
 
@@ -168,6 +186,8 @@ public final class ProcessSubscriptions {
     if (turn.isTracing()) Spans.link(taken, trace, turn);
     Subscriptions.occur(holder, start.event(), variables, turn);
     answer(key, messageKey, request, slot, true, turn);
+    if (!start.interrupting())
+      QueuedMessages.awaitHome(key, holder.key(), start.correlationKey(), turn);
   }
 
   /// A message met a fault in the engine. The instance gets no more of them, but others shall have

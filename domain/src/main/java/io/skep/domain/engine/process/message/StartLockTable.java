@@ -135,6 +135,7 @@ public final class StartLockTable implements IndexedTable {
           Moved _,
           MessageEvent.SubscriptionMigrated _,
           MessageEvent.SubscriptionPaused _,
+          MessageEvent.MessageRetained _,
           MessageEvent.MessageMigrated _,
           MessageExpired _,
           SubscriptionCreated _,

@@ -9,6 +9,7 @@ import io.skep.domain.engine.process.element.ElementEvent;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.PartKind;
 import io.skep.domain.engine.process.instance.Children;
+import io.skep.domain.engine.process.queue.Delays;
 import io.skep.domain.engine.process.slot.Homes;
 import io.skep.domain.engine.process.slot.SlotTable;
 import java.util.ArrayList;
@@ -34,6 +35,8 @@ public final class SubscriptionRepairs {
   /// @param isAffected whether a home may have lost subscriptions, by partition ID
   public static void announceAgain(long key, IntPredicate isAffected, Turn turn) {
     ElementInstance root = turn.state().elements().get(key);
+    // The reports that a delayed instance waits for may be lost.
+    if (root != null) Delays.awaitReports(root, 0, turn);
     // A suspended instance opens its subscriptions when it resumes.
     if (root == null || root.scopeKey() != 0 || root.isSuspended()) return;
     var subscriptionKeys = new ArrayList<Long>();

@@ -78,7 +78,9 @@ final class WithheldDates {
     ElementInstance holder = holderOf(timer, turn);
     // A timer that is younger than the work has been moved by an operator, or has fired before.
     long olderKey = Math.max(timer.key(), catchUp.heldAfterKey());
-    return turn.nowMs() > catchUp.startedAtMs()
+    // A delay moves no date, whether it falls into a catch-up or not.
+    return turn.lateMoment() == null
+        && turn.nowMs() > catchUp.startedAtMs()
         && timer.start().dueAtMs() > WithheldDeadlines.withheldAtMs(holder, catchUp)
         && isDate(timer, turn)
         && WithheldDeadlines.hasWorkAfter(olderKey, holder, turn);

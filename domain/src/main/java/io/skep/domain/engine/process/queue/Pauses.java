@@ -68,6 +68,13 @@ public record Pauses(Map<ProcessName, Pause> byProcess) {
 
   /// Rejects the turn's command if it would start a paused process, and returns whether it did.
   public static boolean refuseStart(ProcessDefinition definition, Turn turn) {
+    return refuse("start", definition, turn);
+  }
+
+  /// Rejects the turn's command if a process is paused, and returns whether it did.
+  ///
+  /// @param action stands between "Expected to" and the process
+  public static boolean refuse(String action, ProcessDefinition definition, Turn turn) {
     Pauses pauses = of(turn.state());
     if (pauses.isEmpty()) return false;
     var process = new ProcessName(definition.tenantId(), definition.bpmnProcessId());
@@ -75,8 +82,8 @@ public record Pauses(Map<ProcessName, Pause> byProcess) {
     turn.reject(
         new Rejection(
             Rejection.Reason.INVALID_STATE,
-            "Expected to start %s, but it is paused: try again after an operator has resumed it"
-                .formatted(process.describe()),
+            "Expected to %s %s, but it is paused: try again after an operator has resumed it"
+                .formatted(action, process.describe()),
             ProblemCode.PROCESS_PAUSED));
     return true;
   }

@@ -1,6 +1,8 @@
 package io.skep.domain.engine.process.queue;
 
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.State;
+import io.skep.domain.engine.kernel.due.DueIndex.TimerKind;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.model.Container;
 
@@ -37,12 +39,23 @@ public final class Restraints {
     return false;
   }
 
-  /// Whether a due timer of a version may fire. A timer that fires once does so under a hold, since
-  /// the process may need it to shrink.
-  ///
-  /// @param addsWork whether the timer repeats or starts an instance
-  public static boolean allowsTimer(long definitionKey, boolean addsWork, State state) {
+  /// Whether a due timer of a version is triggered. A timer that fires once does so under a hold,
+  /// since the process may need it to shrink. During a pause, the timer of an instance only takes
+  /// its place among the causes.
+  public static boolean allowsTimer(long definitionKey, TimerKind kind, State state) {
     ProcessLoad load = state.loads().of(definitionKey);
-    return addsWork ? !isBlocked(load, state) : !isPaused(load.name(), state);
+    boolean isQueued =
+        kind != TimerKind.START
+            && Feature.WHOLE_CAUSES.isIn(state.logicVersion())
+            && !Holds.of(state).isSafeMode();
+    if (isPaused(load.name(), state) && !isQueued) return false;
+    return kind == TimerKind.SINGLE || !isAtHold(definitionKey, state);
+  }
+
+  /// Whether the process of a version is at the limit of its hold.
+  public static boolean isAtHold(long definitionKey, State state) {
+    ProcessLoad load = state.loads().of(definitionKey);
+    Hold hold = Holds.of(state).find(load.name());
+    return hold != null && hold.isReachedBy(load);
   }
 }

@@ -21,7 +21,8 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Queues the steps of one turn whose process is paused, held, or has used up its budget.
+/// Queues the steps of one turn whose process is paused, held, or has used up its budget, in the
+/// log entries of logic 18. Later entries have the [CauseGate].
 ///
 /// A token stops before its next element. Work that was done still completes its element, so that
 /// no boundary event can overtake it. A cancellation always passes.
@@ -52,6 +53,7 @@ public final class StepGate {
   /// @return whether the command has been answered
   public static boolean defers(Part work, Turn turn) {
     if (!turn.state().loads().hasExhausted() || !turn.has(Feature.PROCESS_QUEUES)) return false;
+    if (turn.has(Feature.WHOLE_CAUSES)) return false;
     if (!isTooCostly(turn.state().elements().get(work.elementInstanceKey()), turn)) return false;
     turn.answer(new Answer.Redirected(turn.state().partitionId()));
     return true;

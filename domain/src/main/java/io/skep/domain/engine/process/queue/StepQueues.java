@@ -118,7 +118,7 @@ public final class StepQueues {
   public static boolean hasRunnable(State state) {
     QueuedInstances queued = state.elements().queued();
     if (queued.isEmpty()) return false;
-    if (!Restraints.exist(state) || queued.oldest(QueuedInstances.CANCELED) != 0) return true;
+    if (queued.oldest(QueuedInstances.CANCELED) != 0) return true;
     return queued.definitions().stream().anyMatch(key -> next(key, state) != 0);
   }
 
@@ -135,9 +135,26 @@ public final class StepQueues {
   /// Whether a process instance has queued steps that wait only for their turn.
   public static boolean mayRun(ElementInstance process, State state) {
     if (process.queuedSteps() == null) return false;
+    if (process.delay() != null) return hasCauses(process, state);
     return process.state() == ElementState.TERMINATING
         || !Restraints.isBlocked(state.loads().of(process.definition().key()), state)
         || !(process.isQueueRestrained() || Holds.of(state).isSafeMode());
+  }
+
+  /// Whether a root instance has causes that wait only for their turn, or for other partitions.
+  private static boolean hasCauses(ElementInstance root, State state) {
+    Delay delay = root.delay();
+    if (delay == null) return false;
+    if (root.state() == ElementState.TERMINATING) return true;
+    ProcessLoad load =
+        state
+            .loads()
+            .of(delay.definitionKey() == 0 ? root.definition().key() : delay.definitionKey());
+    return switch (delay.status()) {
+      case READY, AWAITING_REPORTS -> !Holds.of(state).isSafeMode();
+      case RESTRAINED -> !Restraints.isBlocked(load, state);
+      case SUSPENDED -> false;
+    };
   }
 
   /// Whether the queue of a process instance has variables with which an element completes.
@@ -165,7 +182,7 @@ public final class StepQueues {
     var left = new ArrayDeque<>(List.of(element));
     while (!left.isEmpty()) {
       ElementInstance at = left.removeLast();
-      if (mayRun(at, state)) keys.add(at.key());
+      if (mayRun(at, state) || hasCauses(at, state)) keys.add(at.key());
       if (at.calledKey() != 0) left.add(elements.get(at.calledKey()));
       for (long key = at.firstChild(); key != 0; key = left.getLast().nextSibling())
         left.add(elements.get(key));

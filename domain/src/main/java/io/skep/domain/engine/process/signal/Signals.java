@@ -2,6 +2,7 @@ package io.skep.domain.engine.process.signal;
 
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.kernel.outbox.Mail;
 import io.skep.domain.engine.kernel.permission.CommandPermits;
@@ -11,16 +12,30 @@ import io.skep.domain.engine.kernel.permission.Permissions;
 import io.skep.domain.engine.process.deployment.Distributions;
 import io.skep.domain.engine.process.deployment.StartSubscription;
 import io.skep.domain.engine.process.element.ElementInstance;
+import io.skep.domain.engine.process.element.ElementInstanceTable;
+import io.skep.domain.engine.process.element.PartKind;
 import io.skep.domain.engine.process.element.event.SubscribedStartEvent.Trigger;
 import io.skep.domain.engine.process.element.event.Subscriptions;
 import io.skep.domain.engine.process.element.lifecycle.Elements;
 import io.skep.domain.engine.process.element.limits.InstanceSizeLimit;
+import io.skep.domain.engine.process.instance.Children;
+import io.skep.domain.engine.process.queue.CalledInstances;
+import io.skep.domain.engine.process.queue.DelayCommand.ReceiveQueuedSignal;
+import io.skep.domain.engine.process.queue.Delays;
+import io.skep.domain.engine.process.queue.KeptSignals;
+import io.skep.domain.engine.process.queue.Lags;
+import io.skep.domain.engine.process.queue.Moment;
+import io.skep.domain.engine.process.queue.QueuedCause;
 import io.skep.domain.engine.process.signal.SignalCommand.*;
 import io.skep.domain.engine.process.signal.SignalCommand.BroadcastSignal;
 import io.skep.domain.engine.process.signal.SignalCommand.ListSignalTakers;
 import io.skep.domain.engine.process.signal.SignalEvent.*;
 import io.skep.domain.json.JsonObject;
+import io.skep.domain.limit.Footprint;
+import io.skep.domain.problem.ProblemCode;
+import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// Brings signals to everybody on every partition who listens at that time.
 public final class Signals {
@@ -45,16 +60,31 @@ public final class Signals {
   /// Broadcasts a signal that a process throws. The process does not wait for other partitions.
   ///
   /// @return the signal's key
-  public static long broadcast(String name, JsonObject variables, String tenantId, Turn turn) {
-    var sent = new DistributeSignal(turn.nextKey(), name, variables, tenantId);
+  public static long broadcast(
+      String name, JsonObject variables, ElementInstance thrower, Turn turn) {
+    var sent =
+        new DistributeSignal(turn.nextKey(), name, variables, thrower.definition().tenantId());
     Mail.broadcast(List.of(sent), turn);
-    startAndReach(sent, turn);
+    startAndReach(sent, thrower, turn);
     return sent.signalKey();
+  }
+
+  /// Why a signal must not be sent now, `null` if it may.
+  public static @Nullable String excessOf(String name, String tenantId, Turn turn) {
+    if (!Lags.of(turn.state()).refuseSignal(tenantId, name)) return null;
+    return "Expected fewer than %d signals and %d bytes of their variables to be kept for paused, held or delayed instances, but signal '%s' would be one more: try again after these have continued"
+        .formatted(KeptSignals.MAX_SIGNALS, KeptSignals.MAX_BYTES, name);
   }
 
   /// The answer waits for the other partitions, so that the signal cannot reach a subscription that
   /// the client opens afterward.
   private static void broadcastForClient(BroadcastSignal command, Turn turn) {
+    String excess = excessOf(command.name(), command.tenantId(), turn);
+    if (excess != null) {
+      turn.reject(
+          new Rejection(Rejection.Reason.INVALID_STATE, excess, ProblemCode.MESSAGE_QUEUE_FULL));
+      return;
+    }
     // The gateway has checked that only these processes were listening. A subscription of another
     // process is newer than the signal.
     Permissions permissions = turn.sender().permissions();
@@ -68,17 +98,19 @@ public final class Signals {
       Mail.broadcast(List.of(sent), turn);
       turn.answer(new Answer.Done(key));
     }
-    startAndReach(sent, turn);
+    startAndReach(sent, null, turn);
   }
 
-  private static void startAndReach(DistributeSignal sent, Turn turn) {
+  private static void startAndReach(
+      DistributeSignal sent, @Nullable ElementInstance thrower, Turn turn) {
     var signal =
         new SignalBroadcast(sent.signalKey(), sent.name(), sent.variables(), sent.tenantId());
     turn.append(signal);
     // Who is made by this signal came later than it.
-    long now = turn.lastKey();
+    ReachListeners to = toListeners(sent, turn);
+    KeptSignals.keep(to, thrower, turn);
     start(signal, turn);
-    reach(signal, now, sent.processes(), turn);
+    reach(to, signal.key(), turn);
   }
 
   /// Processes start where the signal was broadcast, and nowhere else: one instance of each.
@@ -124,18 +156,22 @@ public final class Signals {
     var signal =
         new SignalBroadcast(sent.signalKey(), sent.name(), sent.variables(), sent.tenantId());
     turn.append(signal);
-    reach(signal, turn.lastKey(), sent.processes(), turn);
+    ReachListeners to = toListeners(sent, turn);
+    KeptSignals.keep(to, null, turn);
+    reach(to, signal.key(), turn);
   }
 
-  private static void reach(
-      SignalBroadcast signal, long upToKey, OnlyProcesses reached, Turn turn) {
-    long remoteKey =
-        signal.key() != upToKey && turn.has(Feature.SIGNAL_KEYS_IN_FOLLOW_UPS) ? signal.key() : 0;
-    reach(
-        new ReachListeners(
-            signal.name(), signal.variables(), signal.tenantId(), 0, upToKey, reached, remoteKey),
-        signal.key(),
-        turn);
+  private static ReachListeners toListeners(DistributeSignal sent, Turn turn) {
+    long upToKey = turn.lastKey();
+    boolean isRemote = sent.signalKey() != upToKey && turn.has(Feature.SIGNAL_KEYS_IN_FOLLOW_UPS);
+    return new ReachListeners(
+        sent.name(),
+        sent.variables(),
+        sent.tenantId(),
+        0,
+        upToKey,
+        sent.processes(),
+        isRemote ? sent.signalKey() : 0);
   }
 
   private static void reach(ReachListeners to, long signalKey, Turn turn) {
@@ -146,10 +182,58 @@ public final class Signals {
     boolean isForOne = to.afterKey() + 1 == to.upToKey();
     for (long key : keys) {
       if (turn.isIsolating() && !isForOne) turn.then(to.between(key - 1, key));
-      else occur(key, to, signalKey, turn);
+      else if (!queues(key, to, turn)) occur(key, to, signalKey, turn);
     }
     if (keys.size() < MAX_REACHED) return;
     turn.then(to.between(keys.getLast(), to.upToKey()));
+  }
+
+  /// Queues a signal for a subscription whose instance has earlier causes.
+  ///
+  /// @return whether the signal must not occur now
+  private static boolean queues(long key, ReachListeners signal, Turn turn) {
+    if (turn.gateIfNeeded() == null) return false;
+    ElementInstance holder =
+        turn.state().elements().get(PartKind.SIGNAL_SUBSCRIPTION.holderOf(key, turn.state()));
+    if (holder == null || turn.state().elements().suspended().has(holder.processInstanceKey()))
+      return false;
+    if (!Delays.isBehind(holder, turn)) return false;
+    Moment kept = KeptSignals.momentOf(signal, turn.state());
+    // No limit refuses the signals for the callers and called instances of a suspended instance.
+    if (kept == null && Delays.isFull(holder, turn)) return false;
+    var step = new ReceiveQueuedSignal(Delays.rootOf(holder, turn).key(), key, signal);
+    long bytes = kept == null ? Footprint.of(signal.variables()) : 0;
+    Moment moment = kept == null ? Delays.arrival(holder, turn) : kept;
+    Delays.queue(holder, new QueuedCause(moment, List.of(step), bytes), turn);
+    return true;
+  }
+
+  /// Lets a signal occur in a root instance whose earlier causes have run.
+  ///
+  /// @param subscriptionKey 0 for all subscriptions that have opened since the broadcast
+  public static void receiveQueued(
+      long rootKey, long subscriptionKey, ReachListeners signal, Turn turn) {
+    List<Long> keys =
+        subscriptionKey != 0 ? List.of(subscriptionKey) : openedSince(signal, rootKey, turn);
+    for (long key : keys) occur(key, signal, signal.signalKey(), turn);
+  }
+
+  private static List<Long> openedSince(ReachListeners signal, long rootKey, Turn turn) {
+    ElementInstanceTable elements = turn.state().elements();
+    if (elements.get(rootKey) == null) return List.of();
+    var keys = new ArrayList<Long>();
+    for (long instanceKey : CalledInstances.of(elements.get(rootKey), Long.MAX_VALUE, turn))
+      for (ElementInstance at : Children.withDescendants(elements.get(instanceKey), turn))
+        for (long key : at.parts(PartKind.SIGNAL_SUBSCRIPTION))
+          if (key > signal.upToKey()
+              && turn.state()
+                  .signalSubscriptions()
+                  .get(key)
+                  .start()
+                  .signalName()
+                  .equals(signal.name())) keys.add(key);
+    keys.sort(null);
+    return keys;
   }
 
   private static void occur(long key, ReachListeners to, long signalKey, Turn turn) {

@@ -4,12 +4,19 @@ import io.skep.domain.encoding.Fields;
 import io.skep.domain.engine.process.element.Place;
 import io.skep.domain.engine.process.element.event.Subscription;
 
-/// A timer that runs. Never changes: a cycle makes a new one each time, and so does a change of its
-/// date.
+/// A timer that runs. Its date never changes: a cycle makes a new one each time, and so does a
+/// change of the date.
 public final class Timer extends Subscription<Timer.Start> {
+  /// Whether it is due, and waits among the causes of its instance.
+  boolean isQueued;
 
   Timer(long key, Place place, Start start) {
     super(key, place, start);
+  }
+
+  /// See [QueuedTimers].
+  public boolean isQueued() {
+    return isQueued;
   }
 
   /// Whether it is a cycle.
@@ -29,12 +36,15 @@ public final class Timer extends Subscription<Timer.Start> {
 
   @Override
   protected Start fields(Fields fields, Start start) {
-    return new Start(
-        fields.integer(1, start.element),
-        fields.number(2, start.dueAtMs),
-        fields.integer(3, start.repetitions),
-        fields.text(4, start.interval),
-        fields.laterNumber(5, start.regularAtMs));
+    var stored =
+        new Start(
+            fields.integer(1, start.element),
+            fields.number(2, start.dueAtMs),
+            fields.integer(3, start.repetitions),
+            fields.text(4, start.interval),
+            fields.laterNumber(5, start.regularAtMs));
+    isQueued = fields.laterInteger(6, isQueued ? 1 : 0) == 1;
+    return stored;
   }
 
   /// What a timer was set to.

@@ -8,6 +8,8 @@ import io.skep.domain.engine.kernel.permission.PermissionGate;
 import io.skep.domain.engine.process.deployment.ProcessDefinition;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.event.Subscriptions;
+import io.skep.domain.engine.process.queue.DelayCommand.TriggerQueuedTimer;
+import io.skep.domain.engine.process.queue.Delays;
 import io.skep.domain.engine.process.timer.StartTimerEvent.StartTimerCanceled;
 import io.skep.domain.engine.process.timer.TimerEvent.TimerCreated;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +34,9 @@ public final class TimerControls {
     if (timer == null) {
       turn.answer(new Answer.Done(StartTimers.trigger(key, turn)));
     } else if (Subscriptions.mayOccur(holderOf(timer, turn), timer.event(), turn)) {
-      Timers.trigger(key, turn);
+      if (Delays.isBehind(holderOf(timer, turn), turn))
+        turn.then(new TriggerQueuedTimer(key, true));
+      else Timers.trigger(key, turn);
       turn.answer(new Answer.Done(timer.place().processInstanceKey()));
     } else {
       turn.reject(

@@ -7,6 +7,7 @@ import io.skep.domain.engine.kernel.due.DueIndex.Kind;
 import io.skep.domain.engine.kernel.store.Aggregate;
 import io.skep.domain.engine.process.element.ElementEvent.AllowanceChanged;
 import io.skep.domain.engine.process.element.ElementEvent.ElementMigrated;
+import io.skep.domain.engine.process.element.ElementEvent.TimerQueued;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.ElementInstanceTable;
 import io.skep.domain.engine.process.element.PartIndex;
@@ -91,9 +92,20 @@ public final class TimerTable implements PartIndex<Timer> {
     if (!isSuspended(timer) && !isStopped(timer)) unschedule(timer);
   }
 
-  /// Whether a timer is a cycle of an instance at its limit of active elements. Such a timer is not
-  /// in the due index.
+  public void apply(TimerQueued event) {
+    Timer timer = rows.edit(event.key());
+    if (!isSuspended(timer) && !isStopped(timer)) unschedule(timer);
+    timer.isQueued = event.isQueued();
+    becomesDue(timer);
+  }
+
+  /// Whether a timer is queued or [#isAtLimit]. Such a timer is not in the due index.
   public boolean isStopped(Timer timer) {
+    return timer.isQueued || isAtLimit(timer);
+  }
+
+  /// Whether a timer is a cycle of an instance at its limit of active elements.
+  public boolean isAtLimit(Timer timer) {
     return timer.repeats() && elements.get(timer.place().processInstanceKey()).isAtElementLimit();
   }
 
@@ -107,8 +119,9 @@ public final class TimerTable implements PartIndex<Timer> {
 
   private void forEachCycle(ElementInstance at, Consumer<Timer> action) {
     for (int i = 0; i < at.partCount(); i++)
-      if (at.partKind(i) == PartKind.TIMER && rows.get(at.partKey(i)).repeats())
-        action.accept(rows.get(at.partKey(i)));
+      if (at.partKind(i) == PartKind.TIMER
+          && rows.get(at.partKey(i)).repeats()
+          && !rows.get(at.partKey(i)).isQueued) action.accept(rows.get(at.partKey(i)));
     for (long key = at.firstChild(); key != 0; key = elements.get(key).nextSibling())
       forEachCycle(elements.get(key), action);
   }
@@ -119,8 +132,10 @@ public final class TimerTable implements PartIndex<Timer> {
 
   @Override
   public void writeIndexEntry(Timer timer, StateWriter out) {
-    out.writeLong(timer.start().dueAtMs()).writeBoolean(timer.repeats());
-    if (timer.repeats()) out.writeBoolean(isStopped(timer));
+    // A queued timer is written like a stopped cycle.
+    boolean mayBeStopped = timer.repeats() || timer.isQueued;
+    out.writeLong(timer.start().dueAtMs()).writeBoolean(mayBeStopped);
+    if (mayBeStopped) out.writeBoolean(isStopped(timer));
   }
 
   @Override

@@ -120,6 +120,7 @@ public final class Timers {
   private static void triggerOrPark(long key, Turn turn) {
     Timer timer = turn.state().timers().get(key);
     if (timer == null || turn.state().timers().isStopped(timer)) return;
+    if (QueuedTimers.queues(timer, turn)) return;
     CatchUpStarts.onTimer(timer, turn);
     if (turn.state().elements().get(timer.place().processInstanceKey()).catchUp() == null)
       trigger(key, turn);
@@ -138,6 +139,7 @@ public final class Timers {
   /// Whether a timer is due, or was parked before the clock was set back.
   public static boolean isOverdue(Timer timer, Turn turn) {
     long dueAtMs = timer.start().dueAtMs();
+    if (turn.lateMoment() != null) return dueAtMs <= turn.causeMs();
     return dueAtMs <= turn.nowMs() || scheduledAtMs(timer, turn) != dueAtMs;
   }
 

@@ -18,6 +18,8 @@ import io.skep.domain.engine.process.job.JobEvent.JobAssigned;
 import io.skep.domain.engine.process.job.JobKind;
 import io.skep.domain.engine.process.job.JobResult;
 import io.skep.domain.engine.process.message.CatchUps;
+import io.skep.domain.engine.process.queue.Delays;
+import io.skep.domain.engine.process.queue.Pauses;
 import io.skep.domain.engine.process.queue.StepGate;
 import io.skep.domain.engine.process.usertask.TaskListenerCommand.ContinueTask;
 import io.skep.domain.engine.process.usertask.UserTaskCommand.*;
@@ -113,6 +115,17 @@ public final class UserTasks {
     return true;
   }
 
+  /// The client of a transition waits for its listeners, whose jobs a pause or a delay withholds.
+  ///
+  /// @return whether the command has been answered
+  private static boolean refusesListeners(UserTask task, String verb, Turn turn) {
+    if (turn.gateIfNeeded() == null) return false;
+    ElementInstance self = turn.state().elements().get(task.elementInstanceKey());
+    String action = "%s user task with key '%d', which has listeners".formatted(verb, task.key());
+    return Pauses.refuse(action + " in", self.definition(), turn)
+        || Delays.refuses(self, action, turn);
+  }
+
   /// Whether an element instance is an active task whose updates wait for listeners.
   public static boolean hasUpdatingListeners(ElementInstance self, Turn turn) {
     return self.element() instanceof NativeUserTask task
@@ -128,7 +141,7 @@ public final class UserTasks {
     if (!hasUpdatingListeners(self, turn)) return false;
     UserTask task = turn.state().userTasks().get(self.part(PartKind.USER_TASK));
     if (task == null) return false;
-    if (refusesWhileWaiting(task, turn)) return true;
+    if (refusesWhileWaiting(task, turn) || refusesListeners(task, "update", turn)) return true;
     var step =
         new UserTaskTransition(
             JobKind.UPDATING_LISTENER,
@@ -226,6 +239,7 @@ public final class UserTasks {
       JsonObject variables,
       Turn turn) {
     boolean asks = isHeard((NativeUserTask) task.place().element(), event, turn);
+    if (asks && refusesListeners(task, "change", turn)) return false;
     var step =
         new UserTaskTransition(
             event, action, to, "", variables, 0, asks, asks ? turn.request() : 0, null, List.of());

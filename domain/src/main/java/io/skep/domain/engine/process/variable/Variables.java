@@ -6,6 +6,7 @@ import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.adhoc.AdHocActivation;
+import io.skep.domain.engine.process.queue.Delays;
 import io.skep.domain.engine.process.usertask.UserTasks;
 import io.skep.domain.engine.process.variable.VariableCommand.SetVariables;
 import io.skep.domain.engine.process.variable.VariableEvent.*;
@@ -32,7 +33,15 @@ public final class Variables {
         boolean isHeard =
             turn.has(Feature.TASK_LISTENER_VARIABLES)
                 && UserTasks.setVariables(scope, variables, local, turn);
-        if (!isHeard) turn.answer(new Answer.Done(set(key, variables, local, turn)));
+        if (isHeard) return;
+        // A repair changes the values that the operator sees, and is meant for the waiting steps.
+        boolean isRepair = expected != null || turn.sender().batchKey() != 0 || turn.isDryRun();
+        if (isRepair || !Delays.isBehind(scope, turn)) {
+          turn.answer(new Answer.Done(set(key, variables, local, turn)));
+        } else {
+          turn.then(command);
+          turn.answer(new Answer.Done(key));
+        }
       }
     }
   }

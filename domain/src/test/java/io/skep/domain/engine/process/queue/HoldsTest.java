@@ -39,6 +39,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// What a hold stops, and what it must not stop.
 class HoldsTest {
+  /// By how many elements a small hold is passed for the causes that wait.
+  private static final int MARGIN = 100;
+
   private final EngineFixture partition = new EngineFixture();
 
   private void hold(String processId, int maxElements) {
@@ -72,7 +75,7 @@ class HoldsTest {
     for (int done = 0; ; ) {
       settle();
       List<ActivatedJob> jobs = partition.activateAny("work");
-      if (jobs.isEmpty()) return done;
+      if (jobs.isEmpty() && !partition.engine().hasBacklog()) return done;
       for (ActivatedJob job : jobs) {
         partition.complete(job, "{}");
         assertTrue(elementsOf(processId) <= maxElements, () -> elementsOf(processId) + " elements");
@@ -90,8 +93,57 @@ class HoldsTest {
   }
 
   @Test
-  void shouldKeepALoopAtTheLimitUntilWorkersHaveCompletedIt() {
+  void shouldFinishTheLoopsThatFitIntoTheMarginOneAfterTheOther() {
     // given
+    partition.deploy(loop(80).end("end"));
+    hold("loop", 8);
+
+    // when
+    for (int i = 0; i < 3; i++) partition.create("loop");
+    settle();
+
+    // then
+    assertEquals(8, elementsOf("loop"));
+    assertEquals(240, workOff("loop", 8 + MARGIN));
+    partition.assertNothingLeft();
+  }
+
+  @Test
+  void shouldOfferTheJobsOfALongerLoopOnlyOnceAllItsIterationsHaveBegun() {
+    // given
+    partition.deploy(loop(150).end("end"));
+    hold("loop", 8);
+    partition.create("loop");
+
+    // when
+    int done = workOff("loop", 8 + MARGIN);
+
+    // then
+    assertEquals(0, done);
+    assertEquals(8 + MARGIN, elementsOf("loop"));
+    release();
+    assertEquals(150, workOff("loop", 151));
+    partition.assertNothingLeft();
+  }
+
+  @Test
+  void shouldLetAnElementTakeThePlaceOfOneThatEndsAboveTheLimit() {
+    // given
+    partition.deploy(oneTask("order").task("second").type("work"));
+    for (int i = 0; i < 5; i++) partition.create("order");
+
+    // when
+    hold("order", 2);
+    partition.work("work");
+
+    // then
+    assertEquals(5, partition.elements("second").size());
+  }
+
+  @Test
+  void shouldKeepALoopAtTheLimitUntilWorkersHaveCompletedItInLogic18() {
+    // given
+    partition.follow(18);
     partition.deploy(loop(20).end("end"));
     hold("loop", 8);
 
@@ -145,7 +197,7 @@ class HoldsTest {
     partition.deploy(
         ModelBuilder.process("loop")
             .start("start")
-            .each(Each.times(30))
+            .each(Each.times(25))
             .subProcess("item")
             .start("item-start")
             .task("work")
@@ -164,7 +216,7 @@ class HoldsTest {
     partition.create("loop");
 
     // then
-    assertEquals(60, workOff("loop", 40));
+    assertEquals(50, workOff("loop", 20 + MARGIN));
     partition.assertNothingLeft();
   }
 
@@ -306,17 +358,12 @@ class HoldsTest {
     partition.deploy(oneTask("called"));
     partition.deploy(
         ModelBuilder.process("caller").start("start").each(Each.times(6)).call("call", "called"));
-    partition.limitFollowUps(4);
     partition.create("caller");
-    int calls = partition.elements("called").size();
-    assertTrue(calls > partition.state().jobs().size(), "a called instance has steps left");
 
     // when
     hold("caller", 2);
-    settle();
 
     // then
-    assertEquals(calls, partition.state().jobs().size());
     assertEquals(6, workOff("caller", 7));
     partition.assertNothingLeft();
   }
@@ -324,9 +371,9 @@ class HoldsTest {
   @Test
   void shouldFireSingleTimersAndTimeOutJobsAndExpireMessages() {
     // given
-    partition.deploy(loop(5).interruptedBy("late", Events.after("PT2H")));
-    hold("loop", 3);
+    partition.deploy(loop(2).interruptedBy("late", Events.after("PT2H")));
     partition.create("loop");
+    hold("loop", 3);
     partition.publish("unused", "key", "{}");
     assertEquals(2, partition.activate("work", 10).size());
 
@@ -428,7 +475,7 @@ class HoldsTest {
 
     // then
     assertFalse(partition.engine().hasBacklog());
-    assertEquals(10, workOff("loop", 4));
+    assertEquals(10, workOff("loop", 4 + MARGIN));
     partition.assertNothingLeft();
   }
 

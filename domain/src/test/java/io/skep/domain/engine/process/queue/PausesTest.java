@@ -24,6 +24,7 @@ import io.skep.domain.engine.operation.restart.OriginalStart;
 import io.skep.domain.engine.operation.restart.RestartCommand.RestartProcessInstance;
 import io.skep.domain.engine.operation.transfer.ImportOptions;
 import io.skep.domain.engine.process.condition.ConditionCommand.EvaluateConditional;
+import io.skep.domain.engine.process.element.ElementState;
 import io.skep.domain.engine.process.instance.InstanceCommand.CreateProcessInstance;
 import io.skep.domain.engine.process.job.ActivatedJob;
 import io.skep.domain.engine.process.job.JobKind;
@@ -82,8 +83,9 @@ class PausesTest {
   }
 
   @Test
-  void shouldLimitTheMessagesThatWaitInAnInstanceAndDeliverTheOthersLater() {
+  void shouldLimitTheMessagesThatWaitInAnInstanceAndDeliverTheOthersLaterInLogic18() {
     // given
+    partition.follow(18);
     partition.limitTo(16);
     partition.deploy(
         ModelBuilder.process("order")
@@ -130,7 +132,8 @@ class PausesTest {
 
     // then
     assertEquals("{\"packed\":true}", partition.variables(key));
-    assertEquals(List.of(), partition.elements("ship"));
+    assertEquals(ElementState.ACTIVATING, partition.element("ship").state());
+    assertEquals(0, partition.state().jobs().size());
     set("order", false);
     partition.work("ship");
     partition.assertNothingLeft();

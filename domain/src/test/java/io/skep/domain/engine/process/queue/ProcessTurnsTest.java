@@ -23,6 +23,7 @@ import io.skep.domain.engine.Outcome;
 import io.skep.domain.engine.process.deployment.DeploymentCommand.DeployResources;
 import io.skep.domain.engine.process.element.ElementCommand.ContinueFollowUps;
 import io.skep.domain.engine.process.element.ElementEvent;
+import io.skep.domain.engine.process.element.PartKind;
 import io.skep.domain.engine.process.element.Place;
 import io.skep.domain.engine.process.element.model.ProcessModel;
 import io.skep.domain.engine.process.incident.IncidentEvent.IncidentCreated;
@@ -417,8 +418,9 @@ class ProcessTurnsTest {
   }
 
   @Test
-  void shouldHaveCostlyCompletionsBeyondTheBudgetSentAgain() {
+  void shouldHaveCostlyCompletionsBeyondTheBudgetSentAgainInLogic18() {
     // given
+    logicVersion = 18;
     deploy(
         ModelBuilder.process("order")
             .start("start")
@@ -483,8 +485,36 @@ class ProcessTurnsTest {
   }
 
   @Test
-  void shouldNotCountTheStepsOfAHeldLoopAsARunWithoutWaiting() {
+  void shouldNotCountQueuedCausesAsOneRunWithoutWaiting() {
     // given: together, the steps behind the jobs exceed the limit of a run
+    deploy(
+        ModelBuilder.process("loop")
+            .start("start")
+            .each(Each.times(2_500))
+            .task("work")
+            .outputs(costing(500_000)));
+    create("loop");
+    settle();
+
+    // when
+    entry(
+        entered.stream()
+            .map(place -> engine.state().elements().get(place.key()))
+            .filter(at -> at != null && at.part(PartKind.JOB) != 0)
+            .map(at -> new CompleteJob(at.part(PartKind.JOB), JsonObject.empty()))
+            .toArray(Command[]::new));
+    assertEquals(0, engine.state().jobs().size());
+    assertTrue(engine.state().elements().size() > 2_400);
+    settle();
+
+    // then
+    assertEquals(0, engine.state().elements().size());
+  }
+
+  @Test
+  void shouldNotCountTheStepsOfAHeldLoopAsARunWithoutWaitingInLogic18() {
+    // given: together, the steps behind the jobs exceed the limit of a run
+    logicVersion = 18;
     deploy(
         ModelBuilder.process("loop")
             .start("start")

@@ -28,6 +28,7 @@ import io.skep.domain.engine.process.element.lifecycle.Scopes;
 import io.skep.domain.engine.process.element.model.Element;
 import io.skep.domain.engine.process.job.JobResult;
 import io.skep.domain.engine.process.job.Jobs;
+import io.skep.domain.engine.process.queue.Delays;
 import io.skep.domain.engine.process.variable.VariableScope;
 import io.skep.domain.engine.process.variable.VariableSizeLimit;
 import io.skep.domain.engine.process.variable.Variables;
@@ -165,10 +166,14 @@ public final class AdHocSubProcesses {
       }
       found.add(element);
     }
+    turn.answer(new Answer.Done(key));
+    if (Delays.isBehind(self, turn)) {
+      turn.then(command);
+      return;
+    }
     if (command.endsRest()) endRest(key, turn);
     for (int i = 0; i < found.size(); i++)
       Scopes.occur(key, found.get(i).index(), command.activities().get(i).variables(), turn);
-    turn.answer(new Answer.Done(key));
   }
 
   /// Terminates the active activities, so that others can replace them.

@@ -31,6 +31,7 @@ import io.skep.domain.engine.process.message.ProcessSubscription;
 import io.skep.domain.engine.process.message.ProcessSubscriptions;
 import io.skep.domain.engine.process.signal.SignalSubscription;
 import io.skep.domain.engine.process.signal.Signals;
+import io.skep.domain.engine.process.timer.QueuedTimers;
 import io.skep.domain.engine.process.timer.Timer;
 import io.skep.domain.engine.process.timer.TimerEvent.TimerCreated;
 import io.skep.domain.engine.process.timer.Timers;
@@ -183,8 +184,11 @@ public final class Subscriptions {
       long lastKey = turn.lastKey();
       for (var message : messages) ProcessSubscriptions.open(self, message, turn);
       CatchUpStarts.onWait(self, lastKey, messages, timers, turn);
-      for (var timer : timers)
-        turn.append(new TimerCreated(turn.nextKey(), self.key(), timer, self.place()));
+      for (var timer : timers) {
+        long key = turn.nextKey();
+        turn.append(new TimerCreated(key, self.key(), timer, self.place()));
+        if (turn.lateMoment() != null) QueuedTimers.started(key, turn);
+      }
       for (var signal : signals) Signals.listen(self, signal, turn);
       for (var condition : conditions) Conditions.open(self, condition, turn);
     }

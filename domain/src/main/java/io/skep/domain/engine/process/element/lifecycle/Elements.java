@@ -8,6 +8,7 @@ import io.skep.domain.engine.process.deployment.ProcessDefinition;
 import io.skep.domain.engine.process.deployment.rollout.RolloutCounting;
 import io.skep.domain.engine.process.element.ElementCommand;
 import io.skep.domain.engine.process.element.ElementCommand.*;
+import io.skep.domain.engine.process.element.ElementCommand.BeginElement;
 import io.skep.domain.engine.process.element.ElementEvent.*;
 import io.skep.domain.engine.process.element.ElementEvent.Cause;
 import io.skep.domain.engine.process.element.ElementEvent.ElementActivated;
@@ -57,18 +58,16 @@ public final class Elements {
       case ActivateElement(long scopeKey, int element, int flow) -> {
         ElementInstance scope = turn.state().elements().get(scopeKey);
         if (scope == null || !scope.isActive() || ElementLimit.stops(command, scope, turn)) return;
-        activate(scope, element, flow, turn);
-        if (!scope.definition().model().inclusiveJoins().isEmpty()
-            || scope.element() instanceof AdHocActivation) InclusiveJoin.lookAgain(scopeKey, turn);
+        if (activate(scope, element, flow, turn)) checkJoins(scope, turn);
       }
+      case BeginElement(long key) -> beginStopped(key, turn);
       case EnterEvent(long scopeKey, int event, JsonObject variables) -> {
         if (ElementLimit.stops(command, turn.state().elements().get(scopeKey), turn)) return;
         Occurrences.enter(scopeKey, event, variables, turn);
         InclusiveJoin.lookAgain(scopeKey, turn);
       }
       case EnterElement enter -> {
-        Insertions.enter(enter, turn);
-        if (turn.has(Feature.JOINS_AFTER_INSERTION))
+        if (Insertions.enter(enter, turn) && turn.has(Feature.JOINS_AFTER_INSERTION))
           InclusiveJoin.lookAgain(enter.scopeKey(), turn);
       }
       case CompleteElement(long key, JsonObject variables) ->
@@ -87,24 +86,60 @@ public final class Elements {
     }
   }
 
-  private static void activate(ElementInstance scope, int index, int flow, Turn turn) {
+  private static void checkJoins(ElementInstance scope, Turn turn) {
+    if (!scope.definition().model().inclusiveJoins().isEmpty()
+        || scope.element() instanceof AdHocActivation) InclusiveJoin.lookAgain(scope.key(), turn);
+  }
+
+  /// Continues a token that a pause has stopped. In an interrupted scope it ends in this step, like
+  /// a token that is still on its way.
+  private static void beginStopped(long key, Turn turn) {
+    ElementInstance self = turn.state().elements().get(key);
+    if (self == null || self.state() != ElementState.ACTIVATING) return;
+    ElementInstance scope = turn.state().elements().get(self.scopeKey());
+    if (scope.isInterrupted()) Terminations.terminate(key, turn);
+    else if (!isDoomed(self, turn)) begin(self, turn);
+    if (!turn.hasFollowUp(
+        step -> step instanceof BeginElement(long next) && isIn(scope, next, turn)))
+      checkJoins(scope, turn);
+  }
+
+  private static boolean isIn(ElementInstance scope, long key, Turn turn) {
+    ElementInstance at = turn.state().elements().get(key);
+    return at != null && at.scopeKey() == scope.key();
+  }
+
+  /// Does the first step of an element instance that a token has just created.
+  ///
+  /// @return `false` if a pause stops the token there
+  static boolean beginUnlessStopped(long key, Turn turn) {
+    ElementInstance self = turn.state().elements().get(key);
+    if (turn.stopsBefore(self)) return false;
+    begin(self, turn);
+    return true;
+  }
+
+  /// @return `false` if a pause stops the token at the element
+  private static boolean activate(ElementInstance scope, int index, int flow, Turn turn) {
     Element element = scope.definition().model().element(index);
     if (scope.isInterrupted()) {
       // What waited at joins is gone already.
       if (!element.isJoin()) Scopes.dropToken(scope.key(), turn);
-      return;
+      return true;
     }
     // The previous element has triggered an event whose termination of this scope comes next. An
     // element that was entered meanwhile would apply its output parameters.
-    if (Camunda7Rules.applyTo(scope, turn) && !Subscriptions.goesOn(scope, turn)) return;
+    if (Camunda7Rules.applyTo(scope, turn) && !Subscriptions.goesOn(scope, turn)) return true;
     Cause cause = flow == ActivateElement.START ? Scopes.causeOfFirst(scope) : Cause.TOKEN;
     if (flow >= 0 && element.isJoin()) {
       List<Flow> spent = tokensFor(element, scope, turn);
-      if (spent == null) return;
+      if (spent == null) return true;
       turn.append(new TokensSpent(scope.key(), spent));
       cause = Cause.JOIN;
     }
-    enter(placeIn(scope, element, turn), cause, turn);
+    Place place = placeIn(scope, element, turn);
+    turn.append(new ElementActivating(place, cause, turn.startTimeMs()));
+    return beginUnlessStopped(place.key(), turn);
   }
 
   /// Goes on behind a join whose tokens are spent.

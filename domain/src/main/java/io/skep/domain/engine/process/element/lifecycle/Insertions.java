@@ -25,15 +25,18 @@ import java.util.List;
 public final class Insertions {
   private Insertions() {}
 
-  static void enter(EnterElement command, Turn turn) {
+  /// @return `false` if a pause stops the token at the element
+  static boolean enter(EnterElement command, Turn turn) {
     if (command.steps() > 0) {
       turn.then(
           new EnterElement(
               command.scopeKey(), command.element(), command.variables(), command.steps() - 1));
-      return;
+      return true;
     }
-    if (comesAfterTerminations(command, turn)) turn.then(command);
-    else enter(command.scopeKey(), command.element(), command.variables(), turn);
+    if (!comesAfterTerminations(command, turn))
+      return enter(command.scopeKey(), command.element(), command.variables(), turn);
+    turn.then(command);
+    return true;
   }
 
   /// Keeps Zeebe's order of records: a modification's terminations come before its activations. It
@@ -44,23 +47,23 @@ public final class Insertions {
     return scope != null && Terminations.areQueuedIn(scope, turn);
   }
 
-  private static void enter(long scopeKey, int index, JsonObject variables, Turn turn) {
+  private static boolean enter(long scopeKey, int index, JsonObject variables, Turn turn) {
     ElementInstance scope = turn.state().elements().get(scopeKey);
-    if (scope == null || !scope.isActive()) return;
+    if (scope == null || !scope.isActive()) return true;
     if (scope.isInterrupted()) {
       Scopes.dropToken(scopeKey, turn);
-      return;
+      return true;
     }
     Element element = scope.definition().model().element(index);
     if (element.isJoin() && turn.has(Feature.INSERTION_AT_JOINS)) {
       // A token that waits at a join cannot carry variables.
-      if (variables.size() == 0 && waitAt(element, scope, turn)) return;
+      if (variables.size() == 0 && waitAt(element, scope, turn)) return true;
       takeAlong(element, scope, turn);
     }
     Place place = Elements.placeIn(scope, element, turn);
     turn.append(new ElementActivating(place, Cause.TOKEN, turn.startTimeMs()));
     Variables.setLocal(place.key(), place.processInstanceKey(), variables, turn);
-    Elements.begin(turn.state().elements().get(place.key()), turn);
+    return Elements.beginUnlessStopped(place.key(), turn);
   }
 
   /// A token that is inserted at a join replaces the tokens that can no longer arrive, and waits

@@ -40,7 +40,7 @@ public final class Runaways {
   private Runaways() {}
 
   /// Whether a step only advances the instance, so that a termination does not depend on it.
-  static boolean canWait(Command step) {
+  public static boolean canWait(Command step) {
     return step instanceof ActivateElement
         || step instanceof EnterEvent
         || step instanceof CompleteElement

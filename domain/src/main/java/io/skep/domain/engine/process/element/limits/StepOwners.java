@@ -3,6 +3,7 @@ package io.skep.domain.engine.process.element.limits;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.condition.ConditionCommand.CheckCondition;
+import io.skep.domain.engine.process.element.ElementCommand.BeginElement;
 import io.skep.domain.engine.process.element.ElementCommand.CompleteElement;
 import io.skep.domain.engine.process.element.ElementCommand.ContinueFollowUps;
 import io.skep.domain.engine.process.element.ElementCommand.ContinueListeners;
@@ -31,6 +32,7 @@ public final class StepOwners {
       case CompleteElement(long key, _) -> key;
       case TerminateElement(long key) -> key;
       case TerminateEmptied(long key) -> key;
+      case BeginElement(long key) -> key;
       case ResumeElement(long key) -> key;
       case ContinueListeners(long key, _) -> key;
       case ContinueLoop(long key) -> key;

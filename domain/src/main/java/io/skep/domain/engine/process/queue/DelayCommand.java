@@ -1,0 +1,54 @@
+package io.skep.domain.engine.process.queue;
+
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.CommandKind;
+import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.process.signal.SignalCommand.ReachListeners;
+import io.skep.domain.json.JsonObject;
+import java.util.List;
+
+/// The steps with which events and results wait among the causes of a delayed instance, and the
+/// message that announces such instances to other partitions.
+public sealed interface DelayCommand extends Command {
+  CommandKind STEP = CommandKind.step();
+
+  @Override
+  default CommandKind kind() {
+    return STEP;
+  }
+
+  /// Fires a timer that has become due, or would have without the delay.
+  ///
+  /// @param isManual whether an operator has triggered it, whatever its date
+  record TriggerQueuedTimer(long timerKey, boolean isManual) implements DelayCommand {}
+
+  /// Correlates a message that a subscription holds.
+  record TakeQueuedMessage(long subscriptionKey, long messageKey) implements DelayCommand {}
+
+  /// Brings a signal to a root instance and the instances that it has called.
+  ///
+  /// @param subscriptionKey the receiver; 0 for all subscriptions that opened after the broadcast
+  record ReceiveQueuedSignal(long processInstanceKey, long subscriptionKey, ReachListeners signal)
+      implements DelayCommand {}
+
+  /// Lets workers activate a job, whose variables the earlier causes could still have changed.
+  record OfferJob(long jobKey) implements DelayCommand {}
+
+  /// Looks for the event that catches the error of a job.
+  record CatchJobError(long jobKey, String errorCode, String errorMessage, JsonObject variables)
+      implements DelayCommand {}
+
+  /// Sets the variables of a failed job, or of the job of an ad-hoc sub-process.
+  record SetJobVariables(long elementInstanceKey, JsonObject variables, boolean hasFailed)
+      implements DelayCommand {}
+
+  /// Replaces what a partition knows of the delayed instances of another one.
+  record AnnounceLags(int partitionId, List<Lag> lags) implements DelayCommand {
+    private static final CommandKind KIND = CommandKind.ofMembers().needing(Feature.WHOLE_CAUSES);
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+}

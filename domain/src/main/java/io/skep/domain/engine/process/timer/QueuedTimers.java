@@ -1,0 +1,101 @@
+package io.skep.domain.engine.process.timer;
+
+import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.process.element.ElementEvent.TimerQueued;
+import io.skep.domain.engine.process.element.ElementInstance;
+import io.skep.domain.engine.process.element.PartKind;
+import io.skep.domain.engine.process.element.event.AttachedEvent;
+import io.skep.domain.engine.process.element.event.Subscriptions;
+import io.skep.domain.engine.process.element.event.definition.TimerDefinition;
+import io.skep.domain.engine.process.element.model.Element;
+import io.skep.domain.engine.process.element.model.ProcessModel;
+import io.skep.domain.engine.process.element.task.ReceiveTask;
+import io.skep.domain.engine.process.instance.Children;
+import io.skep.domain.engine.process.queue.DelayCommand.TriggerQueuedTimer;
+import io.skep.domain.engine.process.queue.Delays;
+import io.skep.domain.engine.process.queue.Moment;
+import io.skep.domain.engine.process.queue.ProcessName;
+import io.skep.domain.engine.process.queue.Restraints;
+import org.jspecify.annotations.NullMarked;
+
+/// Gives the timers of delayed and paused instances their places among the causes, by their dates.
+@NullMarked
+public final class QueuedTimers {
+  private QueuedTimers() {}
+
+  /// Queues a due timer if its process is paused, or its instance has earlier causes.
+  ///
+  /// @return whether the timer must not fire now
+  static boolean queues(Timer timer, Turn turn) {
+    if (turn.gateIfNeeded() == null) return false;
+    ElementInstance holder = holderOf(timer, turn);
+    ProcessName process = turn.state().loads().of(holder.definition().key()).name();
+    if (!Delays.isBehind(holder, turn) && !Restraints.isPaused(process, turn.state())) return false;
+    queue(turn.state().timers().get(timer.key()), turn);
+    return true;
+  }
+
+  private static void queue(Timer timer, Turn turn) {
+    if (timer.isQueued()) return;
+    turn.append(new TimerQueued(timer.key(), true));
+    queueAt(timer.start().dueAtMs(), timer, turn);
+  }
+
+  /// A timer fires as its millisecond begins, and timers of one millisecond by their keys.
+  private static void queueAt(long atMs, Timer timer, Turn turn) {
+    var moment = new Moment(atMs, Long.MIN_VALUE + timer.key(), false);
+    Delays.queue(holderOf(timer, turn), moment, new TriggerQueuedTimer(timer.key(), false), turn);
+  }
+
+  /// Queues the due timers of an instance, except the cycles that wait for the end of a hold.
+  public static void queueOverdue(ElementInstance process, Turn turn) {
+    if (!hasTimerEvent(process.definition().model())) return;
+    for (ElementInstance at : Children.withDescendants(process, turn)) {
+      for (long key : at.parts(PartKind.TIMER)) {
+        Timer timer = turn.state().timers().get(key);
+        if (timer.start().dueAtMs() <= turn.nowMs()
+            && !turn.state().timers().isStopped(timer)
+            && !(timer.repeats() && Restraints.isAtHold(process.definition().key(), turn.state())))
+          queue(timer, turn);
+      }
+    }
+  }
+
+  private static boolean hasTimerEvent(ProcessModel model) {
+    return model.elements().stream()
+        .flatMap(element -> Subscriptions.awaitedEvents(element, model).stream())
+        .anyMatch(event -> event.definition() instanceof TimerDefinition);
+  }
+
+  /// Queues a timer that a delayed cause has started, if it would be due by now without the delay.
+  /// A deadline of work gets its whole duration, because that work has been delayed too.
+  public static void started(long key, Turn turn) {
+    Timer timer = turn.state().timers().get(key);
+    ElementInstance holder = holderOf(timer, turn);
+    if (!Delays.isLate(holder, turn)) return;
+    Element event = holder.definition().model().element(timer.event());
+    boolean isWait = !(event instanceof AttachedEvent) || holder.element() instanceof ReceiveTask;
+    boolean isShifted =
+        isWait
+            && Subscriptions.definition(event) instanceof TimerDefinition(var kind, _)
+            && kind == TimerDefinition.Kind.DURATION;
+    long atMs = timer.start().dueAtMs() - (isShifted ? turn.nowMs() - turn.causeMs() : 0);
+    if (atMs <= turn.nowMs()) queueAt(atMs, timer, turn);
+  }
+
+  /// Fires a queued timer. One that is not due yet fires only if a later cause would overtake it.
+  public static void trigger(long key, boolean isManual, Turn turn) {
+    Timer timer = turn.state().timers().get(key);
+    if (timer == null) return;
+    boolean isDue = timer.isQueued() || timer.start().dueAtMs() <= turn.nowMs();
+    if (timer.isQueued()) turn.append(new TimerQueued(key, false));
+    if (isManual
+        || (!turn.state().timers().isAtLimit(timer)
+            && (isDue || Delays.hasLaterCause(holderOf(timer, turn), turn))))
+      Timers.trigger(key, turn);
+  }
+
+  private static ElementInstance holderOf(Timer timer, Turn turn) {
+    return turn.state().elements().get(timer.elementInstanceKey());
+  }
+}

@@ -1,0 +1,29 @@
+package io.skep.domain.engine.process.queue;
+
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.skep.domain.Seeds;
+import io.skep.domain.engine.Engine;
+import org.junit.jupiter.api.Test;
+
+/// A delay changes no result: see [DelayedPair]. `-Dseeds=` sets the number of models.
+class SameWithoutDelaysTest {
+  private static final int SEEDS = Integer.getInteger("seeds", 300);
+
+  @Test
+  void shouldGiveTheSamePathsValuesAndIncidents() {
+    Seeds.of(SEEDS, random -> new DelayedPair(random, false).compare(Engine.LOGIC_VERSION));
+  }
+
+  @Test
+  void shouldFindTheWrongResultsOfLogic18() {
+    assertThrows(
+        AssertionError.class,
+        () -> Seeds.of(200, random -> new DelayedPair(random, false).compare(18)));
+  }
+
+  @Test
+  void shouldKeepTheInvariantsAndSurviveRestartsWhileCausesWait() {
+    Seeds.of(SEEDS / 30, random -> new DelayedPair(random, true).compare(Engine.LOGIC_VERSION));
+  }
+}
