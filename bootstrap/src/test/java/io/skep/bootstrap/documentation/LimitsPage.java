@@ -9,7 +9,6 @@ import io.skep.domain.cluster.PartitionDistribution;
 import io.skep.domain.cluster.layout.StepLimits;
 import io.skep.domain.engine.HeapLimits;
 import io.skep.domain.engine.admin.savedview.ViewLimits;
-import io.skep.domain.engine.process.element.limits.ElementLimit;
 import io.skep.domain.engine.process.element.limits.Runaways;
 import io.skep.domain.limit.DeploymentLimits;
 import io.skep.domain.limit.Limit;
@@ -79,13 +78,18 @@ final class LimitsPage {
       evaluations larger than 0.5 MB, it runs them one at a time. At `1g` and above, the limits are not divided among
       partitions, so you need more memory if instances approach the limits on many partitions at once.
 
-      | `SKEP_MEMORY` | Partitions on the broker | MB of values in one evaluation, and of new variables between wait states | New element instances and tokens between wait states | Active elements of one process instance | MB of variables in one process instance |
+      | `SKEP_MEMORY` | Partitions on the broker | MB of values in one evaluation, and of new variables between wait states | New element instances and tokens between wait states | MB of memory for one process instance and those that it has called | MB of variables in one process instance |
       |---|---|---|---|---|---|
       HEAPS
       The size of a variable is its name, its value and 64 bytes of overhead. A request that would grow an instance beyond
       its limit is rejected with 409 or FAILED_PRECONDITION. A request that does not grow the instance is always accepted.
       A message or signal that does not fit raises an incident: the message stays buffered for its time to live, and the
       instance misses the signal. A caller that waits for the correlation gets 404, as if no subscription existed.
+
+      The memory of an instance is counted, not measured: 300 bytes for each active element, 170 for each job, task, timer or
+      subscription, 100 for each scope with variables, and 48 for each variable. Names, values and other texts count three
+      times, because they are copied while the instance is stored. A value of 1 KiB or more counts once, however many variables
+      have it, and adds 300 bytes. An iteration of a service task counts about 800 bytes.
 
       Request limits are checked before a command is written to the log. Commands and state that are already in a log or
       checkpoint are processed and loaded regardless of their size.
@@ -158,7 +162,7 @@ final class LimitsPage {
                     isShared ? held : "any",
                     limits.workMegabytes(),
                     number(limits.scaled(Runaways.MAX_ELEMENTS)),
-                    number(ElementLimit.of(limits)),
+                    number(limits.weightBytes() >> 20),
                     limits.instanceBytes() >> 20));
       }
     }
@@ -317,8 +321,8 @@ final class LimitsPage {
     byHeap("new element instances and tokens between wait states", Runaways.MAX_ELEMENTS);
     byHeap("MB of new variables between wait states", HeapLimits.UNKNOWN.workMegabytes());
     row(
-        "active elements of one process instance",
-        number(ElementLimit.MAX_ELEMENTS) + " at most",
+        "memory of one process instance, with the instances that it has called",
+        "7/16 of the heap at most",
         INCIDENT,
         "[depends on the heap](#limits-that-follow-the-heap)");
     row(

@@ -1,5 +1,7 @@
 package io.skep.domain.engine;
 
+import static java.util.Objects.requireNonNull;
+
 import io.skep.domain.encoding.CorruptStateException;
 import io.skep.domain.encoding.StateReader;
 import io.skep.domain.encoding.StateWriter;
@@ -77,6 +79,7 @@ public final class EngineRestore {
           state.startSubscriptions().restored();
           state.startTimers().restored();
           state.loads().restored(state.processes()::restoredVersion);
+          state.elements().weights().restored(key -> requireNonNull(state.loads().weightOf(key)));
           state.jobs().indexed(state.processes()::restoredVersion);
           state.processes().restored();
         });

@@ -28,6 +28,9 @@ public record HeapLimits(int heapMegabytes) {
   /// queued requests also use memory.
   private static final int INSTANCE_SHARE = 8;
 
+  /// An instance is stored in one array, whose length is limited however large the heap is.
+  private static final long MAX_WEIGHED_BYTES = 512L << 20;
+
   /// The parsed variables of all partitions get an eighth of the heap.
   private static final int CACHES_SHARE = 8;
 
@@ -74,6 +77,12 @@ public record HeapLimits(int heapMegabytes) {
   /// Scales down a limit that is meant for large heaps, in proportion to [#workMegabytes].
   public int scaled(int limit) {
     return (int) ((long) limit * workMegabytes() / MAX_WORK_MEGABYTES);
+  }
+
+  /// The [weight][io.skep.domain.engine.kernel.store.Weight] up to which a root instance may grow,
+  /// with all that it has called. It has room for elements beside variables of [#instanceBytes].
+  public long weightBytes() {
+    return Math.min(instanceBytes(), MAX_WEIGHED_BYTES) * 7 / 2;
   }
 
   /// The size in bytes up to which clients may grow the variables of one process instance.

@@ -7,6 +7,7 @@ import io.skep.domain.engine.kernel.store.Aggregate;
 import io.skep.domain.engine.kernel.store.Aggregate.Kind;
 import io.skep.domain.engine.kernel.store.Aggregates;
 import io.skep.domain.engine.kernel.store.IndexedTable;
+import io.skep.domain.engine.process.element.limits.WeightEntries;
 
 /// Writes and restores index entries. An index entry is all that a partition keeps in memory of an
 /// evicted aggregate. Checkpoints store an entry with each record, so that a restore need not read
@@ -18,7 +19,7 @@ import io.skep.domain.engine.kernel.store.IndexedTable;
 final class IndexEntries {
   /// Raise this when the bytes of any entry or the values of fingerprints change. Stored entries of
   /// another version are not used.
-  private static final int FORMAT = 4;
+  private static final int FORMAT = 5;
 
   /// Includes the logic version, because a new release may read other things from a deployed file.
   static final int VERSION = Engine.LOGIC_VERSION << 16 | FORMAT;
@@ -56,7 +57,10 @@ final class IndexEntries {
     out.writeByte(aggregate.kind().ordinal());
     contents.forEachKey(aggregate, owned -> out.writeLong(owned - key));
     out.writeLong(NO_MORE_KEYS);
-    if (aggregate.kind() == Kind.INSTANCE) state.startLocks().writeIndexEntry(key, out);
+    if (aggregate.kind() == Kind.INSTANCE) {
+      state.startLocks().writeIndexEntry(key, out);
+      WeightEntries.write(state.elements().get(key), state, out);
+    }
     tableOf(aggregate.kind()).writeIndexEntry(key, out);
   }
 
@@ -85,7 +89,10 @@ final class IndexEntries {
     aggregates.restore(key, kind, place, recordBytes);
     for (long distance; (distance = in.readLong()) != NO_MORE_KEYS; )
       aggregates.restoreKey(key + distance, key);
-    if (kind == Kind.INSTANCE) state.startLocks().restoreIndexEntry(key, in);
+    if (kind == Kind.INSTANCE) {
+      state.startLocks().restoreIndexEntry(key, in);
+      WeightEntries.restore(key, state, in);
+    }
     tableOf(kind).restoreIndexEntry(key, in);
     if (!in.atEnd())
       throw new CorruptStateException("Expected the end of an index entry, but there is more");

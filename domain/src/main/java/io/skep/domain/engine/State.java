@@ -180,7 +180,7 @@ public final class State {
 
   private void createTables() {
     due = new DueIndex(journal);
-    loads = new ProcessLoads(journal);
+    loads = new ProcessLoads(journal, () -> Feature.MEMORY_LIMIT.isIn(logicVersion));
     processes = new ProcessTable(journal, aggregates, settings);
     resources = new ResourceTable(journal, aggregates, settings);
     distributions = new DistributionTable(journal, due);
@@ -188,7 +188,8 @@ public final class State {
     elements = new ElementInstanceTable(journal, aggregates, fingerprints, loads, storesValuesOnce);
     awaitedResults = new AwaitedResultTable(journal, aggregates);
     long lastValueKey = variables == null ? 0 : variables.values().lastKey();
-    var values = new ValueTable(journal, aggregates, fingerprints, lastValueKey);
+    var values =
+        new ValueTable(journal, aggregates, fingerprints, elements.weights(), lastValueKey);
     variables = new VariableTable(journal, aggregates, elements, values, storesValuesOnce);
     jobTypes = new JobTypeTable(settings);
     quotas = new QuotaTable(journal, jobTypes);

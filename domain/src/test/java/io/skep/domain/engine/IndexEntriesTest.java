@@ -101,10 +101,10 @@ class IndexEntriesTest {
     checksums.forEach((kind, crc) -> found.append("\n%s %x".formatted(kind, crc.getValue())));
     assertEquals(
         """
-        format 4
+        format 5
         MESSAGE 5bb91815
         MESSAGE_SUBSCRIPTION c349886b
-        INSTANCE a41c2f3e
+        INSTANCE edebfaa4
         DEFINITION 1ec06c96
         RESOURCE 4b4e525a
         CLAIM 9deb373f

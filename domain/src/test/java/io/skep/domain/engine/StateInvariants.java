@@ -67,6 +67,7 @@ public final class StateInvariants {
     if (lossless) Standstill.reasons(state);
     new StateInvariants(state).checkRows();
     QueueInvariants.check(state);
+    WeightInvariants.check(state);
   }
 
   private void checkRows() {

@@ -25,6 +25,12 @@ public final class Aggregate {
   private long mostVariableBytes;
   private int elements;
 
+  /// The sum of its rows' weights, and the sums that count it; `null` if there is none.
+  long weight;
+
+  private Weight process;
+  private Weight tree;
+
   Aggregate(long key, Kind kind) {
     this.key = key;
     this.kind = kind;
@@ -85,6 +91,43 @@ public final class Aggregate {
 
   public void addElements(int count) {
     elements += count;
+  }
+
+  /// The [Weight] of a process instance in bytes, as of the last [Journal#weigh].
+  public long weight() {
+    return weight;
+  }
+
+  void gain(long bytes) {
+    weight += bytes;
+    if (process != null) process.bytes += bytes;
+    if (tree != null) tree.bytes += bytes;
+  }
+
+  /// The weight of its process, or `null`.
+  public Weight process() {
+    return process;
+  }
+
+  /// The weight of its root instance with all that belongs to it, or `null` if that is its own.
+  public Weight tree() {
+    return tree;
+  }
+
+  /// Takes its weight to another [#process].
+  public void moveToProcess(Weight other) {
+    process = move(process, other);
+  }
+
+  /// Takes its weight to another [#tree].
+  public void moveToTree(Weight other) {
+    tree = move(tree, other);
+  }
+
+  private Weight move(Weight from, Weight to) {
+    if (from != null) from.bytes -= weight;
+    if (to != null) to.bytes += weight;
+    return to;
   }
 
   /// No less than its variables take. Not stored, and different on each replica: it saves

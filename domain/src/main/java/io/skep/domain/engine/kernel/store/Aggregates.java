@@ -271,6 +271,11 @@ public final class Aggregates implements Journal.Undoable {
     return present.get(key) != null || absent.placeOf(key) != Archive.NOWHERE;
   }
 
+  /// The key of the evicted aggregate that a key belongs to, 0 if there is none.
+  public long evictedOwnerOf(long key) {
+    return absent.ownerOf(key);
+  }
+
   /// Registers one that was stored before this process began, without loading it.
   ///
   /// @param recordBytes the length of its record
@@ -304,7 +309,9 @@ public final class Aggregates implements Journal.Undoable {
     aggregate.place = place;
     aggregate.usedIn = checkpoints;
     enter(aggregate);
+    int first = journal.unweighed.size();
     contents.load(aggregate, bytes);
+    journal.unweighed.weighLoaded(first);
     return aggregate;
   }
 
@@ -328,6 +335,7 @@ public final class Aggregates implements Journal.Undoable {
 
   /// Begins a checkpoint. There is one at a time, and it begins between two turns.
   public void beginCheckpoint() {
+    journal.weigh();
     checkpoints++;
     awaited = changed;
     changed = new AggregateList();

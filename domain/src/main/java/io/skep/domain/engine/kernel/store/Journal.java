@@ -13,9 +13,16 @@ public final class Journal {
   private Object[] values = new Object[64];
   private int size;
   private long turn;
+  final UnweighedRows unweighed = new UnweighedRows();
+
+  /// Brings all [Weight]s up to date. Not while an event is being applied.
+  public void weigh() {
+    unweighed.weigh();
+  }
 
   /// Begins a turn. What the one before did can no longer be taken back.
   public void begin() {
+    weigh();
     if (size > 0) {
       Arrays.fill(places, 0, size, null);
       Arrays.fill(values, 0, size, null);

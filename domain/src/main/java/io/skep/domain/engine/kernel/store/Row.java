@@ -9,6 +9,17 @@ public abstract class Row implements Cloneable {
   /// What it is a part of, `null` if nothing. Kept by the table.
   Aggregate owner;
 
+  /// What [#weigh] gave last, and its owner counts. Kept by the table.
+  int weight;
+
+  /// Whether it may have changed since. Kept by the table.
+  boolean isUnweighed;
+
+  /// The [Weight] of a row of a process instance, in bytes. It is asked for after each change.
+  protected long weigh() {
+    return 0;
+  }
+
   /// A copy that can be changed without changing this one. Rows with parts that are changed in
   /// place have to copy those as well.
   protected Row copy() {

@@ -49,7 +49,7 @@ public final class Table<R extends Row> implements Journal.Undoable {
   /// Puts a row that this turn has made and that belongs to nothing.
   public void insert(long key, R row) {
     row.turn = journal.turn();
-    journal.note(this, key, rows.put(key, row));
+    journal.note(this, key, put(key, row));
   }
 
   /// Puts a row that this turn has made.
@@ -57,6 +57,24 @@ public final class Table<R extends Row> implements Journal.Undoable {
     aggregates.changing(owner);
     row.owner = owner;
     insert(key, row);
+    weighLater(row);
+  }
+
+  /// Puts a row in place of another, and lets their owner count it instead.
+  ///
+  /// @param row `null` to remove the other
+  private R put(long key, R row) {
+    R before = row == null ? rows.remove(key) : rows.put(key, row);
+    if (before != null) before.isUnweighed = false;
+    if (before != null && before.weight != 0) before.owner.gain(-before.weight);
+    if (row != null && row.weight != 0) row.owner.gain(row.weight);
+    return before;
+  }
+
+  private R weighLater(R row) {
+    if (row.owner != null && row.owner.kind() == Aggregate.Kind.INSTANCE)
+      journal.unweighed.add(row);
+    return row;
   }
 
   /// The row for changing.
@@ -68,12 +86,13 @@ public final class Table<R extends Row> implements Journal.Undoable {
     if (row == null)
       throw new IllegalStateException(
           "Expected a row with key %d, but there is none".formatted(key));
-    if (row.turn == journal.turn()) return row;
+    if (row.turn == journal.turn()) return weighLater(row);
     if (row.owner != null) aggregates.changing(row.owner);
     R copy = (R) row.copy();
     copy.owner = row.owner;
+    copy.weight = row.weight;
     insert(key, copy);
-    return copy;
+    return weighLater(copy);
   }
 
   /// The row that was there, or `null`.
@@ -81,7 +100,7 @@ public final class Table<R extends Row> implements Journal.Undoable {
     R row = get(key);
     if (row == null) return null;
     if (row.owner != null) aggregates.changing(row.owner);
-    rows.remove(key);
+    put(key, null);
     journal.note(this, key, row);
     return row;
   }
@@ -89,14 +108,13 @@ public final class Table<R extends Row> implements Journal.Undoable {
   @Override
   @SuppressWarnings("unchecked")
   public void undo(long key, Object row) {
-    if (row == null) rows.remove(key);
-    else rows.put(key, (R) row);
+    put(key, (R) row);
   }
 
   /// Puts a row that was there before, as part of bringing back its aggregate. No turn has made it.
   public void load(long key, Aggregate owner, R row) {
     row.owner = owner;
-    rows.put(key, row);
+    rows.put(key, weighLater(row));
   }
 
   /// Lets go of a row because its aggregate leaves memory.

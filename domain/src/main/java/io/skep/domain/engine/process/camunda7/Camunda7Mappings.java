@@ -108,7 +108,9 @@ public final class Camunda7Mappings {
       return false;
     }
     if (isInterrupted && value.json().length > VariableSizeLimit.MAX_VALUE_BYTES) return true;
-    if (!VariableSizeLimit.fits(scope, target, value.json(), turn)) return false;
+    // An incident would block the interruption.
+    if (isInterrupted) turn.made(value.json().length);
+    else if (!VariableSizeLimit.fits(scope, target, value.json(), turn)) return false;
     values.put(target, value.json());
     return true;
   }

@@ -15,6 +15,11 @@ public final class Compensation extends PlacedPart {
   }
 
   @Override
+  protected long weighContent() {
+    return 0;
+  }
+
+  @Override
   public void fields(Fields fields) {
     event = fields.integer(1, event);
   }

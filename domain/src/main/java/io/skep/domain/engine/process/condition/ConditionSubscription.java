@@ -22,6 +22,11 @@ public final class ConditionSubscription extends Subscription<ConditionSubscript
   }
 
   @Override
+  protected long weighContent() {
+    return 0;
+  }
+
+  @Override
   protected Start fields(Fields fields, Start start) {
     return new Start(fields.integer(1, start.event), fields.flag(2, start.interrupting));
   }

@@ -4,6 +4,7 @@ import io.skep.domain.encoding.Fields;
 import io.skep.domain.encoding.Numbered;
 import io.skep.domain.encoding.RecordForm;
 import io.skep.domain.encoding.StateReader;
+import io.skep.domain.engine.kernel.store.Weight;
 import io.skep.domain.engine.kernel.trace.OpenSpan;
 import io.skep.domain.engine.process.deployment.rollout.RolloutMark;
 import io.skep.domain.engine.process.element.limits.ElementAllowance;
@@ -210,6 +211,17 @@ final class Attachments implements Cloneable {
     read.endedBy = event;
     read.endedWith = variables;
     return read;
+  }
+
+  /// The weight of the content that can be large. Delayed steps and [#endedWith] do not count, so
+  /// that a delay does not bring an instance to its limit.
+  long weigh() {
+    return Weight.of(loop == null ? null : loop.items())
+        + Weight.of(occurredWith)
+        + Weight.of(keptVariables)
+        + Weight.of(secretPlaces)
+        + Weight.of(taskSummary)
+        + Weight.of(taskPostponements);
   }
 
   /// The arrays are shared: they are replaced, not written to.

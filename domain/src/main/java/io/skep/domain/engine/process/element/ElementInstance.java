@@ -7,6 +7,7 @@ import io.skep.domain.encoding.Stored;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.kernel.store.Row;
+import io.skep.domain.engine.kernel.store.Weight;
 import io.skep.domain.engine.kernel.trace.InstanceTrace;
 import io.skep.domain.engine.kernel.trace.OpenSpan;
 import io.skep.domain.engine.process.deployment.ProcessDefinition;
@@ -65,6 +66,11 @@ public final class ElementInstance extends Row implements Stored {
     var copy = (ElementInstance) super.copy();
     if (attachments != Attachments.NONE) copy.attachments = attachments.copy();
     return copy;
+  }
+
+  @Override
+  protected long weigh() {
+    return Weight.ELEMENT + (attachments == Attachments.NONE ? 0 : attachments.weigh());
   }
 
   @Override
@@ -513,7 +519,7 @@ public final class ElementInstance extends Row implements Stored {
     return attachments.allowance;
   }
 
-  /// Whether the limit of active elements has stopped this process instance.
+  /// Whether the limit of its size has stopped this process instance.
   public boolean isAtElementLimit() {
     return attachments.allowance != null && attachments.allowance.isExhausted();
   }

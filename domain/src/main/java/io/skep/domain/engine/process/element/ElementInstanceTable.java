@@ -22,6 +22,7 @@ import io.skep.domain.engine.process.element.ElementEvent.SignalStartsCounted;
 import io.skep.domain.engine.process.element.ElementEvent.StepsReleased;
 import io.skep.domain.engine.process.element.ElementEvent.StepsStopped;
 import io.skep.domain.engine.process.element.lifecycle.DeferredEvents;
+import io.skep.domain.engine.process.element.limits.InstanceWeights;
 import io.skep.domain.engine.process.element.limits.StepUsage;
 import io.skep.domain.engine.process.element.model.Element;
 import io.skep.domain.engine.process.element.model.Flow;
@@ -50,6 +51,7 @@ public final class ElementInstanceTable implements IndexedTable {
   private final DetailedInstances detailed;
   private final BooleanSupplier storesValuesOnce;
   private final ProcessLoads loads;
+  private final InstanceWeights weights;
   private final QueuedInstances queued;
   private final Journal.Undoable counting =
       (by, owner) -> ((Aggregate) owner).addElements((int) -by);
@@ -70,6 +72,7 @@ public final class ElementInstanceTable implements IndexedTable {
     rows = new Table<>(journal, aggregates);
     counts = new InstanceCounts(journal);
     this.loads = loads;
+    weights = new InstanceWeights(journal, aggregates);
     queued = new QueuedInstances(journal);
     suspended = new SuspendedInstances(journal);
     detailed = new DetailedInstances(journal, fingerprints, this);
@@ -99,6 +102,10 @@ public final class ElementInstanceTable implements IndexedTable {
   /// The instances that are large on disk.
   public LargeAggregates large() {
     return aggregates.large();
+  }
+
+  public InstanceWeights weights() {
+    return weights;
   }
 
   public QueuedInstances queued() {
@@ -332,6 +339,7 @@ public final class ElementInstanceTable implements IndexedTable {
         Attachments called = rows.edit(calledKey).attach();
         called.callerKey = key;
         called.callDepth = depth;
+        weights.called(rows.get(calledKey).owner(), rows.get(key).owner());
       }
       case CalledProcessEnded(long key) -> {
         rows.edit(key).attach().calledKey = 0;
@@ -361,6 +369,8 @@ public final class ElementInstanceTable implements IndexedTable {
     if (waitsOf(instance) > 0) countWaits(instance, by * waitsOf(instance));
     if (isProcess) {
       counts.add(instance.definition().key(), by);
+      weights.countIn(
+          instance.owner(), by > 0 ? loads.weightOf(instance.definition().key()) : null);
       return;
     }
     grow(instance.owner(), by);
@@ -453,6 +463,7 @@ public final class ElementInstanceTable implements IndexedTable {
       queued.remove(gone);
       suspended.remove(key);
       detailed.remove(gone);
+      weights.ended(gone.owner());
       aggregates.end(gone.owner());
       return;
     }
@@ -493,7 +504,10 @@ public final class ElementInstanceTable implements IndexedTable {
   /// Puts an instance that was stored into its scope.
   private void put(ElementInstance instance, Aggregate owner) {
     rows.load(instance.key(), owner, instance);
-    if (instance.scopeKey() == 0) return;
+    if (instance.scopeKey() == 0) {
+      weights.loading(owner, loads.weightOf(instance.definition().key()));
+      return;
+    }
     append(instance, rows.get(instance.scopeKey()));
     grow(owner, 1);
   }

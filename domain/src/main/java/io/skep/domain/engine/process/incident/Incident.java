@@ -1,6 +1,7 @@
 package io.skep.domain.engine.process.incident;
 
 import io.skep.domain.encoding.Fields;
+import io.skep.domain.engine.kernel.store.Weight;
 import io.skep.domain.engine.process.element.Place;
 import io.skep.domain.engine.process.element.PlacedPart;
 
@@ -24,6 +25,11 @@ public final class Incident extends PlacedPart {
     super(key, holder);
     this.type = IncidentType.UNKNOWN;
     this.message = "";
+  }
+
+  @Override
+  protected long weighContent() {
+    return Weight.of(message);
   }
 
   @Override

@@ -10,7 +10,7 @@ import io.skep.domain.engine.process.element.ElementCommand.ResumeElement;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.lifecycle.Elements;
 import io.skep.domain.engine.process.element.lifecycle.InputMappings;
-import io.skep.domain.engine.process.element.limits.ElementLimit;
+import io.skep.domain.engine.process.element.limits.MemoryLimit;
 import io.skep.domain.engine.process.incident.IncidentCommand.ResolveIncident;
 import io.skep.domain.engine.process.incident.IncidentEvent.*;
 import io.skep.domain.engine.process.job.Job;
@@ -135,7 +135,7 @@ public final class Incidents {
     turn.append(
         new IncidentResolved(
             key, of.type(), of.message(), of.elementInstanceKey(), of.jobKey(), of.place()));
-    ElementLimit.renew(turn.state().elements().get(of.elementInstanceKey()), key, turn);
+    MemoryLimit.release(turn.state().elements().get(of.elementInstanceKey()), key, turn);
   }
 
   /// Says why an expression did not give what was wanted.

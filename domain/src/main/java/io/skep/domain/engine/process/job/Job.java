@@ -1,6 +1,7 @@
 package io.skep.domain.engine.process.job;
 
 import io.skep.domain.encoding.Fields;
+import io.skep.domain.engine.kernel.store.Weight;
 import io.skep.domain.engine.process.element.Part;
 import io.skep.domain.engine.process.element.Place;
 
@@ -27,6 +28,13 @@ public final class Job extends Part {
   /// One that is to be read.
   Job(long key, Place holder) {
     this(new JobOrigin(key, "", holder, null), 0);
+  }
+
+  @Override
+  protected long weighContent() {
+    return Weight.of(type())
+        + Weight.of(worker)
+        + Weight.of(origin.details() == null ? null : origin.details().headers());
   }
 
   @Override

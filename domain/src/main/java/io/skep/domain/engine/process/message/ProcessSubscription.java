@@ -3,6 +3,7 @@ package io.skep.domain.engine.process.message;
 import io.skep.domain.encoding.Fields;
 import io.skep.domain.encoding.RecordForm;
 import io.skep.domain.encoding.StateReader;
+import io.skep.domain.engine.kernel.store.Weight;
 import io.skep.domain.engine.process.element.Place;
 import io.skep.domain.engine.process.element.event.Subscription;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,12 @@ public final class ProcessSubscription extends Subscription<ProcessSubscription.
   @Override
   protected Start by(int event, Start start) {
     return new Start(event, start.messageName, start.correlationKey, start.interrupting);
+  }
+
+  @Override
+  protected long weighContent() {
+    // The partition of the correlation key has a subscription with the same texts.
+    return Weight.PART + Weight.of(start().messageName()) + Weight.of(start().correlationKey());
   }
 
   @Override

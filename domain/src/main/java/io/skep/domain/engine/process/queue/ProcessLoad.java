@@ -1,13 +1,17 @@
 package io.skep.domain.engine.process.queue;
 
+import io.skep.domain.engine.kernel.store.Weight;
+
 /// The size of one process on a partition, and its work in the current log entry. [ProcessLoads]
 /// keeps it up to date.
 public final class ProcessLoad {
   private final ProcessName name;
+  final Weight weight = new Weight();
   long instances;
   long elements;
   long waits;
   long elementsBeforeBudget;
+  long bytesBeforeBudget;
   long stepsBeforeBudget;
   long records;
   long expressionSteps;
@@ -35,6 +39,11 @@ public final class ProcessLoad {
     return elements;
   }
 
+  /// The [Weight] of those instances and of their large values, including what is evicted.
+  public long weightBytes() {
+    return weight.bytes();
+  }
+
   /// The number of jobs, user tasks, subscriptions, incidents and calls that those elements have.
   public long waits() {
     return waits;
@@ -60,8 +69,8 @@ public final class ProcessLoad {
     return hasBackgroundWork;
   }
 
-  /// Whether earlier turns of this entry have used up its budget of expression steps or of new
-  /// elements.
+  /// Whether earlier turns of this entry have used up its budget of expression steps, new elements
+  /// or new bytes.
   public boolean isExhausted() {
     return isExhausted;
   }

@@ -3,6 +3,7 @@ package io.skep.domain.engine.process.queue;
 import static java.util.Objects.requireNonNull;
 
 import io.skep.domain.engine.kernel.store.Journal;
+import io.skep.domain.engine.kernel.store.Weight;
 import io.skep.domain.engine.process.deployment.DeployedProcess;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -10,6 +11,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongFunction;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +27,11 @@ public final class ProcessLoads {
   /// of a loop would fill the heap before any hold could act.
   private static final long ENTRY_BUDGET_ELEMENTS = 5_000;
 
+  /// The same after its [Weight] has grown by this much, which is about 5 MB of values.
+  private static final long ENTRY_BUDGET_BYTES = 16 << 20;
+
   private final Journal journal;
+  private final BooleanSupplier budgetsBytes;
   private final Map<ProcessName, ProcessLoad> byName = new LinkedHashMap<>();
   private final Long2ObjectHashMap<ProcessLoad> byDefinition = new Long2ObjectHashMap<>();
   private final List<ProcessLoad> touched = new ArrayList<>();
@@ -33,12 +39,14 @@ public final class ProcessLoads {
   private final Journal.Undoable ofElements = (by, load) -> ((ProcessLoad) load).elements -= by;
   private final Journal.Undoable ofWaits = (by, load) -> ((ProcessLoad) load).waits -= by;
 
-  /// Instances, elements and waits by definition key, until [#restored].
+  /// Instances, elements, waits and weight by definition key, until [#restored].
   private final Long2ObjectHashMap<long[]> restoring = new Long2ObjectHashMap<>();
 
   private boolean hasExhausted;
 
-  public ProcessLoads(Journal journal) {
+  /// @param budgetsBytes whether all brokers apply the budget of new bytes
+  public ProcessLoads(Journal journal, BooleanSupplier budgetsBytes) {
+    this.budgetsBytes = budgetsBytes;
     this.journal = journal;
   }
 
@@ -61,6 +69,12 @@ public final class ProcessLoads {
   /// The load of a version that has instances or start timers.
   public ProcessLoad of(long definitionKey) {
     return requireNonNull(byDefinition.get(definitionKey));
+  }
+
+  /// The weight of the process of a version that has instances; `null` before [#restored].
+  public @Nullable Weight weightOf(long definitionKey) {
+    ProcessLoad load = byDefinition.get(definitionKey);
+    return load == null ? null : load.weight;
   }
 
   /// `null` if the process has not run on this partition since the broker started.
@@ -93,10 +107,19 @@ public final class ProcessLoads {
 
   /// Counts a restored instance. Call [#restored] after the last one.
   public void restore(long definitionKey, long elements, long waits) {
-    long[] counts = restoring.computeIfAbsent(definitionKey, (long _) -> new long[3]);
+    long[] counts = restoredCounts(definitionKey);
     counts[0]++;
     counts[1] += elements;
     counts[2] += waits;
+  }
+
+  /// Counts the weight of a restored instance.
+  public void restoreWeight(long definitionKey, long bytes) {
+    restoredCounts(definitionKey)[3] += bytes;
+  }
+
+  private long[] restoredCounts(long definitionKey) {
+    return restoring.computeIfAbsent(definitionKey, (long _) -> new long[4]);
   }
 
   /// Assigns the restored counts to their processes, whose definitions may have come later.
@@ -107,6 +130,7 @@ public final class ProcessLoads {
           load.instances += counts[0];
           load.elements += counts[1];
           load.waits += counts[2];
+          load.weight.add(counts[3]);
         });
     restoring.clear();
   }
@@ -129,6 +153,7 @@ public final class ProcessLoads {
     if (load.isTouched) return load;
     touched.add(load);
     load.elementsBeforeBudget = load.elements;
+    load.bytesBeforeBudget = load.weightBytes();
     load.isTouched = true;
     return load;
   }
@@ -136,11 +161,15 @@ public final class ProcessLoads {
   /// Marks the processes that have exceeded their budget. Called after each turn, so that a single
   /// command always runs as far as it would without a budget.
   public void checkBudgets() {
+    journal.weigh();
     for (int i = 0; i < touched.size(); i++) {
       ProcessLoad load = touched.get(i);
       load.isOutOfSteps = load.expressionSteps - load.stepsBeforeBudget > ENTRY_BUDGET_STEPS;
       load.isExhausted =
-          load.isOutOfSteps || load.elements - load.elementsBeforeBudget > ENTRY_BUDGET_ELEMENTS;
+          load.isOutOfSteps
+              || load.elements - load.elementsBeforeBudget > ENTRY_BUDGET_ELEMENTS
+              || (load.weightBytes() - load.bytesBeforeBudget > ENTRY_BUDGET_BYTES
+                  && budgetsBytes.getAsBoolean());
       hasExhausted |= load.isExhausted;
     }
   }
@@ -154,10 +183,12 @@ public final class ProcessLoads {
   /// Gives all processes a new budget for their queues or timers, which new commands could
   /// otherwise keep from ever running.
   public void renewBudgets() {
+    journal.weigh();
     for (int i = 0; i < touched.size(); i++) {
       ProcessLoad load = touched.get(i);
       load.stepsBeforeBudget = load.expressionSteps;
       load.elementsBeforeBudget = load.elements;
+      load.bytesBeforeBudget = load.weightBytes();
       load.isOutOfSteps = false;
       load.isExhausted = false;
     }

@@ -1,6 +1,7 @@
 package io.skep.domain.engine.process.signal;
 
 import io.skep.domain.encoding.Fields;
+import io.skep.domain.engine.kernel.store.Weight;
 import io.skep.domain.engine.process.element.Place;
 import io.skep.domain.engine.process.element.event.Subscription;
 
@@ -19,6 +20,11 @@ public final class SignalSubscription extends Subscription<SignalSubscription.St
   @Override
   protected Start by(int event, Start start) {
     return new Start(event, start.signalName, start.tenantId, start.interrupting);
+  }
+
+  @Override
+  protected long weighContent() {
+    return Weight.of(start().signalName());
   }
 
   @Override

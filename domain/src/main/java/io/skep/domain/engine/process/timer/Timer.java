@@ -1,6 +1,7 @@
 package io.skep.domain.engine.process.timer;
 
 import io.skep.domain.encoding.Fields;
+import io.skep.domain.engine.kernel.store.Weight;
 import io.skep.domain.engine.process.element.Place;
 import io.skep.domain.engine.process.element.event.Subscription;
 
@@ -32,6 +33,11 @@ public final class Timer extends Subscription<Timer.Start> {
   @Override
   protected Start by(int event, Start start) {
     return new Start(event, start.dueAtMs, start.repetitions, start.interval, start.regularAtMs);
+  }
+
+  @Override
+  protected long weighContent() {
+    return Weight.of(start().interval());
   }
 
   @Override

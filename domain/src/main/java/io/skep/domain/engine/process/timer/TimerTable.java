@@ -104,7 +104,7 @@ public final class TimerTable implements PartIndex<Timer> {
     return timer.isQueued || isAtLimit(timer);
   }
 
-  /// Whether a timer is a cycle of an instance at its limit of active elements.
+  /// Whether a timer is a cycle of an instance at the limit of its size.
   public boolean isAtLimit(Timer timer) {
     return timer.repeats() && elements.get(timer.place().processInstanceKey()).isAtElementLimit();
   }

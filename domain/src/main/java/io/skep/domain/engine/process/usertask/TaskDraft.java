@@ -1,6 +1,7 @@
 package io.skep.domain.engine.process.usertask;
 
 import io.skep.domain.encoding.Fields;
+import io.skep.domain.engine.kernel.store.Weight;
 import io.skep.domain.engine.process.element.Place;
 import io.skep.domain.engine.process.element.PlacedPart;
 import io.skep.domain.json.JsonObject;
@@ -12,6 +13,11 @@ public final class TaskDraft extends PlacedPart {
 
   TaskDraft(long key, Place place) {
     super(key, place);
+  }
+
+  @Override
+  protected long weighContent() {
+    return Weight.of(variables);
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.skep.domain.encoding.Fields;
 import io.skep.domain.encoding.Numbered;
 import io.skep.domain.encoding.StateReader;
 import io.skep.domain.encoding.StateWriter;
+import io.skep.domain.engine.kernel.store.Weight;
 import io.skep.domain.engine.process.element.Place;
 import io.skep.domain.engine.process.element.PlacedPart;
 import io.skep.domain.engine.process.job.JobKind;
@@ -27,6 +28,19 @@ public final class UserTask extends PlacedPart {
     super(key, place);
     this.details = details;
     this.createdAtMs = createdAtMs;
+  }
+
+  @Override
+  protected long weighContent() {
+    if (waiting == null) return weigh(details);
+    return weigh(details) + weigh(waiting.to()) + Weight.of(waiting.variables());
+  }
+
+  private static long weigh(UserTaskDetails of) {
+    return Weight.of(of.assignee())
+        + Weight.of(of.candidateGroups())
+        + Weight.of(of.candidateUsers())
+        + Weight.of(of.externalForm());
   }
 
   @Override

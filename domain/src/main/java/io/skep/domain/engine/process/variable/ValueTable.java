@@ -10,6 +10,8 @@ import io.skep.domain.engine.kernel.store.IndexedTable;
 import io.skep.domain.engine.kernel.store.Journal;
 import io.skep.domain.engine.kernel.store.Row;
 import io.skep.domain.engine.kernel.store.Table;
+import io.skep.domain.engine.kernel.store.Weight;
+import io.skep.domain.engine.process.element.limits.InstanceWeights;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.json.ValueDigests;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +26,7 @@ public final class ValueTable implements IndexedTable {
   private final Journal journal;
   private final Aggregates aggregates;
   private final Fingerprints fingerprints;
+  private final InstanceWeights weights;
   private final Table<ValueRow> rows;
   private final FingerprintIndex byHash;
   private final ValueDigests digests = new ValueDigests();
@@ -46,11 +49,21 @@ public final class ValueTable implements IndexedTable {
       this.references = references;
       this.value = value;
     }
+
+    /// What it adds to its root instance: the value, its row and its aggregate.
+    long weightInRoot() {
+      return Weight.ELEMENT + Weight.of(value);
+    }
   }
 
   /// @param lastKey the highest key that a value of this partition has had, 0 if there was none
   public ValueTable(
-      Journal journal, Aggregates aggregates, Fingerprints fingerprints, long lastKey) {
+      Journal journal,
+      Aggregates aggregates,
+      Fingerprints fingerprints,
+      InstanceWeights weights,
+      long lastKey) {
+    this.weights = weights;
     this.journal = journal;
     this.aggregates = aggregates;
     this.fingerprints = fingerprints;
@@ -102,6 +115,7 @@ public final class ValueTable implements IndexedTable {
     var row = new ValueRow(rootKey, hashOf(rootKey, document, member), references, value);
     rows.insert(key, aggregates.begin(Aggregate.Kind.VALUE, key), row);
     byHash.add(row.hash, key);
+    if (rootKey != ANY_ROOT) weights.addValue(rootKey, row.weightInRoot());
     return new ValueReference(this, key, value.length);
   }
 
@@ -140,6 +154,7 @@ public final class ValueTable implements IndexedTable {
     ValueRow row = rows.edit(key);
     if (--row.references > 0) return;
     byHash.remove(row.hash, key);
+    if (row.rootKey != ANY_ROOT) weights.addValue(row.rootKey, -row.weightInRoot());
     aggregates.end(rows.remove(key).owner());
   }
 
@@ -159,12 +174,16 @@ public final class ValueTable implements IndexedTable {
 
   @Override
   public void writeIndexEntry(long key, StateWriter out) {
-    out.writeLong(rows.get(key).hash);
+    ValueRow row = rows.get(key);
+    out.writeLong(row.hash).writeLong(row.rootKey).writeLong(row.weightInRoot());
   }
 
   @Override
   public void restoreIndexEntry(long key, StateReader in) {
     byHash.add(in.readLong(), key);
+    long rootKey = in.readLong();
+    long weight = in.readLong();
+    if (rootKey != ANY_ROOT) weights.restoreValue(rootKey, weight);
   }
 
   public void forget(long key) {

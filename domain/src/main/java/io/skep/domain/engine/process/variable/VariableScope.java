@@ -1,6 +1,7 @@
 package io.skep.domain.engine.process.variable;
 
 import io.skep.domain.engine.kernel.store.Row;
+import io.skep.domain.engine.kernel.store.Weight;
 import io.skep.domain.json.ChunkedArray;
 import io.skep.domain.json.JsonObject;
 import java.util.Arrays;
@@ -29,6 +30,9 @@ public final class VariableScope extends Row {
 
   private boolean shared;
 
+  /// A running sum, because there can be very many variables.
+  private long weightOfVariables;
+
   VariableScope() {}
 
   private VariableScope(VariableScope other) {
@@ -37,7 +41,22 @@ public final class VariableScope extends Row {
     size = other.size;
     document = other.document;
     members = other.members;
+    weightOfVariables = other.weightOfVariables;
     shared = true;
+  }
+
+  @Override
+  protected long weigh() {
+    return Weight.SCOPE + weightOfVariables;
+  }
+
+  private static long weightOfName(String name) {
+    return Weight.VALUE + Weight.of(name);
+  }
+
+  /// The weight of a value, unless the [ValueTable] counts it.
+  private long weightOfValue(int i) {
+    return reference(i) == null ? Weight.of(length(i)) : 0;
   }
 
   @Override
@@ -115,6 +134,7 @@ public final class VariableScope extends Row {
       addKey(key);
       members.add(from, member);
     }
+    weightOfVariables += weightOfName(from.name(member)) + Weight.of(from.length(member));
   }
 
   /// Adds a variable.
@@ -123,6 +143,7 @@ public final class VariableScope extends Row {
     takeApart();
     addKey(key);
     members.add(name, value);
+    weightOfVariables += weightOfName(name) + weightOfValue(size - 1);
   }
 
   void add(long key, String name, byte[] value) {
@@ -130,24 +151,31 @@ public final class VariableScope extends Row {
     takeApart();
     addKey(key);
     members.add(name, value);
+    weightOfVariables += weightOfName(name) + weightOfValue(size - 1);
   }
 
   void set(int i, byte[] value) {
     unshare();
     takeApart();
+    weightOfVariables -= weightOfValue(i);
     members.set(i, value);
+    weightOfVariables += weightOfValue(i);
   }
 
   void set(int i, ChunkedArray value) {
     unshare();
     takeApart();
+    weightOfVariables -= weightOfValue(i);
     members.set(i, value);
+    weightOfVariables += weightOfValue(i);
   }
 
   void set(int i, ValueReference value) {
     unshare();
     takeApart();
+    weightOfVariables -= weightOfValue(i);
     members.set(i, value);
+    weightOfVariables += weightOfValue(i);
   }
 
   private void addKey(long key) {

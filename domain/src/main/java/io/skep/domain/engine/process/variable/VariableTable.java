@@ -120,6 +120,14 @@ public final class VariableTable {
     return repeated;
   }
 
+  /// Whether a variable of a scope refers to a stored value.
+  public boolean refersToValue(long scopeKey) {
+    VariableScope scope = rows.get(scopeKey);
+    for (int i = 0; scope != null && i < scope.size(); i++)
+      if (scope.reference(i) != null) return true;
+    return false;
+  }
+
   private List<VariableScope> scopesOf(long processInstanceKey) {
     var scopes = new ArrayList<VariableScope>();
     var left = new ArrayDeque<ElementInstance>();

@@ -21,7 +21,7 @@ import io.skep.domain.engine.process.element.event.BoundaryEvent;
 import io.skep.domain.engine.process.element.event.Subscriptions;
 import io.skep.domain.engine.process.element.event.definition.CompensationDefinition;
 import io.skep.domain.engine.process.element.gateway.InclusiveGateway;
-import io.skep.domain.engine.process.element.limits.ElementLimit;
+import io.skep.domain.engine.process.element.limits.MemoryLimit;
 import io.skep.domain.engine.process.element.limits.Runaways;
 import io.skep.domain.engine.process.element.model.Container;
 import io.skep.domain.engine.process.element.model.Element;
@@ -57,12 +57,12 @@ public final class Elements {
     switch (command) {
       case ActivateElement(long scopeKey, int element, int flow) -> {
         ElementInstance scope = turn.state().elements().get(scopeKey);
-        if (scope == null || !scope.isActive() || ElementLimit.stops(command, scope, turn)) return;
+        if (scope == null || !scope.isActive() || MemoryLimit.stops(command, scope, turn)) return;
         if (activate(scope, element, flow, turn)) checkJoins(scope, turn);
       }
       case BeginElement(long key) -> beginStopped(key, turn);
       case EnterEvent(long scopeKey, int event, JsonObject variables) -> {
-        if (ElementLimit.stops(command, turn.state().elements().get(scopeKey), turn)) return;
+        if (MemoryLimit.stops(command, turn.state().elements().get(scopeKey), turn)) return;
         Occurrences.enter(scopeKey, event, variables, turn);
         InclusiveJoin.lookAgain(scopeKey, turn);
       }
@@ -78,7 +78,7 @@ public final class Elements {
       case ContinueListeners(long key, JsonObject variables) ->
           ExecutionListeners.goOn(key, variables, turn);
       case ContinueLoop(long key) -> {
-        if (!ElementLimit.stops(command, turn.state().elements().get(key), turn))
+        if (!MemoryLimit.stops(command, turn.state().elements().get(key), turn))
           MultiInstances.goOn(key, turn);
       }
       // The engine itself takes up what was left.

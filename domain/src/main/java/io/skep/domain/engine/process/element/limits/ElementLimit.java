@@ -12,16 +12,11 @@ import io.skep.domain.engine.process.incident.Incidents;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Limits the active elements of a process instance, however often it waits while it grows. An
-/// instance is loaded and stored in one piece, so it has to fit into the heap. Called instances are
-/// separate pieces, and each has its own limit.
-///
-/// An instance at the limit gets an incident, and stores the steps that would enter elements, as
-/// for [Runaways]. Events that can repeat would add such steps without bound, so its timer cycles
-/// do not fire, and it declines non-interrupting messages and signals.
+/// The limit of logic version 18, which remains only to replay its log entries. It stops an
+/// instance as the [MemoryLimit] does, but counts active elements, for each called instance apart.
 public final class ElementLimit {
   /// The highest limit, however large the heap is.
-  public static final int MAX_ELEMENTS = 1_000_000;
+  private static final int MAX_ELEMENTS = 1_000_000;
 
   /// A smaller instance stores no [ElementAllowance].
   private static final int WATCHED_ELEMENTS = 1_000;
@@ -52,7 +47,7 @@ public final class ElementLimit {
   ///
   /// @param scope in which the element is entered; `null` if it has ended
   /// @return whether the step must not run now. In that case, it has been stored
-  public static boolean stops(Command step, @Nullable ElementInstance scope, Turn turn) {
+  static boolean stops(Command step, @Nullable ElementInstance scope, Turn turn) {
     if (scope == null || scope.owner().elements() < WATCHED_ELEMENTS) return false;
     if (!turn.has(Feature.ELEMENT_LIMIT) || !scope.isActive() || scope.isInterrupted())
       return false;
@@ -117,7 +112,7 @@ public final class ElementLimit {
   /// much again.
   ///
   /// @param holder the element instance that had the incident
-  public static void renew(ElementInstance holder, long incidentKey, Turn turn) {
+  static void renew(ElementInstance holder, long incidentKey, Turn turn) {
     if (holder.allowance() == null || holder.stoppedBy() != incidentKey || holder.isTerminating())
       return;
     var renewed = renewed(holder.allowance(), holder.owner().elements(), turn.limits());

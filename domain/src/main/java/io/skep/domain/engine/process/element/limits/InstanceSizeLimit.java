@@ -56,7 +56,7 @@ public final class InstanceSizeLimit {
   }
 
   /// Raises an incident if the variables of a message or a signal do not fit. An instance that the
-  /// [ElementLimit] has stopped has its incident, and declines every event that can repeat.
+  /// [MemoryLimit] has stopped has its incident, and declines every event that can repeat.
   ///
   /// @param subscription the subscription that the message or signal has reached
   /// @param isOnce whether the event occurs only once; otherwise each occurrence may add a scope
