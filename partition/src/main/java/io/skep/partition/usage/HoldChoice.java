@@ -10,12 +10,15 @@ import java.util.List;
 
 /// Decides which processes of a partition are held.
 final class HoldChoice {
-  /// Postponed steps and timers that add this many instances and elements are growing fast.
+  /// Postponed steps and timers that add this much to the [ProcessUsage#size] are growing fast.
   static final int FAST_GROWTH = 5_000;
 
   /// A process that is smaller than this is never the cause of a full heap. Each hold allows this
   /// many elements, so that the process can end the instances that it has.
   static final int MIN_ELEMENTS = 1_000;
+
+  /// A hold allows fewer elements in proportion to their values, but at least this many.
+  static final int MIN_HEAVY_ELEMENTS = 100;
 
   static final int MAX_HOLDS = 100;
 
@@ -66,6 +69,11 @@ final class HoldChoice {
     ProcessName process = usage.process();
     if (holds.size() < MAX_HOLDS
         && holds.stream().noneMatch(hold -> hold.process().equals(process)))
-      holds.add(new Hold(process, Math.max(MIN_ELEMENTS, usage.elements()), nowMs));
+      holds.add(new Hold(process, Math.max(leastElements(usage), usage.elements()), nowMs));
+  }
+
+  private static long leastElements(ProcessUsage usage) {
+    long count = usage.instances() + usage.elements();
+    return Math.max(MIN_HEAVY_ELEMENTS, MIN_ELEMENTS * count / usage.size());
   }
 }

@@ -54,7 +54,16 @@ public final class UsageMeter implements LeaderDuty {
       usages.put(
           load.name(),
           new ProcessUsage(
-              load.name(), load.instances(), load.elements(), 0, 0, 0, 0, 0, nowNanos));
+              load.name(),
+              load.instances(),
+              load.elements(),
+              load.weightBytes(),
+              0,
+              0,
+              0,
+              0,
+              0,
+              nowNanos));
   }
 
   @Override
@@ -85,9 +94,10 @@ public final class UsageMeter implements LeaderDuty {
     ProcessUsage known = usages.get(load.name());
     ProcessUsage before =
         known == null
-            ? new ProcessUsage(load.name(), 0, 0, 0, 0, 0, 0, 0, nowNanos)
+            ? new ProcessUsage(load.name(), 0, 0, 0, 0, 0, 0, 0, 0, nowNanos)
             : known.at(nowNanos);
-    long grown = load.instances() + load.elements() - before.size();
+    long grown =
+        ProcessUsage.sizeOf(load.instances() + load.elements(), load.weightBytes()) - before.size();
     double growth = before.growth() + grown;
     double inBackground = before.backgroundGrowth() + (load.hasBackgroundWork() ? grown : 0);
     var usage =
@@ -95,6 +105,7 @@ public final class UsageMeter implements LeaderDuty {
             load.name(),
             load.instances(),
             load.elements(),
+            load.weightBytes(),
             before.nanos() + nanos,
             before.variableBytes() + load.variableBytes(),
             before.recentNanos() + nanos,

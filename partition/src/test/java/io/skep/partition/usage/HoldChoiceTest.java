@@ -7,6 +7,7 @@ import static io.skep.partition.resources.HeapPressure.TIGHT;
 import static io.skep.partition.usage.HoldChoice.FAST_GROWTH;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.skep.domain.engine.kernel.store.Weight;
 import io.skep.domain.engine.process.queue.Hold;
 import io.skep.domain.engine.process.queue.ProcessName;
 import io.skep.partition.resources.BrokerHolds.Demand;
@@ -23,7 +24,7 @@ class HoldChoiceTest {
   }
 
   private static ProcessUsage usage(String id, long elements, double growth, double background) {
-    return new ProcessUsage(name(id), 0, elements, 0, 0, 0, growth, background, 0);
+    return new ProcessUsage(name(id), 0, elements, 0, 0, 0, 0, growth, background, 0);
   }
 
   private static List<String> held(List<Hold> current, HeapPressure heap, ProcessUsage... usages) {
@@ -59,6 +60,16 @@ class HoldChoiceTest {
     assertEquals(
         holdOf("loop"),
         HoldChoice.of(holdOf("loop"), List.of(resting), Demand.NONE, SHORT, NOW_MS));
+  }
+
+  @Test
+  void shouldHoldAFewElementsWithLargeValuesAtTheirNumber() {
+    long weight = 300 * Weight.of(100_000);
+    var heavy = new ProcessUsage(name("heavy"), 1, 300, weight, 0, 0, 0, 30_000, 30_000, 0);
+
+    assertEquals(
+        List.of(new Hold(name("heavy"), 300, NOW_MS)),
+        HoldChoice.of(List.of(), List.of(heavy), Demand.NONE, TIGHT, NOW_MS));
   }
 
   @Test

@@ -69,6 +69,16 @@ class UsageMeterTest {
   }
 
   @Test
+  void shouldMeasureGrowthInKilobytesIfValuesAreLarge() {
+    start("heavy", 1);
+    String variables = "{\"text\":\"%s\"}".formatted("x".repeat(500_000));
+
+    entry(MS, EngineFixture.createCommand("heavy", variables));
+
+    assertEquals(500, usage("heavy").growth(), 2);
+  }
+
+  @Test
   void shouldNameBusyProcessesUntilTheirTimeIsForgotten() {
     // when
     entry(400 * MS, start("busiest", 1));
