@@ -38,14 +38,16 @@ record GrowingModel(Shape shape, int valueBytes, int values, boolean areDistinct
 
   /// A random model of a shape.
   ///
-  /// @param fixedBytes the size of its values; 0 for a random one of 100 bytes to 100 KB
+  /// @param fixedBytes the size of its values; 0 for a random one from 100 bytes on: up to 100 KB
+  ///   for distinct values, and 1,500 bytes for shared ones
   static GrowingModel of(Shape shape, SplittableRandom random, int fixedBytes) {
-    int randomBytes = (int) Math.pow(10, random.nextDouble(2, 5));
-    return new GrowingModel(
-        shape,
-        fixedBytes > 0 ? fixedBytes : randomBytes,
-        random.nextInt(1, 6),
-        random.nextInt(4) > 0);
+    double fraction = random.nextDouble();
+    int values = random.nextInt(1, 6);
+    boolean areDistinct = random.nextInt(4) > 0;
+    // Each use of a shared value takes time but no memory, so large ones reach the limit only after
+    // many minutes.
+    int randomBytes = (int) (100 * Math.pow(areDistinct ? 1_000 : 15, fraction));
+    return new GrowingModel(shape, fixedBytes > 0 ? fixedBytes : randomBytes, values, areDistinct);
   }
 
   String variables() {
