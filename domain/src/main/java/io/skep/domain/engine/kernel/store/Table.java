@@ -66,8 +66,8 @@ public final class Table<R extends Row> implements Journal.Undoable {
   private R put(long key, R row) {
     R before = row == null ? rows.remove(key) : rows.put(key, row);
     if (before != null) before.isUnweighed = false;
-    if (before != null && before.weight != 0) before.owner.gain(-before.weight);
-    if (row != null && row.weight != 0) row.owner.gain(row.weight);
+    int gain = (row == null ? 0 : row.weight) - (before == null ? 0 : before.weight);
+    if (gain != 0) (row == null ? before : row).owner.gain(gain);
     return before;
   }
 
