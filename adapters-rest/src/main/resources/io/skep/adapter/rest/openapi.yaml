@@ -3348,7 +3348,7 @@ paths:
       summary: Pause all work of a process, in all its versions
       description: >-
         Its instances enter no further element, its timers wait, its jobs are not activated, and direct starts fail with the code
-        `PROCESS_PAUSED`. Messages, signals and cancellations still work. While some brokers run release 0.5, the request fails with the code `UPGRADE_PENDING`.
+        `PROCESS_PAUSED`. Cancellations still work, and results, messages and signals are kept in their order. While some brokers run release 0.5, the request fails with the code `UPGRADE_PENDING`.
       responses:
         '204': {description: 'All partitions have applied the change, or five seconds have passed.'}
         default: {$ref: '#/components/responses/Problem'}
@@ -6286,9 +6286,9 @@ components:
             - `HISTORY_DISABLED`: The request needs the history, which is disabled.
             - `INSTANCE_CANCELED`: The process instance whose result the request awaited was canceled.
             - `JOB_LEASED`: The job is leased, and the request has no `jobLeaseToken`.
-            - `MESSAGE_QUEUE_FULL`: The queue of a subscription is full. Retry later, or publish the message with a time to live.
+            - `MESSAGE_QUEUE_FULL`: The queue of a subscription is full, or there is no room to keep a signal for delayed instances. Retry later.
             - `NO_RECEIVER`: No selected instance waits for the message, and it starts no process.
-            - `PROCESS_PAUSED`: The process is paused, and no instance was started. Retry after it is resumed, also with the same idempotency key.
+            - `PROCESS_PAUSED`: The process is paused or held, and the request had no effect. Retry after it is resumed, also with the same idempotency key.
             - `RESPONSE_NOT_STORED`: The request with this idempotency key has run once, but its response is not available.
             - `SHARED_CORRELATION_KEY`: The message could reach an instance that is not selected, because it has the same correlation key.
             - `TASK_LISTENER_RUNNING`: The user task waits for a listener. Retry later, with a new idempotency key if you use one.

@@ -339,12 +339,18 @@ final class LimitsPage {
         "messages in the [queue of a subscription](bpmn.md#message-queues)",
         "domain",
         "MessageQueues.MAX_MESSAGES",
-        "409, or buffered if it has a time to live");
+        "409");
     fixed(
         "bytes of variables in the queue of a subscription",
         "domain",
         "MessageQueues.MAX_BYTES",
-        "409, or buffered if it has a time to live");
+        "409");
+    fixed(
+        "signals that a partition keeps for [delayed instances](bpmn.md#delays)",
+        "domain",
+        "KeptSignals.MAX_SIGNALS",
+        "409");
+    fixed("bytes of variables in those signals", "domain", "KeptSignals.MAX_BYTES", "409");
     fixed(
         "elements, variables, jobs, tokens and events of an [imported instance](instance-format.md)",
         "domain",

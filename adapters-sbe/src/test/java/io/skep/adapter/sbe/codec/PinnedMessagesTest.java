@@ -129,6 +129,19 @@ class PinnedMessagesTest {
     assertPinned(name, Scratch.encode(read, AnswerCodec::encode));
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"OpenSubscription@18", "TakeOverSubscription@18"})
+  void shouldWriteAndReadSubscriptionsWithoutADelayAsEver(String name) {
+    // given
+    byte[] pinned = HexFormat.of().parseHex(PINNED.get(name));
+
+    // when
+    Command read = codec.decode(pinned);
+
+    // then
+    assertPinned(name, codec.encode(read));
+  }
+
   @Test
   void shouldWriteAndReadModificationsByKeysAsEver() {
     // given

@@ -26,7 +26,7 @@ public abstract class ProcessPause implements Runnable {
   @Command(
       name = "pause",
       description =
-          "Pauses all versions of a process: no instance starts or advances, and no job is activated. Messages, signals and cancellations still work, and nothing is lost.")
+          "Pauses all versions of a process: no instance starts or advances, and no job is activated. Cancellations still work, and results, messages and signals are kept in their order.")
   public static final class Begin extends ProcessPause {
     @Override
     public void run() {

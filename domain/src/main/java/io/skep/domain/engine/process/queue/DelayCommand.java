@@ -10,11 +10,11 @@ import java.util.List;
 /// The steps with which events and results wait among the causes of a delayed instance, and the
 /// message that announces such instances to other partitions.
 public sealed interface DelayCommand extends Command {
-  CommandKind STEP = CommandKind.step();
+  CommandKind KIND = CommandKind.step();
 
   @Override
   default CommandKind kind() {
-    return STEP;
+    return KIND;
   }
 
   /// Fires a timer that has become due, or would have without the delay.

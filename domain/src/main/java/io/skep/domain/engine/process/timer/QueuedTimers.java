@@ -38,7 +38,9 @@ public final class QueuedTimers {
   private static void queue(Timer timer, Turn turn) {
     if (timer.isQueued()) return;
     turn.append(new TimerQueued(timer.key(), true));
-    queueAt(timer.start().dueAtMs(), timer, turn);
+    // A date that had passed when its element began comes after the rest of that cause.
+    long earliestMs = holderOf(timer, turn).startedAtMs() + 1;
+    queueAt(Math.max(timer.start().dueAtMs(), earliestMs), timer, turn);
   }
 
   /// A timer fires as its millisecond begins, and timers of one millisecond by their keys.
