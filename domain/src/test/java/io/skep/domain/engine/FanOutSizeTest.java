@@ -155,9 +155,11 @@ class FanOutSizeTest {
     completeJobs();
 
     // then
-    assertEquals(300, engine.state().elements().get(rootKey).suspendedSteps().commands().size());
+    var root = engine.state().elements().get(rootKey);
+    assertEquals(300, root.queuedSteps().commands().size() + root.laterCauses().all().size());
     long bytes = restart();
-    assertTrue(bytes < 300_000, "stored bytes: " + bytes);
+    // The current cause has one copy of the items, and all later causes share another.
+    assertTrue(bytes < 300_000 + 300 * ITEM_BYTES, "stored bytes: " + bytes);
     process(new ResumeProcessInstance(rootKey));
     settle();
     assertTrue(restart() < 1_000, "only the definitions are left");
