@@ -97,10 +97,9 @@ final class DataOfRelease06 {
   }
 
   private static long start(RestApi api, String process, int number) {
-    String body = "{'processDefinitionId':'%s','variables':{'number':%d}}";
-    return post(api, "/v2/process-instances", body.formatted(process, number))
-        .get("processInstanceKey")
-        .asLong();
+    String body =
+        "{'processDefinitionId':'%s','variables':{'number':%d}}".formatted(process, number);
+    return post(api, "/v2/process-instances", body).get("processInstanceKey").asLong();
   }
 
   private static List<JsonNode> activate(RestApi api, String type) {
