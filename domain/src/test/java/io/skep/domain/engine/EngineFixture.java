@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import io.skep.domain.engine.admin.record.Record;
+import io.skep.domain.engine.kernel.due.DueIndex;
 import io.skep.domain.engine.kernel.store.Fingerprints;
 import io.skep.domain.engine.process.deployment.DeployedProcess;
 import io.skep.domain.engine.process.deployment.DeploymentCommand.DeployResources;
@@ -497,8 +498,20 @@ public final class EngineFixture {
     assertEquals(0, state().startLocks().size(), "instances that were started by a message");
     assertEquals(0, state().claims().count(), "business ids in use");
     assertEquals(0, state().processes().retiredCount(), "deleted processes");
+    if (hasOnlyRetainedMessagesDue()) pass(Duration.ofMinutes(10));
     assertEquals(Long.MAX_VALUE, engine().nextDueAtMs(), "due");
     assertEquals(false, engine().hasBacklog(), "backlog");
+  }
+
+  /// Messages that were retained for delayed instances end with their next review.
+  private boolean hasOnlyRetainedMessagesDue() {
+    List<DueIndex.Due> due = state().due().dueAt(Long.MAX_VALUE - 1, Integer.MAX_VALUE);
+    return !due.isEmpty()
+        && due.stream()
+            .allMatch(
+                each ->
+                    each.kind() == DueIndex.Kind.MESSAGE
+                        && each.atMs() > state().messages().get(each.key()).content().deadlineMs());
   }
 
   public static void assertRejected(Rejection.Reason reason, Answer answer) {

@@ -51,6 +51,7 @@ import io.skep.domain.engine.process.queue.QueueCommand.HoldProcesses;
 import io.skep.domain.engine.process.queue.Restraints;
 import io.skep.domain.engine.process.trace.EndedSpan;
 import io.skep.domain.engine.process.variable.VariableEvent;
+import io.skep.domain.problem.ProblemCode;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -199,15 +200,19 @@ final class ScriptedRun {
       return;
     }
     if (Restraints.exist(engine.state())) {
-      process(new HoldProcesses(List.of()));
-      for (Pause pause : Pauses.of(engine.state()).all())
-        process(new SetProcessPaused(pause.process(), false));
+      endRestraints();
       return;
     }
     List<ElementInstance> suspended =
         instances().stream().filter(ElementInstance::isSuspended).toList();
     if (suspended.isEmpty()) throw failure("the instance stands still: " + living(), null);
     process(new ResumeProcessInstance(oneOf(suspended).key()));
+  }
+
+  private void endRestraints() {
+    process(new HoldProcesses(List.of()));
+    for (Pause pause : Pauses.of(engine.state()).all())
+      process(new SetProcessPaused(pause.process(), false));
   }
 
   private void interfere() {
@@ -384,7 +389,14 @@ final class ScriptedRun {
       count(event);
     }
     if (result.fault() != null) throw failure("a fault", result.fault());
-    if (result.answer() instanceof Rejection refused) throw failure(refused.toString(), null);
+    if (result.answer() instanceof Rejection refused) {
+      if (refused.code() != ProblemCode.PROCESS_PAUSED || !Restraints.exist(engine.state()))
+        throw failure(refused.toString(), null);
+      // The sender does what the refusal says: it repeats the request after the pause.
+      endRestraints();
+      while (engine.hasBacklog()) process(new ContinueFollowUps());
+      return run(partition, command);
+    }
     try {
       Presence.bringAllBack(partition.state().aggregates());
       StateInvariants.check(partition.state(), true);

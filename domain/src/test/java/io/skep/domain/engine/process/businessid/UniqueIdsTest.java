@@ -352,8 +352,6 @@ class UniqueIdsTest {
 
     cluster.pass(Duration.ofHours(1));
     for (ElementInstance root : cluster.running("both")) cluster.cancel(root.key());
-    // Messages that were retained for delayed instances end with their next review.
-    cluster.pass(Duration.ofMinutes(10));
     partitions.assertNothingLeft();
   }
 }
