@@ -21,6 +21,7 @@ import io.skep.domain.engine.process.job.quota.Quotas;
 import io.skep.domain.engine.process.queue.CauseGate;
 import io.skep.domain.engine.process.queue.CauseQueue;
 import io.skep.domain.engine.process.queue.Delays;
+import io.skep.domain.engine.process.queue.NextCauses;
 import io.skep.domain.engine.process.queue.StepGate;
 import io.skep.domain.engine.process.queue.StepQueues;
 import io.skep.domain.engine.process.signal.SignalChains;
@@ -380,7 +381,7 @@ final class TurnRunner {
 
   private List<Command> take(long fromKey) {
     turn.step(CONTINUATION);
-    if (fromKey != 0 && turn.has(Feature.WHOLE_CAUSES)) return Delays.take(fromKey, turn);
+    if (fromKey != 0 && turn.has(Feature.WHOLE_CAUSES)) return NextCauses.take(fromKey, turn);
     List<Command> steps =
         fromKey == 0
             ? state.backlog().commands()

@@ -108,8 +108,9 @@ public final class Modifications {
     long doneKey = Delays.withResult(root, ending, turn);
     if (doneKey != 0) {
       String problem =
-          "the work of element instance '%d' is done, and its result waits for earlier steps: modify the instance after these have run";
-      reject(Reason.INVALID_STATE, root, problem.formatted(doneKey), turn);
+          "the work of element instance '%d' is done, and its result waits for earlier steps: modify the instance after these have run"
+              .formatted(doneKey);
+      reject(Reason.INVALID_STATE, root, problem, turn);
       return false;
     }
     if (Delays.allowsRepair(root, ending, turn)) return true;

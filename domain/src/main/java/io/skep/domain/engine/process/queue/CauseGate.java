@@ -246,7 +246,7 @@ public final class CauseGate {
   public void store() {
     waiting.forEach(this::store);
     ElementInstance running = waiting.containsKey(runningKey) ? null : elements.get(runningKey);
-    if (running != null) Delays.endCause(running, turn);
+    if (running != null) NextCauses.endCause(running, turn);
     Lags.review(turn);
   }
 
@@ -257,7 +257,7 @@ public final class CauseGate {
       var cause = new QueuedCause(own.moment, List.copyOf(own.steps), requestBytes);
       Delays.queue(root, cause, own.callDepth, turn);
     } else if (own.steps.isEmpty()) {
-      Delays.endCause(root, turn);
+      NextCauses.endCause(root, turn);
     } else {
       // After a repair, the steps that waited before it are ahead of these.
       Delay delay = requireNonNull(root.delay()).reaching(own.callDepth);

@@ -29,7 +29,7 @@ public final class CauseQueue {
     this.bytes = bytes;
   }
 
-  /// @param ordered by their moments
+  /// A queue of causes that are ordered by their moments.
   public static CauseQueue of(List<QueuedCause> ordered) {
     if (ordered.isEmpty()) return EMPTY;
     long bytes = ordered.stream().mapToLong(QueuedCause::bytes).sum();

@@ -1,8 +1,5 @@
 package io.skep.domain.engine.process.queue;
 
-import static java.util.Objects.requireNonNull;
-
-import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Rejection;
@@ -11,22 +8,16 @@ import io.skep.domain.engine.process.element.ElementCommand.BeginElement;
 import io.skep.domain.engine.process.element.ElementCommand.CompleteElement;
 import io.skep.domain.engine.process.element.ElementCommand.ContinueLoop;
 import io.skep.domain.engine.process.element.ElementEvent.CauseQueued;
-import io.skep.domain.engine.process.element.ElementEvent.CauseTaken;
 import io.skep.domain.engine.process.element.ElementEvent.CausesReplaced;
 import io.skep.domain.engine.process.element.ElementEvent.DelayChanged;
 import io.skep.domain.engine.process.element.ElementEvent.FollowUpsLeft;
 import io.skep.domain.engine.process.element.ElementEvent.StepsDequeued;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.ElementInstanceTable;
-import io.skep.domain.engine.process.element.ElementState;
 import io.skep.domain.engine.process.element.ElementStep;
 import io.skep.domain.engine.process.element.limits.Runaways;
 import io.skep.domain.engine.process.message.CorrelationCommand;
 import io.skep.domain.engine.process.message.MessageCommand;
-import io.skep.domain.engine.process.queue.DelayCommand.OfferJob;
-import io.skep.domain.engine.process.queue.DelayCommand.ReceiveQueuedSignal;
-import io.skep.domain.engine.process.queue.DelayCommand.TakeQueuedMessage;
-import io.skep.domain.engine.process.queue.DelayCommand.TriggerQueuedTimer;
 import io.skep.domain.engine.process.timer.QueuedTimers;
 import io.skep.domain.engine.process.variable.VariableCommand.SetVariables;
 import io.skep.domain.problem.ProblemCode;
@@ -37,15 +28,15 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Queues the causes of root instances, and hands them out one at a time, so that a delay changes
-/// neither a path nor a value.
+/// Queues the causes of root instances, so that a delay changes neither a path nor a value.
+/// [NextCauses] hands them out.
 ///
 /// Steps are queued by the [CauseGate]. A decider that changes an instance without a step asks
 /// [#isBehind] first, and then leaves the change to a step.
 public final class Delays {
   /// How much of a call hierarchy is searched for due timers before each cause. A suspended
   /// instance that gets the cause, or has called its receiver, is searched whatever its size.
-  private static final int MAX_SEARCHED_ELEMENTS = 1_000;
+  static final int MAX_SEARCHED_ELEMENTS = 1_000;
 
   private Delays() {}
 
@@ -192,127 +183,6 @@ public final class Delays {
         QueuedTimers.queueOverdue(elements.get(key), turn);
   }
 
-  /// Takes the next steps of an instance that has its turn: the rest of its current cause, or else
-  /// the next cause. Returns none if they still have to wait.
-  public static List<Command> take(long processInstanceKey, Turn turn) {
-    CauseGate gate = turn.gate();
-    ElementInstanceTable elements = turn.state().elements();
-    FormerQueues.adopt(elements.get(processInstanceKey), turn);
-    if (elements.get(processInstanceKey).delay() == null) return List.of();
-    boolean hasBegun = elements.get(processInstanceKey).queuedSteps() != null;
-    if (!hasBegun) queueTimersNotTriggeredYet(elements.get(processInstanceKey), turn);
-
-    ElementInstance root = elements.get(processInstanceKey);
-    Delay delay = requireNonNull(root.delay());
-    QueuedCause next =
-        hasBegun
-            ? new QueuedCause(delay.current(), root.queuedSteps().commands(), 0)
-            : nextCause(root, turn);
-    if (next == null) {
-      endCause(root, turn);
-      return List.of();
-    }
-    if (isStillStopped(next.steps().getFirst(), root, turn)) return List.of();
-
-    if (hasBegun) turn.append(new StepsDequeued(root.key()));
-    else
-      for (int i = queuedAt(next.moment(), root); i > 0; i--)
-        turn.append(new CauseTaken(root.key()));
-    delay = delay.at(next.moment()).waitingFor(Delay.Status.READY, 0);
-    change(root.key(), delay, turn);
-    gate.run(root, delay.current());
-    return next.steps();
-  }
-
-  /// The timers that have become due in safe mode are triggered after it, like those of a busy
-  /// partition. A later cause must not overtake them meanwhile.
-  private static void queueTimersNotTriggeredYet(ElementInstance root, Turn turn) {
-    if (turn.state().due().nextAtMs() > turn.nowMs()) return;
-    for (long key : CalledInstances.of(root, MAX_SEARCHED_ELEMENTS, turn)) {
-      ElementInstance process = turn.state().elements().get(key);
-      if (process.owner().elements() <= MAX_SEARCHED_ELEMENTS)
-        QueuedTimers.queueOverdue(process, turn);
-    }
-  }
-
-  private static boolean isStillStopped(Command step, ElementInstance root, Turn turn) {
-    ElementInstance at = QueuedSteps.elementOf(step, turn);
-    if (at == null || root.state() == ElementState.TERMINATING) return false;
-    Delay.Status status = turn.gate().delayOf(step, at);
-    if (status == null || turn.gate().showsToken(step, at)) return false;
-    long definitionKey = at.processInstanceKey() == root.key() ? 0 : at.definition().key();
-    change(root.key(), requireNonNull(root.delay()).waitingFor(status, definitionKey), turn);
-    return true;
-  }
-
-  /// The earliest cause that may begin. A signal or a message is one cause for all its receivers:
-  /// first those that were waiting, and then those that the delay has kept from waiting.
-  private static @Nullable QueuedCause nextCause(ElementInstance root, Turn turn) {
-    if (awaitsReports(root)) return null;
-    List<QueuedCause> later = root.laterCauses().all();
-    QueuedCause signal = KeptSignals.nextFor(root, turn.state());
-    if (later.isEmpty() || (signal != null && later.getFirst().moment().isAfter(signal.moment())))
-      return signal;
-    QueuedCause first = later.getFirst();
-    var steps = new ArrayList<Command>();
-    for (QueuedCause each : later.subList(0, queuedAt(first.moment(), root)))
-      steps.addAll(each.steps());
-    if (signal != null && signal.moment().equals(first.moment())) steps.addAll(signal.steps());
-    return first.with(steps);
-  }
-
-  /// How many of the first queued causes are the cause of a moment.
-  private static int queuedAt(Moment moment, ElementInstance root) {
-    List<QueuedCause> later = root.laterCauses().all();
-    if (later.isEmpty() || !later.getFirst().moment().equals(moment)) return 0;
-    int count = 1;
-    long eventKey = eventOf(later.getFirst(), root);
-    while (eventKey != 0 && count < later.size() && eventOf(later.get(count), root) == eventKey)
-      count++;
-    return count;
-  }
-
-  /// The key of the signal or message that a cause brings to one of its receivers, else 0. Another
-  /// partition delivers a message to each receiver in a turn of its own.
-  private static long eventOf(QueuedCause cause, ElementInstance root) {
-    if (cause.steps().getFirst() instanceof TakeQueuedMessage(_, long key))
-      return Routing.ofKey(key) == Routing.ofKey(root.key()) ? key : 0;
-    return cause.steps().getFirst() instanceof ReceiveQueuedSignal step
-        ? step.signal().signalKey()
-        : 0;
-  }
-
-  private static boolean awaitsReports(ElementInstance root) {
-    return requireNonNull(root.delay()).pendingReports() > 0
-        && root.state() != ElementState.TERMINATING;
-  }
-
-  /// Whether a further cause waits in an element's root instance.
-  public static boolean hasLaterCause(ElementInstance at, Turn turn) {
-    ElementInstance root = rootOf(at, turn);
-    return root.delay() != null
-        && (KeptSignals.nextFor(root, turn.state()) != null
-            || root.laterCauses().all().stream().anyMatch(cause -> !isOnlyTimeOrOffer(cause)));
-  }
-
-  private static boolean isOnlyTimeOrOffer(QueuedCause cause) {
-    Command step = cause.steps().getFirst();
-    return step instanceof OfferJob
-        || step instanceof TriggerQueuedTimer(_, boolean isManual) && !isManual;
-  }
-
-  /// The turn has no step of a root instance left.
-  static void endCause(ElementInstance root, Turn turn) {
-    Delay delay = root.delay();
-    if (delay == null) return;
-    if (root.queuedSteps() == null && awaitsReports(root))
-      change(root.key(), delay.waitingFor(Delay.Status.AWAITING_REPORTS, 0), turn);
-    else if (root.queuedSteps() == null
-        && root.laterCauses().isEmpty()
-        && KeptSignals.nextFor(root, turn.state()) == null) change(root.key(), null, turn);
-    else change(root.key(), delay.waitingFor(Delay.Status.READY, 0), turn);
-  }
-
   /// Lets a modification run ahead of the waiting steps if it ends an element that has one. Such a
   /// token is where it is only because of the delay.
   ///
@@ -365,7 +235,7 @@ public final class Delays {
     steps.removeIf(
         step ->
             Runaways.canWait(step) || step instanceof BeginElement || step.kind().isOfClients());
-    return steps;
+    return List.copyOf(steps);
   }
 
   /// Leaves the message steps among the causes of an instance that has ended to the backlog.

@@ -31,6 +31,8 @@ public record KeptSignals(List<Kept> all, long bytes) {
   public static final ClusterSetting<KeptSignals> SETTING =
       ClusterSetting.of("kept-signals", new KeptSignals(List.of(), 0), FORM::write, FORM::read);
 
+  /// A signal, and when it arrived.
+  ///
   /// @param throwerKey the root instance that has thrown it, and has had it already; else 0
   public record Kept(Moment moment, long throwerKey, ReachListeners signal) {}
 

@@ -32,7 +32,6 @@ final class StepDelays {
   /// pass its limit by a tenth, and by at least this many elements.
   private static final int LEAST_MARGIN = 100;
 
-  private final Turn turn;
   private final State state;
   private final long lastKeyBefore;
 
@@ -40,7 +39,6 @@ final class StepDelays {
   private final Map<ProcessName, Long> elementsBefore = new HashMap<>();
 
   StepDelays(Turn turn) {
-    this.turn = turn;
     state = turn.state();
     lastKeyBefore = turn.lastKey();
   }
@@ -67,7 +65,7 @@ final class StepDelays {
     return step instanceof BeginElement
         || step instanceof ContinueLoop
         || step instanceof ContinueCatchUp
-        || step instanceof TriggerQueuedTimer(_, boolean isManual) && !isManual
+        || (step instanceof TriggerQueuedTimer(_, boolean isManual) && !isManual)
         || (step instanceof CompleteElement && at.key() > lastKeyBefore);
   }
 

@@ -14,6 +14,7 @@ import io.skep.domain.engine.process.instance.Children;
 import io.skep.domain.engine.process.queue.DelayCommand.TriggerQueuedTimer;
 import io.skep.domain.engine.process.queue.Delays;
 import io.skep.domain.engine.process.queue.Moment;
+import io.skep.domain.engine.process.queue.NextCauses;
 import io.skep.domain.engine.process.queue.ProcessName;
 import io.skep.domain.engine.process.queue.Restraints;
 import org.jspecify.annotations.NullMarked;
@@ -93,7 +94,7 @@ public final class QueuedTimers {
     if (timer.isQueued()) turn.append(new TimerQueued(key, false));
     if (isManual
         || (!turn.state().timers().isAtLimit(timer)
-            && (isDue || Delays.hasLaterCause(holderOf(timer, turn), turn))))
+            && (isDue || NextCauses.hasLaterCause(holderOf(timer, turn), turn))))
       Timers.trigger(key, turn);
   }
 

@@ -224,10 +224,11 @@ class KeptForDelaysTest {
 
     // when
     int accepted = 0;
-    Answer answer;
-    while ((answer = home.publish("answer", key, large, Duration.ofSeconds(1)))
-            instanceof Answer.Done
-        && accepted < 20) accepted++;
+    Answer answer = home.publish("answer", key, large, Duration.ofSeconds(1));
+    while (answer instanceof Answer.Done && accepted < 20) {
+      accepted++;
+      answer = home.publish("answer", key, large, Duration.ofSeconds(1));
+    }
     pass(Duration.ofSeconds(3));
     setPaused(false);
 

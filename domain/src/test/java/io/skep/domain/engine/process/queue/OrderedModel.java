@@ -278,7 +278,7 @@ final class OrderedModel {
   /// A date, because a duration counts from when its element was entered.
   private EventDefinition timer() {
     long atMs =
-        EngineFixture.START_MS + random.nextInt(SECONDS) * 1_000L + 100 + elements + level * 300;
+        EngineFixture.START_MS + random.nextInt(SECONDS) * 1_000L + 100 + elements + level * 300L;
     return Events.on(Instant.ofEpochMilli(atMs).toString());
   }
 }

@@ -25,7 +25,7 @@ import java.util.List;
 public final class Insertions {
   private Insertions() {}
 
-  /// @return `false` if a pause stops the token at the element
+  /// Returns `false` if a pause stops the token at the element.
   static boolean enter(EnterElement command, Turn turn) {
     if (command.steps() > 0) {
       turn.then(
