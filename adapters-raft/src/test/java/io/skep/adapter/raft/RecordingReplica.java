@@ -40,7 +40,7 @@ public class RecordingReplica implements Replica {
   public final List<Long> indices = Collections.synchronizedList(new ArrayList<>());
   public final AtomicInteger restores = new AtomicInteger();
   public volatile boolean leading;
-  volatile boolean held;
+  public volatile boolean held;
 
   /// Whether it was held when it last lost the lead.
   volatile boolean heldAtTheEnd;
@@ -159,7 +159,7 @@ public class RecordingReplica implements Replica {
   }
 
   /// The member that this replica takes to be unfit to lead, -1 for none.
-  volatile int unfit = -1;
+  public volatile int unfit = -1;
 
   @Override
   public boolean isFitToLead(int nodeId) {

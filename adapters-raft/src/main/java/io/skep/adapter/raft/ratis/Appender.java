@@ -7,12 +7,14 @@ import io.skep.adapter.raft.storage.RaftNames;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.server.impl.LeadCheck;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
@@ -22,7 +24,7 @@ import org.apache.ratis.statemachine.SnapshotInfo;
 /// that is no more than heartbeats that are overdue.
 ///
 /// Nothing waits for [Promises] here: a leader's were kept before it was elected.
-final class Appender extends GrpcLogAppender {
+final class Appender extends GrpcLogAppender implements LeadCheck.Asking {
   /// An open line wakes the thread when it is needed.
   private static final long REST_MS = 10_000;
 
@@ -41,7 +43,7 @@ final class Appender extends GrpcLogAppender {
       FastAppendPaths paths,
       Peers peers,
       SnapshotSender.Settings transfers) {
-    super(server, state, follower);
+    super(server, new AcceptedCalls(state), follower);
     this.peers = peers;
     electionTimeoutMs =
         RaftServerConfigKeys.Rpc.timeoutMin(server.getRaftServer().getProperties())
@@ -49,7 +51,7 @@ final class Appender extends GrpcLogAppender {
     long heartbeatNanos = TimeUnit.MILLISECONDS.toNanos(electionTimeoutMs) / 4;
     snapshots = new SnapshotSender(server, follower, transfers, heartbeatNanos);
     this.paths = paths;
-    this.path = new FastAppendPath(this, paths);
+    this.path = new FastAppendPath(this, state, paths);
   }
 
   @Override
@@ -85,6 +87,15 @@ final class Appender extends GrpcLogAppender {
   public void triggerHeartbeat() {
     if (path.isOpen()) path.beat();
     else super.triggerHeartbeat();
+  }
+
+  @Override
+  public BooleanSupplier askFollower() {
+    var accepted = (AcceptedCalls) getLeaderState();
+    long nextCallId = getCallId();
+    long nextOnPath = path.nextCall();
+    triggerHeartbeat();
+    return () -> accepted.hasAcceptedSince(nextCallId) || path.hasAcceptedSince(nextOnPath);
   }
 
   @Override

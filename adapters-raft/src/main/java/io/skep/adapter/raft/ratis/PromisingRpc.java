@@ -29,12 +29,14 @@ public final class PromisingRpc implements RpcType {
     private final Promises promises;
     private final FastAppendPaths paths;
     private final ReplicationGate gate;
+    private final GuardedGroups groups;
     private final SnapshotSender.Settings transfers;
 
     Factory(Parameters parameters) {
       super(parameters);
       promises = parameters.getNonNull(Promises.PARAMETER, Promises.class);
       gate = parameters.getNonNull(ReplicationGate.PARAMETER, ReplicationGate.class);
+      groups = parameters.getNonNull(GuardedGroups.PARAMETER, GuardedGroups.class);
       transfers =
           parameters.getNonNull(SnapshotSender.Settings.PARAMETER, SnapshotSender.Settings.class);
       paths = parameters.getNonNull(FastAppendPaths.PARAMETER, FastAppendPaths.class);
@@ -42,7 +44,8 @@ public final class PromisingRpc implements RpcType {
 
     @Override
     public GrpcServices newRaftServerRpc(RaftServer server) {
-      return new PromisingServices(super.newRaftServerRpc(server), promises, gate);
+      return new PromisingServices(
+          super.newRaftServerRpc(groups.before(server)), promises, gate, groups);
     }
 
     @Override

@@ -27,8 +27,11 @@ final class PromisingServices implements GrpcServices {
   private final GrpcServices plain;
   private final Promises promises;
   private final ReplicationGate gate;
+  private final GuardedGroups groups;
 
-  PromisingServices(GrpcServices plain, Promises promises, ReplicationGate gate) {
+  PromisingServices(
+      GrpcServices plain, Promises promises, ReplicationGate gate, GuardedGroups groups) {
+    this.groups = groups;
     this.gate = gate;
     this.plain = plain;
     this.promises = promises;
@@ -44,6 +47,7 @@ final class PromisingServices implements GrpcServices {
       throw new IOException("this replica has no vote, or the broker may have another history");
     promises.keep(request.getServerRequest().getRaftGroupId().getId());
     if (request.getPreVote()) letLeaderBeHeard();
+    groups.of(request.getServerRequest()).beforeAsking(request);
     return plain.requestVote(request);
   }
 

@@ -26,6 +26,7 @@ import org.apache.ratis.protocol.SnapshotManagementRequest;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.impl.DivisionPropertiesImpl;
+import org.apache.ratis.server.impl.FailedTransfer;
 import org.apache.ratis.server.impl.LeadCheck;
 import org.apache.ratis.server.impl.SteadyState;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -42,6 +43,7 @@ final class RatisGroup {
   private final RaftServer.Division division;
   private final RaftClientAsynchronousProtocol entrance;
   private final RaftGroupId id;
+  private final GuardedGroup calls;
 
   /// Ratis answers a client's second request of the same number from memory. Proposals count for
   /// themselves, the rest has another client.
@@ -50,7 +52,8 @@ final class RatisGroup {
   private final ClientId administrator = ClientId.randomId();
   private final AtomicLong callIds = new AtomicLong();
 
-  RatisGroup(RaftServer server, RaftGroupId id) throws IOException {
+  RatisGroup(RaftServer server, RaftGroupId id, GuardedGroup calls) throws IOException {
+    this.calls = calls;
     this.server = server;
     this.id = id;
     this.division = server.getDivision(id);
@@ -114,9 +117,7 @@ final class RatisGroup {
   /// has applied what was committed by then.
   CompletableFuture<Boolean> awaitQuorum() {
     long committed = committedIndex();
-    // A refusal counts as an answer, and ends the lead a moment later: so it asks twice.
-    return CompletableFuture.supplyAsync(
-        () -> isConfirmed(committed) && isConfirmed(committed), Thread::startVirtualThread);
+    return CompletableFuture.supplyAsync(() -> isConfirmed(committed), Thread::startVirtualThread);
   }
 
   /// @param index up to which entries have to be applied
@@ -177,7 +178,8 @@ final class RatisGroup {
 
   /// Hands over the lead.
   CompletableFuture<RaftClientReply> transfer(int nodeId, long timeoutMs) throws IOException {
-    return transferTo(RaftNames.peer(nodeId), timeoutMs);
+    return transferTo(RaftNames.peer(nodeId), timeoutMs)
+        .whenComplete((_, _) -> FailedTransfer.clear(division));
   }
 
   /// Gives up the lead, whoever takes it.
@@ -209,7 +211,7 @@ final class RatisGroup {
                     .setCallId(callIds.incrementAndGet()))
             .setLeaderLastEntry(last.toProto())
             .build();
-    return server.startLeaderElection(request).getServerReply().getSuccess();
+    return calls.startLeaderElection(request).getServerReply().getSuccess();
   }
 
   /// Whether this member is a follower of that leader in that term.

@@ -54,6 +54,7 @@ public final class RatisServer implements AutoCloseable {
   private final Promises promises;
   private final SnapshotChecks inspections;
   private final FastAppendPaths paths;
+  private final GuardedGroups groups = new GuardedGroups();
   private final String host;
   private final RaftPeerId self;
   private final ClientId client = ClientId.randomId();
@@ -91,6 +92,7 @@ public final class RatisServer implements AutoCloseable {
     var parameters = new Parameters();
     GrpcConfigKeys.Server.setServicesCustomizer(parameters, customizer);
     parameters.put(ReplicationGate.PARAMETER, gate, ReplicationGate.class);
+    parameters.put(GuardedGroups.PARAMETER, groups, GuardedGroups.class);
     parameters.put(Promises.PARAMETER, promises, Promises.class);
     parameters.put(FastAppendPaths.PARAMETER, paths, FastAppendPaths.class);
     parameters.put(
@@ -183,8 +185,9 @@ public final class RatisServer implements AutoCloseable {
     machines.put(group.getGroupId(), machine);
     try {
       server.groupManagement(GroupManagementRequest.newAdd(client, self, 0, group, false));
+      GuardedGroup calls = groups.open(server.getDivision(group.getGroupId()));
       gate.admit(group.getGroupId(), guard);
-      return new RatisGroup(server, group.getGroupId());
+      return new RatisGroup(server, group.getGroupId(), calls);
     } finally {
       machines.remove(group.getGroupId());
     }
@@ -193,6 +196,7 @@ public final class RatisServer implements AutoCloseable {
   /// Closes a group and keeps what is on disk. Groups can be closed at the same time.
   void leave(RaftGroupId group, ApplyThreadExit exit) throws IOException {
     gate.bar(group);
+    groups.close(group);
     if (server.getLifeCycleState() != LifeCycle.State.RUNNING) return;
     CacheEviction.stop(server.getDivision(group).getRaftLog());
     exit.chooseLeaving();

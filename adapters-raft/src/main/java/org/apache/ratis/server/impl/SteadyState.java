@@ -48,9 +48,7 @@ public final class SteadyState {
       if (committed > log.getLastCommittedIndex())
         state.updateCommitIndex(committed, previous.getTerm(), false);
       if (entries.isEmpty()) return CompletableFuture.completedFuture(null);
-      List<CompletableFuture<Long>> writes = log.append(entries);
-      // Fewer if Ratis has taken the same ones just now: then it answers for them.
-      return writes.size() == entries.size() ? writes.getLast() : null;
+      return log.append(entries).getLast();
     }
   }
 

@@ -7,16 +7,16 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 
 /// For tests in which a stalled machine must not cause an election.
-final class ElectionTimeouts {
+public final class ElectionTimeouts {
   private final Set<Integer> disabled = ConcurrentHashMap.newKeySet();
 
   /// Makes a running broker wait an hour for its leader, or as the leader for its majority.
-  void disable(int nodeId) {
+  public void disable(int nodeId) {
     disabled.add(nodeId);
   }
 
   /// Opens logs that have these timeouts.
-  Cluster.Opener opener(LongSupplier successionNanos) {
+  public Cluster.Opener opener(LongSupplier successionNanos) {
     return (partition, replica, settings, host) ->
         RatisPartitionLog.open(
             partition,

@@ -9,14 +9,15 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.impl.SteadyState;
 import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
-import org.apache.ratis.util.Timestamp;
 import org.jspecify.annotations.Nullable;
 
 /// Sends a follower that has caught up its entries over the Command API, from the thread that has
@@ -38,6 +39,7 @@ public final class FastAppendPath {
   private static final int BEATS_TO_PROBE = 10;
 
   private final LogAppender appender;
+  private final LeaderState leader;
   private final FollowerCalls calls;
   private final FastAppendPaths.@Nullable Partition partition;
   private final SteadyState steady;
@@ -55,10 +57,16 @@ public final class FastAppendPath {
   /// Whether the follower has answered a probe since the line failed.
   private volatile boolean isReachable;
 
+  /// The number of the next call, and of the newest one that the follower has accepted.
+  private final AtomicLong nextCall = new AtomicLong();
+
+  private final AtomicLong acceptedCall = new AtomicLong(-1);
+
   private long sentIndex;
   private int beats;
 
-  public FastAppendPath(LogAppender appender, FastAppendPaths paths) {
+  public FastAppendPath(LogAppender appender, LeaderState leader, FastAppendPaths paths) {
+    this.leader = leader;
     this.appender = appender;
     RaftServer.Division division = appender.getServer();
     UUID group = division.getMemberId().getGroupId().getUuid();
@@ -86,12 +94,22 @@ public final class FastAppendPath {
     return isOpen || unanswered > 0;
   }
 
+  /// The number that the next call gets.
+  public long nextCall() {
+    return nextCall.get();
+  }
+
+  /// Whether the follower has accepted this leader in that call or a later one.
+  public boolean hasAcceptedSince(long call) {
+    return acceptedCall.get() >= call;
+  }
+
   /// Opens if it can. By the thread that sends for Ratis, while no entries are under way.
   public synchronized void tryToOpen() {
     long matched = follower.getMatchIndex();
     if (!isReachable
         || follower.getNextIndex() != matched + 1
-        || appender.getLeaderState().isFollowerBootstrapping(follower)) return;
+        || leader.isFollowerBootstrapping(follower)) return;
     if (!TermIndex.valueOf(term, matched).equals(log.getTermIndex(matched))) return;
     sentIndex = matched;
     isOpen = true;
@@ -139,9 +157,9 @@ public final class FastAppendPath {
       unanswered++;
       follower.updateNextIndex(last + 1);
     }
-    Timestamp sentAt = Timestamp.currentTime();
+    long number = nextCall.getAndIncrement();
     calls.send(
-        nodeId, partition().id(), call, reply -> answered(isEmpty ? -1 : last, sentAt, reply));
+        nodeId, partition().id(), call, reply -> answered(isEmpty ? -1 : last, number, reply));
   }
 
   /// @return `null` if there is something among them for Ratis to send
@@ -166,13 +184,12 @@ public final class FastAppendPath {
   }
 
   /// @param last index of the last entry that was sent with it, -1 if none was
-  private void answered(long last, Timestamp sentAt, Reply reply) {
+  private void answered(long last, long number, Reply reply) {
     if (reply instanceof Reply.Answered(Answer.Done _)) {
       follower.updateLastRpcResponseTime();
       // Heartbeats overtake entries, which wait for the disk.
-      if (last < 0) follower.updateLastRespondedAppendEntriesSendTime(sentAt);
-      if (last >= 0 && follower.updateMatchIndex(last))
-        steady.matched(appender.getLeaderState(), follower);
+      acceptedCall.accumulateAndGet(number, Math::max);
+      if (last >= 0 && follower.updateMatchIndex(last)) steady.matched(leader, follower);
     } else {
       isReachable = false;
       close();
