@@ -183,6 +183,7 @@ public final class PartitionReplica implements Replica {
   /// What the broker itself has to do waits while there is no room.
   public void roomChanged() {
     history.status.publishAgain();
+    history.status.handOverIfBlocked(progress.log);
     sequencer.roomChanged();
   }
 
@@ -193,7 +194,8 @@ public final class PartitionReplica implements Replica {
     leader.holder.choose();
     history.status.followStall(log.watch.stall() != null);
     PartitionLog open = progress.log;
-    history.status.followClock(open);
+    history.status.followClock();
+    history.status.handOverIfBlocked(open);
     if (open == null) return;
     history.status.followReplay(open.progress());
     history.status.followLinksAndDisk(open);

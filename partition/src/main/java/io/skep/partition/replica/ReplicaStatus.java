@@ -67,6 +67,8 @@ final class ReplicaStatus {
   }
 
   synchronized void become(PartitionRole role, long term) {
+    // Elections ignore fitness, so a new leader may have to hand over at once.
+    if (term != this.term) handOverAtNanos = clock.nanoTime();
     this.role = role;
     this.term = term;
     // A leader without its history still counts as healthy, because it still runs commands.
@@ -89,18 +91,27 @@ final class ReplicaStatus {
     if (role != PartitionRole.INACTIVE) become(role);
   }
 
-  /// Reports a change of the clock's state, and gives up leadership while the clock is wrong.
-  ///
-  /// @param log `null` until it is open
-  synchronized void followClock(@Nullable PartitionLog log) {
+  /// Reports a change of the clock's state.
+  synchronized void followClock() {
     boolean isOutlier = clock.isOutlier();
     if (isOutlier != wasOutlier) publishAgain();
     wasOutlier = isOutlier;
-    if (!isOutlier || role != PartitionRole.LEADER || log == null) return;
+  }
+
+  /// Asks the log to hand over leadership while the clock is wrong or the disk is full. The log
+  /// keeps the leadership if no other replica is fit.
+  ///
+  /// @param log `null` until it is open
+  synchronized void handOverIfBlocked(@Nullable PartitionLog log) {
+    if (!isBlocked() || role != PartitionRole.LEADER || log == null) return;
     long nanos = clock.nanoTime();
     if (nanos - handOverAtNanos < 0) return;
     handOverAtNanos = nanos + HANDOVER_PAUSE_NANOS;
     log.rebalance();
+  }
+
+  private boolean isBlocked() {
+    return clock.isOutlier() || !disk.isEnoughToProcess();
   }
 
   /// To be called once, when the log is open.
@@ -173,7 +184,7 @@ final class ReplicaStatus {
   boolean isFitToLead(int nodeId) {
     // Brokers of earlier releases would keep handing the leadership back.
     if (nodeId == self)
-      return !(history.get().isUnavailable() || clock.isOutlier())
+      return !(history.get().isUnavailable() || isBlocked())
           || !Feature.HISTORY_BY_LOG.isIn(membership.commonLogicVersion(1));
     Broker broker = membership.topology().broker(nodeId);
     // A starting broker lists a partition only once its replica is open.

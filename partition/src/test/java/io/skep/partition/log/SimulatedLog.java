@@ -125,6 +125,9 @@ public final class SimulatedLog {
 
   /// A member of the log, as its replica sees it.
   public final class Member implements PartitionLog {
+    /// How often the replica has asked for a handover.
+    public int rebalances;
+
     private final int nodeId;
     private final Replica replica;
     private final Deque<Entry> underWay = new ArrayDeque<>();
@@ -257,6 +260,11 @@ public final class SimulatedLog {
     @Override
     public int maxEntryBytes() {
       return maxEntryBytes;
+    }
+
+    @Override
+    public void rebalance() {
+      rebalances++;
     }
 
     @Override

@@ -105,6 +105,54 @@ class FullDiskTest {
   }
 
   @Test
+  void shouldAskForAHandoverAtOnceAndThenEveryTenSeconds() {
+    // when
+    fill();
+
+    // then
+    assertFalse(partition.replica(0).isFitToLead(0));
+    assertEquals(1, partition.member(0).rebalances);
+
+    // when
+    for (int second = 0; second < 19; second++) {
+      world.time.pass(1_000);
+      partition.replica(0).clockChecked();
+    }
+
+    // then
+    assertEquals(2, partition.member(0).rebalances);
+  }
+
+  @Test
+  void shouldAskForAHandoverAgainWhenItWinsAnElection() {
+    // given
+    fill();
+    partition.elect(1);
+
+    // when
+    partition.elect(0);
+    partition.replica(0).clockChecked();
+
+    // then
+    assertEquals(2, partition.member(0).rebalances);
+  }
+
+  @Test
+  void shouldBeFitToLeadAgainOnceThereIsRoom() {
+    // given
+    fill();
+
+    // when
+    clear();
+    world.time.pass(60_000);
+    partition.replica(0).clockChecked();
+
+    // then
+    assertTrue(partition.replica(0).isFitToLead(0));
+    assertEquals(1, partition.member(0).rebalances);
+  }
+
+  @Test
   void shouldLetTimersWaitForRoom() {
     // given
     partition.deploy(

@@ -44,7 +44,7 @@ public interface Replica {
   boolean isAwaited();
 
   /// Whether the lead should be handed to a member, or stay with this one: not while its history is
-  /// incomplete. Elections do not ask. From any thread.
+  /// incomplete, its clock is wrong or its disk is full. Elections do not ask. From any thread.
   default boolean isFitToLead(int nodeId) {
     return true;
   }
