@@ -5,6 +5,7 @@ import io.skep.adapter.raft.membership.ClusterMembership;
 import io.skep.adapter.raft.membership.PeerAddresses;
 import io.skep.adapter.raft.ratis.Promises;
 import io.skep.adapter.raft.ratis.RatisPartitionLog;
+import io.skep.adapter.raft.ratis.fastpath.FollowerCalls;
 import io.skep.adapter.raft.settings.InternalApiSettings;
 import io.skep.adapter.raft.storage.BrokerMarker;
 import io.skep.crypto.member.MemberSecrets;
@@ -46,7 +47,7 @@ public final class Cluster implements AutoCloseable {
   public long entriesBetweenSnapshots = Long.MAX_VALUE;
   long bytesBetweenSnapshots = Long.MAX_VALUE;
   long entriesKept = 0;
-  boolean followsPriorities = true;
+  public boolean followsPriorities = true;
   public Credentials credentials;
   MemberSecrets secrets = MemberSecrets.NONE;
   List<Address> contactPoints = List.of();
@@ -61,6 +62,9 @@ public final class Cluster implements AutoCloseable {
 
   /// What carries entries to followers that have caught up.
   public final FakeCommandApi commandApi = new FakeCommandApi(this);
+
+  /// How a broker's fast path reaches the others, by its node id.
+  public IntFunction<FollowerCalls> followerCalls = _ -> commandApi;
 
   /// Of all brokers.
   final FakeTransferLimit transfers = new FakeTransferLimit();
@@ -193,7 +197,7 @@ public final class Cluster implements AutoCloseable {
               room,
               transfers,
               new Promises(sync.apply(nodeId)),
-              commandApi);
+              followerCalls.apply(nodeId));
       api.start();
       brokers.put(nodeId, this);
       addresses.put(nodeId, api.port());

@@ -15,6 +15,7 @@ import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc.RaftServerProtocolServiceStub;
@@ -28,6 +29,9 @@ import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 
 /// Sends a broker the requests of partition 1's other members, each on a stream of its own.
 final class ScriptedPeer implements AutoCloseable {
+  /// Of all its requests. Ratis counts from 0.
+  static final long CALL_ID = -1;
+
   private final ManagedChannel channel;
   private final RaftServerProtocolServiceStub stub;
   private final UUID group;
@@ -71,6 +75,15 @@ final class ScriptedPeer implements AutoCloseable {
     return reply.result;
   }
 
+  void startElection(int leader, TermIndex last) {
+    stub.startLeaderElection(
+        StartLeaderElectionRequestProto.newBuilder()
+            .setServerRequest(head(leader))
+            .setLeaderLastEntry(last.toProto())
+            .build(),
+        new Reply<>());
+  }
+
   CompletableFuture<InstallSnapshotReplyProto> install(
       int leader, InstallSnapshotRequestProto.Builder request) {
     return stream(stub::installSnapshot, request.setServerRequest(head(leader)).build());
@@ -90,6 +103,7 @@ final class ScriptedPeer implements AutoCloseable {
   private RaftRpcRequestProto head(int sender) {
     return RaftRpcRequestProto.newBuilder()
         .setRequestorId(RaftNames.peer(sender).toByteString())
+        .setCallId(CALL_ID)
         .setReplyId(RaftNames.peer(receiver).toByteString())
         .setRaftGroupId(
             RaftGroupIdProto.newBuilder().setId(RaftGroupId.valueOf(group).toByteString()))
