@@ -21,7 +21,7 @@ final class Heartbeat implements AutoCloseable {
     void tell() throws IOException;
   }
 
-  /// Starts the first beat at once, and does not wait for it.
+  /// The first beat comes after one period: some stores refuse two writes of a name in a second.
   Heartbeat(Beat beat) {
     this.beat = beat;
     thread = Thread.startVirtualThread(this::run);
@@ -29,13 +29,13 @@ final class Heartbeat implements AutoCloseable {
 
   private void run() {
     try {
-      do {
+      while (!closed.await(PERIOD_MS, TimeUnit.MILLISECONDS)) {
         try {
           beat.tell();
         } catch (IOException | RuntimeException e) {
           LOG.warn("Could not write the heartbeat of a running backup: {}", e.toString());
         }
-      } while (!closed.await(PERIOD_MS, TimeUnit.MILLISECONDS));
+      }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -62,10 +62,13 @@ final class S3Store implements ObjectStore {
   private static final int CONFLICT = 409;
   private static final int PRECONDITION_FAILED = 412;
   private static final int RANGE_NOT_SATISFIABLE = 416;
+  private static final int TOO_MANY_REQUESTS = 429;
   private static final int NOT_IMPLEMENTED = 501;
 
   private static final int ATTEMPTS = 3;
   private static final long PAUSE_NANOS = 100_000_000;
+  private static final int THROTTLED_ATTEMPTS = 6;
+  private static final long THROTTLED_PAUSE_NANOS = 1_000_000_000;
   private static final int PARALLEL_DELETIONS = 4;
 
   private final String bucket;
@@ -124,14 +127,18 @@ final class S3Store implements ObjectStore {
   }
 
   /// Repeats a call after a 404 that is not about the key, such as a proxy's. The client does not.
+  /// Also repeats it after a 429: some services allow one write a second for each name, and the
+  /// client's own pauses can all be shorter.
   private <T> T call(String name, Call<T> call) throws IOException {
     for (int attempt = 1; ; attempt++) {
       try {
         return call.make();
       } catch (SdkException | UncheckedIOException e) {
-        if (attempt == ATTEMPTS || !(e instanceof S3Exception s3 && s3.statusCode() == NOT_FOUND))
-          throw new IOException("%s: %s".formatted(locate(name), e.getMessage()), e);
-        LockSupport.parkNanos(PAUSE_NANOS);
+        int status = e instanceof S3Exception s3 ? s3.statusCode() : 0;
+        if (status == NOT_FOUND && attempt < ATTEMPTS) LockSupport.parkNanos(PAUSE_NANOS);
+        else if (status == TOO_MANY_REQUESTS && attempt < THROTTLED_ATTEMPTS)
+          LockSupport.parkNanos(THROTTLED_PAUSE_NANOS);
+        else throw new IOException("%s: %s".formatted(locate(name), e.getMessage()), e);
       }
     }
   }

@@ -42,6 +42,9 @@ final class FakeS3 implements AutoCloseable {
   /// plain page, `null` for none.
   volatile Function<String, String> notFound = _ -> null;
 
+  /// Which requests get 429, as when a name is written twice in a second.
+  volatile Predicate<String> throttles = _ -> false;
+
   /// Which PUT requests take effect, but get 500.
   volatile Predicate<String> losesAnswer = _ -> false;
 
@@ -125,6 +128,10 @@ final class FakeS3 implements AutoCloseable {
     String wrongCode = notFound.apply(method + " " + key);
     if (wrongCode != null) {
       error(exchange, 404, wrongCode);
+      return true;
+    }
+    if (throttles.test(method + " " + key)) {
+      error(exchange, 429, "TooManyRequests");
       return true;
     }
     boolean isDenied = refuses.test(method + " " + key);
