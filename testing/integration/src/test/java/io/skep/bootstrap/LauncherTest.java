@@ -123,6 +123,60 @@ class LauncherTest {
     assertTrue(options("0::/", Map.of()).contains("-XX:AOTCache=" + cache));
   }
 
+  private static Path cacheOfJar(Path file) throws IOException {
+    FileTime ofJar = Files.getLastModifiedTime(file.resolveSibling("skep.jar"));
+    return Files.setLastModifiedTime(Files.createFile(file), ofJar);
+  }
+
+  /// Trains with a JVM that writes its options into each cache.
+  private void train() throws Exception {
+    install("train", bin, Files.readString(Program.ROOT.resolve("bin/train")));
+    String recording =
+        "for a; do case $a in -XX:AOTCacheOutput=*) printf '%s\\n' \"$@\" > \"${a#*=}\" ;; esac; done\n";
+    Path jdk = directory.resolve("jdk/bin");
+    install("java", jdk, Files.readString(jdk.resolve("java")) + recording);
+    var variables = Map.of("JAVA_HOME", directory.resolve("jdk").toString());
+    try (Program training =
+        Program.start(directory, variables, List.of(bin.resolve("train").toString()))) {
+      assertEquals(0, training.exitCode(), training.output());
+    }
+  }
+
+  @Test
+  void shouldKeepMachineCodeOutOfEveryCache() throws Exception {
+    // when
+    train();
+
+    // then
+    for (String cache : List.of("skep.aot", "skep.commands.aot", "skep.models.aot")) {
+      List<String> options = Files.readAllLines(directory.resolve("skep/lib").resolve(cache));
+      assertTrue(
+          options.containsAll(List.of("-XX:-AOTAdapterCaching", "-XX:-AOTStubCaching")),
+          options::toString);
+    }
+  }
+
+  /// An unpacked release has the time of its build, which can be before the last training.
+  @ParameterizedTest
+  @ValueSource(longs = {-86_400, 86_400})
+  void shouldNotUseTheCacheOfAnotherJar(long laterSeconds) throws Exception {
+    // given
+    Path jar = directory.resolve("skep/lib/skep.jar");
+    Instant built = Instant.parse("2026-01-01T00:00:00Z");
+    Files.setLastModifiedTime(jar, FileTime.from(built));
+    train();
+    assertTrue(options("0::/", Map.of()).stream().anyMatch(one -> one.contains("AOTCache=")));
+
+    // when
+    Files.setLastModifiedTime(jar, FileTime.from(built.plusSeconds(laterSeconds)));
+
+    // then
+    for (String command : List.of("version", "instances", "check")) {
+      List<String> options = start(Map.of(), command);
+      assertFalse(options.stream().anyMatch(one -> one.contains("AOTCache=")), options::toString);
+    }
+  }
+
   @ParameterizedTest
   @CsvSource({
     "instances, -XX:+UseSerialGC",
@@ -147,8 +201,7 @@ class LauncherTest {
     // given
     install("skep", bin, Files.readString(Program.ROOT.resolve("bin/skep")));
     Path lib = directory.toRealPath().resolve("skep/lib");
-    Files.setLastModifiedTime(lib.resolve("skep.jar"), FileTime.fromMillis(0));
-    Path cache = Files.createFile(lib.resolve("skep.commands.aot"));
+    Path cache = cacheOfJar(lib.resolve("skep.commands.aot"));
 
     // when
     List<String> options = start(Map.of("JAVA_OPTS", "-XX:+UseZGC -Da=b"), "deploy", "a b.bpmn");
@@ -167,8 +220,7 @@ class LauncherTest {
     // given
     install("skep", bin, Files.readString(Program.ROOT.resolve("bin/skep")));
     Path lib = directory.toRealPath().resolve("skep/lib");
-    Files.setLastModifiedTime(lib.resolve("skep.jar"), FileTime.fromMillis(0));
-    Path cache = Files.createFile(lib.resolve("skep.models.aot"));
+    Path cache = cacheOfJar(lib.resolve("skep.models.aot"));
 
     // when
     List<String> options = start(Map.of(), command);
@@ -190,9 +242,8 @@ class LauncherTest {
     // given
     install("skep", bin, Files.readString(Program.ROOT.resolve("bin/skep")));
     Path lib = directory.resolve("skep/lib");
-    Files.setLastModifiedTime(lib.resolve("skep.jar"), FileTime.fromMillis(0));
-    Files.createFile(lib.resolve("skep.aot"));
-    Files.createFile(lib.resolve("skep.commands.aot"));
+    cacheOfJar(lib.resolve("skep.aot"));
+    cacheOfJar(lib.resolve("skep.commands.aot"));
 
     for (String command : List.of("version", "instances")) {
       // when
