@@ -115,7 +115,6 @@ spec:
               value: skep-0.skep-brokers:26502,skep-1.skep-brokers:26502,skep-2.skep-brokers:26502
             # A sidecar passes on other pods' requests from a loopback address. This is skep.access.monitoring.trustLoopback.
             - {name: MANAGEMENT_SERVER_TRUSTLOOPBACK, value: "false"}
-            # If you add a backup store, also set SKEP_BROKER_RESTORE_MODE to WAIT, so that lost volumes do not lead to an empty cluster.
             - name: SKEP_CLUSTER_SECRET
               valueFrom:
                 secretKeyRef: {name: skep-members, key: secret, optional: true}

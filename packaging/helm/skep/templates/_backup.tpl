@@ -36,8 +36,7 @@ Of a list: the root, the variable, a pattern for skep.ownSettings, the name of t
 {{- if $isGiven }}
 {{- fail (printf "Expected either %s or the same setting in brokers.config or brokers.env, but both are set" (index . 3)) }}
 {{- end }}
-{{- else if ne (toString $value) "EMPTY" }}
-{{- /* EMPTY is the brokers' default, and releases up to 0.4 do not start with that variable. */}}
+{{- else }}
 {{- include "skep.variables" (dict (index . 1) (ternary (toString $value) (last .) $isGiven)) }}
 {{- end }}
 {{- end }}

@@ -1,7 +1,7 @@
 package io.skep.domain.cluster;
 
-/// Computes where the counters of keys and positions continue after a restore, so that no key is
-/// reused.
+/// Computes where the counters of keys and positions continue after a restore or on a new disk, so
+/// that no key is reused.
 ///
 /// It is unknown how far the lost cluster had counted, or another cluster that was restored from
 /// the same backup. So the counter is derived from the clock, which runs faster than a partition

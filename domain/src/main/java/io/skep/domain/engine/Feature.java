@@ -625,6 +625,9 @@ public enum Feature {
   /// A delayed instance queues whole causes, and runs each to its wait states before the next.
   /// Messages and signals are kept for it.
   WHOLE_CAUSES(19),
+
+  /// A new partition can skip the keys that a lost one with the same ID may have used.
+  KEY_LEAP_OF_NEW_PARTITIONS(19),
   ;
 
   /// What decides whether a feature applies.

@@ -6,7 +6,7 @@ import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.State;
-import io.skep.domain.engine.admin.backup.BackupCommand;
+import io.skep.domain.engine.admin.backup.BackupCommand.SkipKeys;
 import io.skep.domain.engine.admin.directory.DirectoryCommand.ConfigureGroupNames;
 import io.skep.domain.engine.admin.directory.DirectoryCommand.PageDirectory;
 import io.skep.domain.engine.admin.directory.GroupNaming;
@@ -35,6 +35,7 @@ public final class LeaderCommands implements LeaderDuty {
 
   private final int partitionId;
   private final PartitionSettings settings;
+  private final boolean hasBackupStore;
   private final LogCodec codec;
   private final Clock clock;
   private final Scheduler scheduler;
@@ -52,6 +53,7 @@ public final class LeaderCommands implements LeaderDuty {
   public LeaderCommands(
       int partitionId,
       PartitionSettings settings,
+      boolean hasBackupStore,
       LogCodec codec,
       Clock clock,
       Scheduler scheduler,
@@ -59,6 +61,7 @@ public final class LeaderCommands implements LeaderDuty {
       ClusterLogicVersion logic) {
     this.partitionId = partitionId;
     this.settings = settings;
+    this.hasBackupStore = hasBackupStore;
     this.codec = codec;
     this.clock = clock;
     this.scheduler = scheduler;
@@ -82,7 +85,8 @@ public final class LeaderCommands implements LeaderDuty {
   }
 
   /// The command that must precede all others of this leadership, or `null` if there is none.
-  public Pending first(State state, PartitionOrigin origin) {
+  public Pending first(Engine engine, PartitionOrigin origin) {
+    State state = engine.state();
     Recovery recovery = origin.recovery();
     recoveryId = recovery == null ? 0 : recovery.id();
     if (recovery != null && recovery.id() != RecoveryMark.of(state).id())
@@ -91,8 +95,12 @@ public final class LeaderCommands implements LeaderDuty {
               recovery.id(), recovery.forks().size(), recovery.activePartitions()),
           _ -> {});
     long restoredId = origin.restoredId();
-    if (restoredId <= state.backupMark().restoredId()) return null;
-    return pending(new BackupCommand.SkipKeys(restoredId), _ -> {});
+    if (restoredId > state.backupMark().restoredId())
+      return pending(new SkipKeys(restoredId), _ -> {});
+    // The store cannot say which keys a lost partition used after its last backup, or before its
+    // first one.
+    boolean isNew = Routing.counterOf(engine.lastKey()) == origin.base();
+    return hasBackupStore && isNew ? pending(new SkipKeys(SkipKeys.NEW_PARTITION), _ -> {}) : null;
   }
 
   private Pending pending(Command command, Reply.Listener listener) {

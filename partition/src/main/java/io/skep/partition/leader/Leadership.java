@@ -54,7 +54,7 @@ public final class Leadership {
     for (LeaderDuty duty : duties) duty.prepare(engine);
     clock.goOnFrom(engine.nowMs());
     logic.acted(engine.state().logicVersion());
-    sequencer.lead(term, engine.nowMs(), commands.first(engine.state(), origin));
+    sequencer.lead(term, engine.nowMs(), commands.first(engine, origin));
     for (LeaderDuty duty : duties) duty.start(engine);
     // Before clients learn of the leader, so that none of their commands comes first.
     commands.reportUpgrade(engine.state());

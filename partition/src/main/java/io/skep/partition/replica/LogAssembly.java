@@ -11,6 +11,7 @@ import io.skep.partition.log.Sequencer;
 import io.skep.partition.log.Withheld;
 import io.skep.partition.time.PartitionTimeGuard;
 import io.skep.partition.usage.EntryWatch;
+import io.skep.port.out.backup.BackupStore;
 import java.util.function.BooleanSupplier;
 
 /// Builds the parts of a replica that turn commands into log entries.
@@ -49,7 +50,14 @@ final class LogAssembly {
             heap);
     commands =
         new LeaderCommands(
-            id, env.settings(), env.codec(), env.clock(), env.scheduler(), sequencer, logic);
+            id,
+            env.settings(),
+            env.backups().filter(BackupStore::isOpen).isPresent(),
+            env.codec(),
+            env.clock(),
+            env.scheduler(),
+            sequencer,
+            logic);
     outcomeGuard = new OutcomeGuard(id, env.settings(), env.log());
     skips = new CommandSkips(id, env.settings(), env.log()::warn);
   }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.harness.Await;
+import io.skep.harness.BackupDirectory;
 import io.skep.harness.SkepProcess;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -78,7 +79,9 @@ class PortabilityIT {
         .with("LC_ALL", "C")
         .with("SKEP_BROKER_RECORDLOG_FILE", records())
         .with("ZEEBE_BROKER_DATA_BACKUP_STORE", "FILESYSTEM")
-        .with("ZEEBE_BROKER_DATA_BACKUP_FILESYSTEM_BASEPATH", directory.resolve("backups"));
+        .with(
+            "ZEEBE_BROKER_DATA_BACKUP_FILESYSTEM_BASEPATH",
+            BackupDirectory.at(directory.resolve("backups")));
   }
 
   private Path records() {

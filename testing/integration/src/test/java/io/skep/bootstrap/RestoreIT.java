@@ -124,7 +124,11 @@ class RestoreIT {
   void shouldKeepTheBackupsFromAClusterThatStartedEmpty() throws IOException {
     // given
     String emptyId;
-    try (var empty = start("skep.broker.backup.keep=1", "zeebe.broker.data.backup.schedule=1h")) {
+    try (var empty =
+        start(
+            "skep.broker.backup.keep=1",
+            "zeebe.broker.data.backup.schedule=1h",
+            "skep.broker.restore.mode=EMPTY")) {
       empty.awaitRanges(3);
       emptyId = empty.ranges().getLast().get("clusterId").asText();
       Path own = store.resolve(empty.ranges().getLast().at("/end/checkpointId").asText());
@@ -285,7 +289,7 @@ class RestoreIT {
   @Test
   void shouldWaitForADecisionAndThenRestoreOnlyOnceToThatTime() throws Exception {
     for (int start = 1; start <= 2; start++)
-      try (var broker = broker("--skep.broker.restore.mode=WAIT")) {
+      try (var broker = broker()) {
         assertWaits(broker, "waits for your decision");
       }
 

@@ -10,6 +10,7 @@ import io.skep.bootstrap.command.RestoreCommand;
 import io.skep.bootstrap.command.RestoreOptions;
 import io.skep.cli.Shell;
 import io.skep.harness.Await;
+import io.skep.harness.BackupDirectory;
 import io.skep.harness.ClusterSpec;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -181,7 +182,7 @@ class ZonesTest {
                 .with(
                     "zeebe.broker.data.backup.store=FILESYSTEM",
                     "zeebe.broker.data.backup.filesystem.basePath="
-                        + directory.resolve("backups")));
+                        + BackupDirectory.at(directory.resolve("backups"))));
   }
 
   /// The settings of a zone's only broker. Later zones have higher priorities.

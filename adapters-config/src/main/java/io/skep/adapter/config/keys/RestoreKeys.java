@@ -17,10 +17,10 @@ public final class RestoreKeys {
   }
 
   public static final Key<String> MODE =
-      Key.of(
+      Key.optional(
           PREFIX + "mode",
           ValueType.choice("EMPTY", "WAIT", "RESTORE"),
-          "EMPTY",
+          "WAIT if there is a backup store",
           "What the cluster does [when all disks are empty](../operate/backups.md#when-all-disks-are-empty)"
               + " and the store has backups: start empty and report it, wait for you, or restore and then serve");
 
@@ -73,7 +73,12 @@ public final class RestoreKeys {
   private RestoreKeys() {}
 
   public static Mode mode(Configuration configuration) {
-    return Mode.valueOf(configuration.of(MODE));
+    return Mode.valueOf(configuration.of(MODE, canRestore(configuration) ? "WAIT" : "EMPTY"));
+  }
+
+  private static boolean canRestore(Configuration configuration) {
+    return !configuration.of(BackupKeys.STORE).equals("NONE")
+        && !configuration.of(BrokerKeys.IN_MEMORY);
   }
 
   /// What contradicts the mode, empty if nothing does.
@@ -91,7 +96,7 @@ public final class RestoreKeys {
                   "%s must be RESTORE, because %s is set (%s). Otherwise the cluster would start empty"
                       .formatted(MODE.name(), key.name(), configuration.source(key)))
           .toList();
-    if (configuration.of(BackupKeys.STORE).equals("NONE") || configuration.of(BrokerKeys.IN_MEMORY))
+    if (!canRestore(configuration))
       return List.of(
           "%s must be set and the data must be on disk, because %s is %s (%s)"
               .formatted(BackupKeys.STORE.name(), MODE.name(), mode, configuration.source(MODE)));

@@ -54,9 +54,14 @@ public sealed interface BackupCommand extends Command {
   /// Advances keys and positions past all that the cluster may have used since it took a backup.
   /// This is the first entry that a restored partition adds to its log. A repeat has no effect.
   ///
-  /// @param backupId the backup that the cluster was restored from
+  /// @param backupId the backup that the cluster was restored from, or [#NEW_PARTITION]
   record SkipKeys(long backupId) implements BackupCommand {
-    /// Needs no feature, because only a cluster that this version has restored proposes it.
+    /// Advances only the keys, of a partition that has not used any and may replace a lost one. Its
+    /// positions start low, by which backups show that the partition has lost its data.
+    public static final long NEW_PARTITION = 0;
+
+    /// Needs no feature: only a cluster that this version has restored proposes it with a backup,
+    /// and [#NEW_PARTITION] has no effect in earlier logic versions.
     private static final CommandKind KIND = CommandKind.ofMembers().endingWork();
 
     @Override

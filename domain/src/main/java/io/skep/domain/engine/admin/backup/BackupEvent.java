@@ -11,8 +11,8 @@ public sealed interface BackupEvent extends Event {
   /// @param backupId higher than the previous backup's ID
   record BackupMarked(long key, long backupId) implements BackupEvent {}
 
-  /// The key counter has jumped ahead after a restore: new keys follow `key`.
+  /// The key counter has jumped ahead: new keys follow `key`.
   ///
-  /// @param backupId the backup that the partition was restored from
+  /// @param backupId the backup that the partition was restored from, 0 if it is new
   record KeysSkipped(long key, long backupId) implements BackupEvent {}
 }

@@ -3,6 +3,7 @@ package io.skep.domain.engine.admin.backup;
 import io.skep.domain.cluster.KeyLeap;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Answer;
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.admin.backup.BackupCommand.MarkBackup;
@@ -54,8 +55,15 @@ public final class Backups {
   }
 
   private static void skipKeys(long backupId, Turn turn) {
-    if (backupId <= turn.state().backupMark().restoredId()) return;
-    turn.append(new BackupEvent.KeysSkipped(leap(turn), backupId));
+    long restoredId = turn.state().backupMark().restoredId();
+    if (backupId > restoredId) {
+      turn.append(new BackupEvent.KeysSkipped(leap(turn), backupId));
+    } else if (backupId == BackupCommand.SkipKeys.NEW_PARTITION
+        && turn.has(Feature.KEY_LEAP_OF_NEW_PARTITIONS)) {
+      long counter = KeyLeap.behind(Routing.counterOf(turn.lastKey()), turn.machineMs());
+      long key = Routing.key(turn.state().partitionId(), counter);
+      turn.append(new BackupEvent.KeysSkipped(key, restoredId));
+    }
   }
 
   /// Advances the record position past all that may have been used; see [KeyLeap].

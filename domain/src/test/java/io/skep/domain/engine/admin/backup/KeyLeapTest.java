@@ -58,6 +58,23 @@ class KeyLeapTest {
   }
 
   @Test
+  void shouldSkipOnlyTheKeysOfANewPartition() {
+    // given
+    var engine = new EngineFixture();
+    engine.setClock(EngineFixture.START_MS + 1_000);
+
+    // when
+    engine.process(new BackupCommand.SkipKeys(BackupCommand.SkipKeys.NEW_PARTITION));
+    engine.restart();
+
+    // then
+    engine.deploy(ModelBuilder.process("order").start("start").task("pay").end("end"));
+    assertTrue(engine.create("order") > Routing.key(1, 1L << 35));
+    assertTrue(engine.engine().position() < 1_000);
+    assertEquals(0, engine.engine().state().backupMark().restoredId());
+  }
+
+  @Test
   void shouldStayWithinACounterWhateverTheClockSays() {
     assertTrue(KeyLeap.behind(5, 0) > 1L << 35);
     assertTrue(KeyLeap.behind(1L << 50, EngineFixture.START_MS) > 1L << 50);
