@@ -189,7 +189,11 @@ final class Conversion {
   }
 
   private void convert(Segment segment, BooleanSupplier isOver) throws SQLException {
-    if (inSegment.segment != segment.number()) inSegment = new Progression(segment.number());
+    if (inSegment.segment != segment.number()) {
+      // Rows have no checksums of their own.
+      segments.verify(segment);
+      inSegment = new Progression(segment.number());
+    }
     var converted = new LinkedHashSet<Long>();
     boolean[] isDone = {false};
     segments.readRows(

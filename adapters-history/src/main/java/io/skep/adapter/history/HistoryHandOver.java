@@ -13,6 +13,7 @@ import io.skep.adapter.history.search.OpenSearch;
 import io.skep.adapter.history.store.ArchiveLedger;
 import io.skep.adapter.history.store.Contents;
 import io.skep.adapter.history.store.Database;
+import io.skep.adapter.history.store.ElementDictionary;
 import io.skep.adapter.history.store.Losses;
 import io.skep.adapter.history.store.Progress;
 import io.skep.adapter.history.store.Row;
@@ -51,6 +52,7 @@ record HistoryHandOver(int partitionId, LocalHistory history, LocalRows local) {
         Contents files = Contents.read(connection, database)) {
       var rows = new ExpiredRows(files);
       if (files.position() < position) throw notWritten();
+      ElementDictionary.verify(connection);
       PostgresHistory postgres = history.postgres();
       boolean isMoved = postgres != null;
       Found instances = rows.instances(Long.MAX_VALUE, 0, !isMoved, AT_ONCE);

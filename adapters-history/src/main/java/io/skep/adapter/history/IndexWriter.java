@@ -17,6 +17,7 @@ import io.skep.adapter.history.store.Losses;
 import io.skep.adapter.history.store.Progress;
 import io.skep.adapter.history.store.Row;
 import io.skep.adapter.history.store.StoredValues;
+import io.skep.adapter.history.store.TableChecksums;
 import io.skep.adapter.history.store.pack.Packer;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Event;
@@ -78,6 +79,9 @@ final class IndexWriter implements AutoCloseable {
 
   /// See [Progress#ARE_RUNS_SHARED].
   private boolean areRunsShared;
+
+  /// Whether no earlier release can get the live file any longer.
+  private boolean mayHaveChecksums;
 
   private int surveyedEvents;
   private boolean hasDropped;
@@ -233,6 +237,7 @@ final class IndexWriter implements AutoCloseable {
     }
     if (survey == null && seen > surveyedUpTo) indexer.surveying(false);
     areRunsShared |= Feature.HISTORY_RUNS.isIn(turn.logicVersion());
+    mayHaveChecksums |= Feature.HISTORY_CHECKSUMS.isIn(turn.logicVersion());
     // Items are deleted at the end of a transaction, which must not affect newly adopted ones,
     // or leave a note without its instance.
     if (batch.isDropping() && turn.events().stream().anyMatch(IndexWriter::addsToEnded))
@@ -413,6 +418,7 @@ final class IndexWriter implements AutoCloseable {
         position,
         Math.max(writtenMs, lastMs),
         () -> {
+          if (mayHaveChecksums) new TableChecksums(connection).start();
           places.write(connection);
           Progress.TIMERS_POSITION.write(connection, supplement.isDoneAt(gathered) ? position : -1);
           if (areRunsShared) Progress.ARE_RUNS_SHARED.write(connection, 1);

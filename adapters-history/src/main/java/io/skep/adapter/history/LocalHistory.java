@@ -62,6 +62,7 @@ public final class LocalHistory implements History, HistoryFeed, HistoryMoves {
   private final Map<Integer, Database> databases = new ConcurrentHashMap<>();
   private final SegmentViews segmentViews = new SegmentViews();
   private final SearchThreads threads = new SearchThreads();
+  private final HistoryScan scan = new HistoryScan(partitions.values());
 
   /// The archive for rows that expire locally; `null` if they are deleted.
   private final @Nullable PostgresHistory postgres;
@@ -181,6 +182,12 @@ public final class LocalHistory implements History, HistoryFeed, HistoryMoves {
   @Override
   public void resume(int partitionId, long position, Consumer<HistoryException> failed) {
     of(partitionId).resume(position, failed);
+    scan.start();
+  }
+
+  /// See [HistoryScan#round].
+  void scan(HistoryScan.Pause pause) throws InterruptedException {
+    scan.round(pause);
   }
 
   @Override
@@ -415,6 +422,7 @@ public final class LocalHistory implements History, HistoryFeed, HistoryMoves {
   /// Writes the pending changes, and closes the files.
   public void stop() {
     partitions.values().forEach(PartitionFiles::close);
+    scan.stop();
     threads.close();
     if (postgres != null) postgres.close();
     if (temporary != null) delete(temporary);

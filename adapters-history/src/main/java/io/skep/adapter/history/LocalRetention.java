@@ -15,6 +15,7 @@ import io.skep.adapter.history.sql.UncheckedSqlException;
 import io.skep.adapter.history.store.ArchiveBatch;
 import io.skep.adapter.history.store.Contents;
 import io.skep.adapter.history.store.Database;
+import io.skep.adapter.history.store.ElementDictionary;
 import io.skep.adapter.history.store.FileSpace;
 import io.skep.adapter.history.store.Progress;
 import io.skep.adapter.history.store.segment.SegmentPlanner;
@@ -294,6 +295,7 @@ final class LocalRetention implements HistoryRetention, RetentionShortfalls {
       return CompletableFuture.completedFuture(
           new Due(expiry.apply(List.of()), isMore, tookMs, segmentCut(partitionId, connection)));
     ArchiveStep step = ArchiveStep.of(connection, leaving, ahead, limit);
+    if (!step.move().isEmpty()) ElementDictionary.verify(connection);
     return postgres
         .move(partitionId, step.move(), reading(partitionId))
         .thenApply(

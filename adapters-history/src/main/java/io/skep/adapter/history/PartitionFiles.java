@@ -3,7 +3,10 @@ package io.skep.adapter.history;
 import io.skep.adapter.history.store.Coverage;
 import io.skep.adapter.history.store.Database;
 import io.skep.adapter.history.store.DatabaseDamage;
+import io.skep.adapter.history.store.Schema;
+import io.skep.adapter.history.store.TableChecksums;
 import io.skep.adapter.history.store.copy.DatabaseCopies;
+import io.skep.adapter.history.store.pack.BlockTable;
 import io.skep.adapter.history.store.segment.LostSegments;
 import io.skep.domain.protocol.PeerCall.CopyHistory;
 import io.skep.port.out.history.HistoryException;
@@ -11,6 +14,7 @@ import io.skep.port.out.history.HistoryFeed.Stored;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -112,6 +116,9 @@ final class PartitionFiles {
     stored = live;
     if (damage == null && database.exists()) {
       try (Connection connection = database.openForInspecting()) {
+        // The parts of blocks are most of the file, and each read verifies them.
+        if (Schema.isKnown(Database.version(connection)))
+          new TableChecksums(connection).verify(table -> !table.equals(BlockTable.PARTS));
         lost = LostSegments.find(connection, database.segments());
         live = Coverage.read(connection);
       } catch (SQLException e) {
@@ -175,6 +182,26 @@ final class PartitionFiles {
     } catch (SQLException e) {
       if (checked.isRunning()) checked.readFailed(e);
     }
+  }
+
+  /// Verifies each file, and fails the index if one is damaged, which begins the repair.
+  void scan(HistoryScan.Pause pause) throws InterruptedException {
+    PartitionIndex running = index;
+    if (running == null || !running.isRunning() || database.snapshot() == null) return;
+    long startNanos = System.nanoTime();
+    try {
+      DatabaseDamage.check(database, running::isRunning);
+      for (String name : LostSegments.names(database)) {
+        pause.after(Duration.ofNanos(System.nanoTime() - startNanos));
+        startNanos = System.nanoTime();
+        if (!running.isRunning()) return;
+        LostSegments.verifyIfListed(database, name);
+      }
+    } catch (SQLException | IOException | RuntimeException e) {
+      if (running.isRunning() && !running.readFailed(e))
+        LOG.warn("Could not check the history of partition {}: {}", partitionId, e.toString());
+    }
+    pause.after(Duration.ofNanos(System.nanoTime() - startNanos));
   }
 
   /// See [io.skep.port.out.history.HistoryFeed#verifySegments].

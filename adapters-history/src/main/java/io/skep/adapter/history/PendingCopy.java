@@ -1,6 +1,7 @@
 package io.skep.adapter.history;
 
 import io.skep.adapter.history.store.Database;
+import io.skep.adapter.history.store.DatabaseDamage;
 import io.skep.adapter.history.store.copy.DatabaseSnapshot;
 import io.skep.adapter.history.store.segment.SegmentLoss;
 import io.skep.port.out.history.HistoryFeed;
@@ -24,7 +25,7 @@ final class PendingCopy implements HistoryFeed.Copy {
   private final CompletableFuture<DatabaseSnapshot> held = new CompletableFuture<>();
   private final Consumer<Exception> readFailed;
 
-  /// @param readFailed called if a segment turns out to be missing or damaged
+  /// @param readFailed called if a file turns out to be missing or damaged
   PendingCopy(Consumer<Exception> readFailed) {
     this.readFailed = readFailed;
   }
@@ -46,7 +47,7 @@ final class PendingCopy implements HistoryFeed.Copy {
     try {
       held.get(PATIENCE_SECONDS, TimeUnit.SECONDS).writeTo(file);
     } catch (SQLException | ExecutionException | TimeoutException e) {
-      if (e instanceof SegmentLoss) readFailed.accept(e);
+      if (e instanceof SegmentLoss || DatabaseDamage.isShownBy(e)) readFailed.accept(e);
       throw new IOException("Expected to copy the history to '%s', but: %s".formatted(file, e), e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

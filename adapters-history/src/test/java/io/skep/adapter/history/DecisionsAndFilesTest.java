@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import io.skep.adapter.history.store.rows.EarlierRelease;
 import io.skep.domain.engine.EngineFixture;
 import io.skep.domain.engine.ModelBuilder;
 import io.skep.domain.engine.admin.envelope.AttributedCommand;
@@ -130,6 +131,7 @@ class DecisionsAndFilesTest {
             DriverManager.getConnection(
                 "jdbc:sqlite:" + directory.resolve("history/partition-1.db"));
         var statement = former.createStatement()) {
+      EarlierRelease.dropChecksums(former);
       statement.execute("DROP VIEW deployed_file");
       for (String column : List.of("deploymentTime", "deployedBy", "bytes"))
         statement.execute("ALTER TABLE form DROP COLUMN " + column);

@@ -5,6 +5,7 @@ import static io.skep.domain.engine.FakeDecisions.decisions;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import io.skep.adapter.history.store.rows.EarlierRelease;
 import io.skep.domain.Seeds;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
@@ -217,6 +218,7 @@ class LatestVersionsTest {
     fixture.close();
     try (Connection former = openFile();
         Statement statement = former.createStatement()) {
+      EarlierRelease.dropChecksums(former);
       statement.execute("DROP TABLE withheld_version");
       statement.execute("DROP TABLE withheld_deployment");
       for (String table : List.of("process_definition", "decision_requirements", "form"))

@@ -233,7 +233,7 @@ class PartitionFilesTest {
 
   @Test
   void shouldDetectADamagedPageThatNoQueryReads() throws Exception {
-    zeroRootOf("form");
+    zeroRootOf("block_part");
     assertEquals(fixture.position(), await(fixture.history().inspect(1)).position());
 
     fixture.history().resume(1, fixture.position(), fixture.failures::add);

@@ -37,6 +37,7 @@ import io.skep.domain.view.Entity;
 import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Hit;
 import io.skep.harness.Await;
+import io.skep.port.out.history.HistoryException;
 import io.skep.port.out.history.HistoryFeed.Stored;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -46,6 +47,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 
 /// A test partition with two histories: one that packs instances and closes segments, and one that
 /// has only runs.
@@ -175,9 +177,13 @@ final class SegmentedFixture implements AutoCloseable {
 
   /// Opens the files of a history, and gives it the turns that they lack.
   LocalHistory resumed(LocalHistory history) {
+    return resumed(history, _ -> {});
+  }
+
+  LocalHistory resumed(LocalHistory history, Consumer<HistoryException> failed) {
     Stored stored = await(history.inspect(1));
     assertEquals(List.of(), stored.lostSegments());
-    history.resume(1, stored.position(), _ -> {});
+    history.resume(1, stored.position(), failed);
     for (Turn turn : log)
       if (turn.position() > stored.position())
         history.accept(

@@ -134,7 +134,7 @@ class SizeLimitTest {
   /// Restarts the history with the rows of `progress` that an earlier release leaves.
   private static void upgradeFrom(String release, HistoryFixture fixture) throws Exception {
     assertTrue(fixture.history().secure(1, fixture.position()));
-    try (Connection file = fixture.history().database(1).openForInspecting()) {
+    try (Connection file = fixture.history().database(1).openForWriting()) {
       Statements.execute(file, "DELETE FROM progress WHERE id IN (11, 12)");
       if (release.equals("0.4")) Statements.execute(file, "DELETE FROM progress WHERE id = 8");
     }

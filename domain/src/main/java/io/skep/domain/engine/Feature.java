@@ -628,6 +628,9 @@ public enum Feature {
 
   /// A new partition can skip the keys that a lost one with the same ID may have used.
   KEY_LEAP_OF_NEW_PARTITIONS(19),
+
+  /// The history's live file has checksums of its tables, which earlier releases would not update.
+  HISTORY_CHECKSUMS(19),
   ;
 
   /// What decides whether a feature applies.

@@ -105,6 +105,7 @@ public final class Database {
       statement.execute("PRAGMA secure_delete = ON");
       statement.execute("PRAGMA journal_mode = WAL");
       statement.execute("PRAGMA wal_autocheckpoint = " + LOG_PAGES);
+      new TableChecksums(connection).track();
     }
     return connection;
   }

@@ -1,5 +1,6 @@
 package io.skep.adapter.history.store;
 
+import java.io.IOException;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -32,7 +33,22 @@ public final class DatabaseDamage {
     return false;
   }
 
-  /// Checks every page, concurrently with the writer. Takes seconds per gigabyte.
+  /// Checks a new copy of a live file, which nothing else uses.
+  ///
+  /// @throws SQLException one for which [#isShownBy] is true if the original is damaged
+  /// @throws IOException if only the copy is
+  public static void checkCopy(Database copy, Database original) throws SQLException, IOException {
+    try (Connection connection = copy.openForBuilding()) {
+      new TableChecksums(connection).verify();
+    } catch (SQLException e) {
+      if (!isShownBy(e)) throw e;
+      check(original, () -> true);
+      throw new IOException("the copy '%s' is damaged: %s".formatted(copy, e.getMessage()));
+    }
+  }
+
+  /// Checks every page and the [TableChecksums], concurrently with the writer. Takes seconds per
+  /// gigabyte.
   ///
   /// @throws SQLException one for which [#isShownBy] is true if the file is damaged, or another if
   ///   the check could not finish
@@ -53,6 +69,7 @@ public final class DatabaseDamage {
         if (!result.equals("ok") && isWanted.getAsBoolean())
           throw of("it is damaged: " + result.replace('\n', ' '));
       }
+      new TableChecksums(connection).verify();
     }
   }
 }

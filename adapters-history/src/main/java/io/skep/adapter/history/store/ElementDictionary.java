@@ -40,6 +40,11 @@ public final class ElementDictionary {
     Statements.query(connection, roots, row -> numbers.put(row.getLong(2), row.getLong(1)));
   }
 
+  /// Verifies the names and IDs that items take with them when they leave the partition.
+  public static void verify(Connection live) throws SQLException {
+    new TableChecksums(live).verify("place"::equals);
+  }
+
   /// The number of the element at which an instance is.
   public long of(Place place) {
     return of(place.definition(), place.element().index());

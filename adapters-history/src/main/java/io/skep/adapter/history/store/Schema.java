@@ -73,6 +73,7 @@ public final class Schema {
         for (String index : indexes) statement.execute("CREATE INDEX IF NOT EXISTS " + index);
       statement.execute("PRAGMA user_version = " + VERSION);
     }
+    new TableChecksums(connection).track();
   }
 
   private static void dropOtherVersions(Statement statement) throws SQLException {

@@ -2,6 +2,7 @@ package io.skep.adapter.history.store.copy;
 
 import io.skep.adapter.history.store.Coverage;
 import io.skep.adapter.history.store.Database;
+import io.skep.adapter.history.store.DatabaseDamage;
 import io.skep.adapter.history.store.rows.RowExport;
 import io.skep.adapter.history.store.segment.SegmentFiles;
 import java.io.IOException;
@@ -14,11 +15,13 @@ import org.sqlite.SQLiteErrorCode;
 /// A consistent snapshot of a database for copying it while the writer continues. It is an open
 /// read transaction, so SQLite's write-ahead log grows until the snapshot is closed.
 public final class DatabaseSnapshot implements AutoCloseable {
+  private final Database database;
   private final Connection connection;
   private final SegmentFiles segments;
   private final SegmentFiles.Hold hold;
 
   public DatabaseSnapshot(Database database) throws SQLException {
+    this.database = database;
     connection = database.openForReading();
     segments = database.segments();
     hold = segments.hold();
@@ -46,6 +49,7 @@ public final class DatabaseSnapshot implements AutoCloseable {
             .backup("main", file.toString(), null);
     if (result != SQLiteErrorCode.SQLITE_OK.code)
       throw new IOException(SQLiteErrorCode.getErrorCode(result).message);
+    DatabaseDamage.checkCopy(target, database);
     for (var each : RowExport.apply(target, segments).entrySet()) {
       if (!segments.has(each.getKey(), each.getValue())) segments.verify(each.getKey());
       segments.linkInto(target.segments(), each.getKey());

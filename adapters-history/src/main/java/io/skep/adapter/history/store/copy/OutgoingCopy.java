@@ -1,6 +1,7 @@
 package io.skep.adapter.history.store.copy;
 
 import io.skep.adapter.history.store.Database;
+import io.skep.adapter.history.store.DatabaseDamage;
 import io.skep.adapter.history.store.rows.RowExport;
 import io.skep.adapter.history.store.segment.SegmentCatalog;
 import io.skep.adapter.history.store.segment.SegmentFiles;
@@ -68,6 +69,7 @@ final class OutgoingCopy {
       vacuum.setString(1, copy.file().toString());
       vacuum.execute();
     }
+    DatabaseDamage.checkCopy(copy, database);
   }
 
   private void add(Map<String, Long> files) throws IOException, SegmentLoss {

@@ -44,9 +44,15 @@ public final class BlockContent implements Items {
   }
 
   private PackedTable table(Entity entity) {
+    return tables.computeIfAbsent(entity, this::read);
+  }
+
+  private PackedTable read(Entity entity) {
     Table table = Table.of(entity);
-    return tables.computeIfAbsent(
-        entity, _ -> new PackedTable(table, decompressed(table.name()), this::longText));
+    byte[] bytes = decompressed(table.name());
+    // The checksum of a part does not cover its name.
+    if (bytes.length == 0 && !block.groups(entity).isEmpty()) throw damaged("a part is missing");
+    return new PackedTable(table, bytes, this::longText);
   }
 
   @Override

@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 /// segment's file. If it has no instances, it only hides that block. Its `change` is the segment's
 /// [Segment#nextHidden] at the time of its last change.
 public record BlockTable(Connection connection) {
+  /// The table with the compressed items.
+  public static final String PARTS = "block_part";
+
   /// The indexes of both kinds of file.
   public static final List<String> INDEXES =
       List.of(

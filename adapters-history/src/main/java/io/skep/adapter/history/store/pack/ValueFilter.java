@@ -46,13 +46,17 @@ public final class ValueFilter {
 
   /// Returns `false` only if the value was not added.
   public boolean mayContain(long value) {
-    return mayContain(words, 0, words.capacity(), value);
+    return mayContain(words.getLong(offsetOf(value, words.capacity())), value);
   }
 
-  /// Like [#mayContain(long)], for the filter in a range of a buffer.
-  public static boolean mayContain(ByteBuffer buffer, int from, int length, long value) {
-    long mixed = mix(value);
-    return (~buffer.getLong(from + offset(mixed, length)) & bits(mixed)) == 0;
+  /// The offset of the only word that decides on a value, in a stored filter of `length` bytes.
+  public static int offsetOf(long value, int length) {
+    return offset(mix(value), length);
+  }
+
+  /// Like [#mayContain(long)], for the word at [#offsetOf].
+  public static boolean mayContain(long word, long value) {
+    return (~word & bits(mix(value))) == 0;
   }
 
   /// The finalizer of SplitMix64.

@@ -49,6 +49,13 @@ public final class RowSchema {
     return "typeof(" + cell + ") = 'blob' AND " + cell + " >= x'7e'";
   }
 
+  /// Whether a table is one of these.
+  public static boolean hasTable(String name) {
+    return name.equals(SHARED_TEXTS)
+        || DERIVED.contains(name)
+        || Table.OF_RUNS.stream().anyMatch(table -> table.name().equals(name));
+  }
+
   static boolean exists(Connection connection) throws SQLException {
     return Statements.number(
             connection, "SELECT 1 FROM sqlite_master WHERE name = 'process_instance'")

@@ -10,12 +10,12 @@ import org.agrona.collections.Long2LongHashMap;
 /// its root. It consists of the number of instances, their sorted keys, the first entry and the
 /// size of each, and the entries, which are row numbers in rising order.
 final class InstanceIndex {
-  private final ByteBuffer bytes;
+  private final Section.Reader bytes;
   private final int size;
   private final long lowest;
   private final long highest;
 
-  InstanceIndex(ByteBuffer bytes) {
+  InstanceIndex(Section.Reader bytes) {
     this.bytes = bytes;
     size = bytes.getInt(0);
     lowest = size == 0 ? Long.MAX_VALUE : key(0);

@@ -20,12 +20,11 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /// The immutable bytes of a run: items of many tables, each sorted by row ID. They are an array in
-/// memory, or a file that is mapped into memory. Each part is compared with its checksum when it is
-/// first read. Thread-safe.
+/// memory, or a file that is mapped into memory. Each use verifies what it reads, see [Section].
+/// Thread-safe.
 public final class Run implements AutoCloseable {
   /// `SKEPRUN1` in ASCII.
   static final long MAGIC = 0x534b455052554e31L;
@@ -41,16 +40,6 @@ public final class Run implements AutoCloseable {
   private final Map<Entity, RunTable> tables = new EnumMap<>(Entity.class);
   private final Part[] slices;
   private final int rows;
-  private volatile @Nullable InstanceIndex instances;
-
-  /// Which slices were checked. A thread that misses another's write only repeats a check.
-  private final boolean[] isChecked;
-
-  private record Section(int at, int length, int checksum) {
-    static Section read(ByteSource in) {
-      return new Section(in.count(), in.count(), (int) in.signed());
-    }
-  }
 
   /// Where a slice is.
   private record Part(
@@ -62,13 +51,12 @@ public final class Run implements AutoCloseable {
     this.damage = damage;
     ByteSource footer = footer();
     itemBytes = footer.unsigned();
-    instanceSection = Section.read(footer);
+    instanceSection = readSection(footer);
     var parts = new ArrayList<Part>();
     int row = 0;
     for (ByteSource in = footer.array(); in.hasMore(); ) row = readTable(in, parts, row);
     rows = row;
     slices = parts.toArray(Part[]::new);
-    isChecked = new boolean[slices.length];
   }
 
   static Run inMemory(byte[] bytes) {
@@ -109,8 +97,7 @@ public final class Run implements AutoCloseable {
     if (length < 0 || length > trailer || bytes.getLong(trailer + 2 * Integer.BYTES) != MAGIC)
       throw new UncheckedSqlException(damage.get());
     var footer = new byte[length];
-    checked(new Section(trailer - length, length, bytes.getInt(trailer + Integer.BYTES)))
-        .get(footer);
+    verified(trailer - length, length, bytes.getInt(trailer + Integer.BYTES)).get(footer);
     return new ByteSource(footer);
   }
 
@@ -125,32 +112,18 @@ public final class Run implements AutoCloseable {
     for (ByteSource each = in.array(); each.hasMore(); row += parts.getLast().rows)
       parts.add(
           new Part(
-              table.entity(), row, each.count(), each.signed(), each.signed(), Section.read(each)));
+              table.entity(), row, each.count(), each.signed(), each.signed(), readSection(each)));
     tables.put(
         table.entity(), new RunTable(table, columns, firstSlice, parts.size(), firstRow, row));
     return row;
   }
 
-  private ByteBuffer checked(Section section) {
-    ByteBuffer part = bytes.slice(section.at, section.length);
-    if (checksum(part) != section.checksum) throw new UncheckedSqlException(damage.get());
-    return part;
+  private Section readSection(ByteSource in) {
+    return new Section(bytes, in.count(), in.count(), (int) in.signed(), damage);
   }
 
-  /// Copies in pieces, because [CRC32C] refuses a buffer whose mapping can be closed.
-  static int checksum(ByteBuffer part) {
-    var checksum = new CRC32C();
-    if (part.hasArray()) {
-      checksum.update(part.duplicate());
-    } else {
-      var piece = new byte[Math.min(part.limit(), 8_192)];
-      for (int at = 0; at < part.limit(); at += piece.length) {
-        int length = Math.min(piece.length, part.limit() - at);
-        part.get(at, piece, 0, length);
-        checksum.update(piece, 0, length);
-      }
-    }
-    return (int) checksum.getValue();
+  private ByteBuffer verified(int at, int length, int checksum) {
+    return new Section(bytes, at, length, checksum, damage).verified();
   }
 
   boolean isInMemory() {
@@ -180,17 +153,20 @@ public final class Run implements AutoCloseable {
     return tables.get(entity);
   }
 
+  /// Begins one use of a slice.
   Slice slice(int index) {
     Part part = slices[index];
-    if (!isChecked[index] && mapping != null) checked(part.section);
-    isChecked[index] = true;
     return new Slice(
         this,
-        bytes,
+        part.section.reader(),
         requireNonNull(tables.get(part.entity)),
-        part.section.at,
         part.firstRow,
         part.rows);
+  }
+
+  /// Verifies all of a slice now.
+  void verifySlice(int index) {
+    if (mapping != null) slices[index].section.verified();
   }
 
   /// The slice with a row number.
@@ -219,18 +195,14 @@ public final class Run implements AutoCloseable {
     return slice.mayHave(Slice.KEY_FILTER, id) ? slice : null;
   }
 
+  /// Begins one use of the index.
   InstanceIndex instances() {
-    InstanceIndex known = instances;
-    if (known == null) {
-      known = new InstanceIndex(checked(instanceSection));
-      instances = known;
-    }
-    return known;
+    return new InstanceIndex(instanceSection.reader());
   }
 
   /// The frame is followed by its checksum, so that a merge copies no damage.
   LongText longText(int at, int length, long hash) {
-    return new LongText(checked(new Section(at, length, bytes.getInt(at + length))), hash);
+    return new LongText(verified(at, length, bytes.getInt(at + length)), hash);
   }
 
   /// Unmaps the file. Further reads throw [IllegalStateException].

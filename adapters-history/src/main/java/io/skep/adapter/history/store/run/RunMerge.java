@@ -94,6 +94,8 @@ record RunMerge(List<OpenRun> inputs) {
     boolean advance() {
       do {
         if (++row < slice.rows) continue;
+        // A page may have been read from the disk again while the slice was copied.
+        run.run.verifySlice(index);
         if (++index == table.endSlice) return false;
         slice = run.run.slice(index);
         row = 0;

@@ -9,6 +9,7 @@ import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
+import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /// Writes a [Run] from start to end. Items must come table by table, in the order of their IDs.
@@ -71,7 +72,7 @@ final class RunWriter implements AutoCloseable {
     int offset = Math.toIntExact(size);
     byte[] frame = text.bytes();
     write(frame);
-    write(ByteBuffer.allocate(Integer.BYTES).putInt(Run.checksum(ByteBuffer.wrap(frame))).array());
+    write(ByteBuffer.allocate(Integer.BYTES).putInt(checksum(frame)).array());
     recent.put(text.hash(), new Placed(text, offset));
     if (recent.size() > RECENT_TEXTS) recent.pollFirstEntry();
     return offset;
@@ -99,8 +100,14 @@ final class RunWriter implements AutoCloseable {
     int offset = Math.toIntExact(size);
     description.unsigned(offset);
     description.unsigned(bytes.length);
-    description.signed(Run.checksum(ByteBuffer.wrap(bytes)));
+    description.signed(checksum(bytes));
     write(bytes);
+  }
+
+  private static int checksum(byte[] bytes) {
+    var checksum = new CRC32C();
+    checksum.update(bytes);
+    return (int) checksum.getValue();
   }
 
   private void write(byte[] bytes) throws IOException {
@@ -120,7 +127,7 @@ final class RunWriter implements AutoCloseable {
     write(
         ByteBuffer.allocate(Run.TRAILER_BYTES)
             .putInt(bytes.length)
-            .putInt(Run.checksum(ByteBuffer.wrap(bytes)))
+            .putInt(checksum(bytes))
             .putLong(Run.MAGIC)
             .array());
   }

@@ -7,12 +7,11 @@ import io.skep.adapter.history.store.pack.Group;
 import io.skep.adapter.history.store.pack.Layout;
 import io.skep.adapter.history.store.pack.ValueFilter;
 import io.skep.adapter.history.store.value.Difference;
-import java.nio.ByteBuffer;
 import java.util.List;
 
 /// Up to a few thousand rows of one table in a [Run], in the order of their IDs. Rows have a fixed
 /// width, so any cell is read without decoding others. `formats.md` describes the format, and
-/// [SliceEncoder] writes it.
+/// [SliceEncoder] writes it. An object serves one lookup or scan, see [Section.Reader].
 final class Slice {
   /// The cells that precede the table's columns in each row.
   static final int ID = 0;
@@ -56,29 +55,27 @@ final class Slice {
 
   final int rows;
   private final Run run;
-  private final ByteBuffer bytes;
-  private final int at;
+  private final Section.Reader bytes;
   private final int rowsAt;
   final int rowBytes;
 
-  Slice(Run run, ByteBuffer bytes, RunTable table, int at, int firstRow, int rows) {
+  Slice(Run run, Section.Reader bytes, RunTable table, int firstRow, int rows) {
     this.run = run;
     this.bytes = bytes;
     this.table = table;
-    this.at = at;
     this.firstRow = firstRow;
     this.rows = rows;
-    rowBytes = bytes.getInt(at);
+    rowBytes = bytes.getInt(0);
     rowsAt = section(ROWS);
   }
 
   private int section(int section) {
-    return at + bytes.getInt(at + section * Integer.BYTES);
+    return bytes.getInt(section * Integer.BYTES);
   }
 
   /// @param row from 0 within the slice
   long cell(int row, int cell) {
-    int described = at + HEADER_BYTES + cell * CELL_BYTES;
+    int described = HEADER_BYTES + cell * CELL_BYTES;
     long lowest = bytes.getLong(described);
     int place = bytes.getInt(described + Long.BYTES);
     int width = place & 0xffff;
@@ -125,7 +122,8 @@ final class Slice {
   boolean mayHave(int filter, long value) {
     int from = section(filter);
     int length = section(filter + 1) - from;
-    return length == 0 || ValueFilter.mayContain(bytes, from, length, value);
+    return length == 0
+        || ValueFilter.mayContain(bytes.getLong(from + ValueFilter.offsetOf(value, length)), value);
   }
 
   /// Decodes the groups, which count dead rows too.

@@ -7,6 +7,7 @@ import io.skep.adapter.history.store.Progress;
 import io.skep.adapter.history.store.run.RunCatalog;
 import io.skep.domain.search.HistoryGap;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -48,7 +49,27 @@ public final class LostSegments {
     if (last != null) throw last;
   }
 
-  private static Set<String> names(Database database) throws SQLException, IOException {
+  /// Reads a file that was among the [#names]. The writer may have replaced it since.
+  ///
+  /// @throws SegmentLoss if it is still listed, and is missing or damaged
+  public static void verifyIfListed(Database database, String name)
+      throws SQLException, IOException {
+    SegmentFiles files = database.segments();
+    try (var _ = files.hold()) {
+      if (!isIntact(files, name) && names(database).contains(name)) files.verify(name);
+    }
+  }
+
+  private static boolean isIntact(SegmentFiles files, String name) throws IOException {
+    try {
+      return SegmentFiles.isIntact(files.path(name), name);
+    } catch (NoSuchFileException _) {
+      return false;
+    }
+  }
+
+  /// The names of the files that the live file lists.
+  public static Set<String> names(Database database) throws SQLException, IOException {
     try (Connection connection = database.openAlone()) {
       return new SegmentCatalog(connection).files().keySet();
     }

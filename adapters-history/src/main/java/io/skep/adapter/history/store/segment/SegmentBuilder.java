@@ -3,6 +3,7 @@ package io.skep.adapter.history.store.segment;
 import io.skep.adapter.history.sql.Sql;
 import io.skep.adapter.history.sql.Statements;
 import io.skep.adapter.history.store.Database;
+import io.skep.adapter.history.store.DatabaseDamage;
 import io.skep.adapter.history.store.pack.PackedSegmentFile;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -41,7 +42,7 @@ final class SegmentBuilder {
   /// @throws SegmentLoss if the former file is damaged
   Built build() throws SQLException, IOException {
     SegmentFiles files = database.segments();
-    // A new checksum would conceal damage.
+    // A new checksum would conceal damage. This check also keeps SQLite from blaming the live file.
     if (segment.isWritten()) files.verify(segment.file());
     files.createDirectory();
     var target = new Database(files.path(segment.number() + ".unfinished"));
@@ -68,6 +69,8 @@ final class SegmentBuilder {
           });
       blocks = copyBlocks(connection);
     }
+    if (segment.isWritten()) database.segments().verify(segment.file());
+    DatabaseDamage.check(database, isWanted);
     Path file = target.file();
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
       channel.force(true);

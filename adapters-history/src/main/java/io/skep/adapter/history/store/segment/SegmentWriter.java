@@ -39,7 +39,6 @@ public final class SegmentWriter implements AutoCloseable {
   private final SegmentCatalog catalog;
 
   private final FileSpace space;
-  private final SegmentChecks checks;
 
   private @Nullable Build build;
 
@@ -65,7 +64,6 @@ public final class SegmentWriter implements AutoCloseable {
     files = database.segments();
     segments = new Segments(connection, files);
     catalog = segments.catalog();
-    checks = new SegmentChecks(files, System::nanoTime);
     for (Segment segment : catalog.all())
       if (!segment.isPacked() && !segment.isClosed())
         Statements.inTransaction(connection, () -> endMove(segment));
@@ -117,7 +115,7 @@ public final class SegmentWriter implements AutoCloseable {
   /// @return whether there is more to do; until then, files may still contain deleted items
   /// @throws SegmentLoss if a file is missing or damaged
   public boolean step(boolean isPacked) throws SQLException {
-    checks.step(catalog);
+    files.requireNoLoss();
     if (!isDue) return false;
     try {
       if (build != null && build.task.result().isDone()) finish(build);
@@ -231,7 +229,6 @@ public final class SegmentWriter implements AutoCloseable {
   /// Returns when no background work has a file open.
   @Override
   public void close() throws SQLException {
-    checks.close();
     cancelBuild();
   }
 }

@@ -73,7 +73,10 @@ public record Segments(Connection live, SegmentFiles files) {
     }
   }
 
-  private void verify(Segment segment) throws SQLException {
+  /// Reads all of a segment's file.
+  ///
+  /// @throws SegmentLoss if it is missing or damaged
+  public void verify(Segment segment) throws SQLException {
     try {
       files.verify(segment.file());
     } catch (IOException e) {

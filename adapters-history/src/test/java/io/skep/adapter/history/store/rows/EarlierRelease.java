@@ -45,12 +45,18 @@ public final class EarlierRelease {
   /// Turns the runs of a closed history into rows.
   public static void downgrade(Database database) throws SQLException, IOException {
     try (Connection live = database.openForInspecting()) {
+      dropChecksums(live);
       Progress.ARE_RUNS_SHARED.write(live, 0);
     }
     Set<String> used = RowExport.apply(database, database.segments()).keySet();
     database.segments().reset();
     for (String name : database.segments().names())
       if (!used.contains(name)) Files.delete(database.segments().path(name));
+  }
+
+  /// Removes what releases up to 0.6 neither create nor update.
+  public static void dropChecksums(Connection live) throws SQLException {
+    Statements.execute(live, "DROP TABLE IF EXISTS table_checksum");
   }
 
   /// Moves the rows of the families whose roots ended before a time into a segment.

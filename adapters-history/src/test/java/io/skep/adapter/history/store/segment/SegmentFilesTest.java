@@ -20,13 +20,11 @@ import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Hit;
 import io.skep.domain.view.field.Operator;
 import io.skep.domain.view.value.ProcessInstanceState;
-import io.skep.harness.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -44,7 +42,6 @@ class SegmentFilesTest {
   private Database database;
   private Connection live;
   private SegmentCatalog catalog;
-  private long nowNanos;
 
   /// A segment with the instance 7, which ended at 100.
   @BeforeEach
@@ -98,18 +95,15 @@ class SegmentFilesTest {
   @Test
   void shouldFindDamageThatNoSearchMeets() throws Exception {
     // given
-    var checks = new SegmentChecks(database.segments(), () -> nowNanos);
     byte[] bytes = Files.readAllBytes(file());
     bytes[bytes.length - 1] ^= 1;
     Files.write(file(), bytes);
     assertEquals(List.of(), LostSegments.find(live, database.segments()));
 
     // when
-    nowNanos += SegmentChecks.LEAST_PAUSE.toNanos();
+    assertThrows(SegmentLoss.class, () -> LostSegments.verifyIfListed(database, segment().file()));
 
     // then
-    Await.within(Duration.ofMinutes(1))
-        .untilAsserted(() -> assertThrows(SegmentLoss.class, () -> checks.step(catalog)));
     assertEquals(List.of(segment().file()), LostSegments.find(live, database.segments()));
   }
 
