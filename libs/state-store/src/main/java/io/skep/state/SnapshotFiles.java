@@ -27,7 +27,7 @@ public record SnapshotFiles(long index, long term, Path manifest, List<CheckedFi
       var name = SnapshotName.of(manifest);
       if (name.index() > index) continue;
       var files =
-          Manifest.read(manifest, group).files().stream()
+          entriesOf(manifest, group).stream()
               .map(
                   entry ->
                       new CheckedFile(
@@ -38,5 +38,12 @@ public record SnapshotFiles(long index, long term, Path manifest, List<CheckedFi
       return new SnapshotFiles(name.index(), name.term(), manifest, files);
     }
     return null;
+  }
+
+  /// Opening a file verifies its last bytes, which its checksum does not cover.
+  private static List<FileEntry> entriesOf(Path manifest, UUID group) throws IOException {
+    try (var state = KeptState.open(manifest, group, "")) {
+      return state.manifest().files();
+    }
   }
 }

@@ -29,7 +29,7 @@ public final class StateFile implements AutoCloseable {
     this.entry = entry;
     this.channel = channel;
     this.sample = sample;
-    this.check = new FileCheck(path, channel, entry);
+    this.check = newCheck();
   }
 
   /// Opens a file and looks at its size, its beginning with all tombstones and its end. Records are
@@ -112,6 +112,11 @@ public final class StateFile implements AutoCloseable {
 
   FileCheck check() {
     return check;
+  }
+
+  /// A check from the beginning, whatever earlier ones have found.
+  FileCheck newCheck() {
+    return new FileCheck(path, channel, entry);
   }
 
   /// Reading has failed. Deletes the file's index, so that the next start reads the file itself and

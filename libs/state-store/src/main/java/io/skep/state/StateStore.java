@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Stores checkpoints, and keeps two snapshots: the newest, and one before it in case the newest
@@ -19,6 +20,7 @@ public final class StateStore implements AutoCloseable {
   private static final int KEPT = 2;
 
   private final StateDirectory directory;
+  private final StateScan scan;
 
   /// Those that were stored or restored by this process and so are known to be good, oldest first.
   private final List<Manifest> good = new ArrayList<>();
@@ -39,7 +41,12 @@ public final class StateStore implements AutoCloseable {
 
   /// @param wayOut what to do if a record turns out to be damaged, a sentence or more
   public StateStore(StateDirectory directory, String wayOut) {
+    this(directory, wayOut, System::nanoTime);
+  }
+
+  StateStore(StateDirectory directory, String wayOut, LongSupplier nanoTime) {
     this.directory = directory;
+    this.scan = new StateScan(nanoTime);
     this.archive = new StateArchive(wayOut);
   }
 
@@ -84,20 +91,22 @@ public final class StateStore implements AutoCloseable {
     return check != null && !check.hasPassed();
   }
 
-  /// Whether this process has seen all files intact. Does not wait.
+  /// Whether this process has seen all files intact, and no piece of the [StateScan] is due. Does
+  /// not wait.
   public boolean isChecked() {
-    return archive.isChecked();
+    return archive.isChecked() && !scan.isDue();
   }
 
-  /// Continues to compare the restored files with their checksums. Not while a checkpoint is being
-  /// stored.
+  /// Continues to compare files with their checksums: first those that were restored, and then all
+  /// at intervals. Not while a checkpoint is being stored.
   ///
   /// @param maxBytes how much to read at most
   /// @throws IOException if one is damaged; the message names it
   public void check(long maxBytes) throws IOException {
     StateArchive files = archive;
     try {
-      files.check(maxBytes);
+      if (files.isChecked()) scan.advance(files, maxBytes);
+      else files.check(maxBytes);
     } catch (IOException e) {
       if (!beingReplaced && files == archive && !(e instanceof ClosedChannelException)) throw e;
     }

@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -73,6 +74,48 @@ class StateDamageTest {
   @Test
   void shouldNoticeEveryDamagedByteOfAStateFile() throws IOException {
     assertEveryDamagedByteIsNoticed(newestFile);
+  }
+
+  @Test
+  void shouldFindDamageThatAppearsAfterTheFilesWereChecked() throws IOException {
+    var directory =
+        new StateDirectory(root.resolve("sm"), root.resolve("tmp"), StateStoreTest.GROUP);
+    var nowNanos = new AtomicLong();
+    try (var store = new StateStore(directory, "", nowNanos::get)) {
+      // given: the check after the start and one round have passed
+      store.adopt(KeptState.open(manifest, StateStoreTest.GROUP, ""));
+      checkAll(store);
+      nowNanos.addAndGet(StateScan.BETWEEN_ROUNDS.toNanos());
+      checkAll(store);
+      Path oldest = store.latest().files(directory.directory()).getFirst();
+      byte[] bytes = Files.readAllBytes(oldest);
+      bytes[bytes.length / 2] ^= 1;
+      Files.write(oldest, bytes);
+      assertTrue(store.isChecked());
+
+      // when
+      nowNanos.addAndGet(StateScan.BETWEEN_ROUNDS.toNanos());
+
+      // then
+      String message = assertThrows(IOException.class, () -> checkAll(store)).getMessage();
+      assertTrue(message.contains(oldest.toString()), message);
+    }
+  }
+
+  private static void checkAll(StateStore store) throws IOException {
+    while (!store.isChecked()) store.check(100);
+  }
+
+  @Test
+  void shouldNotBackUpAFileWhoseEndIsDamaged() throws IOException {
+    // given: the checksum that a backup verifies does not cover the last bytes
+    byte[] bytes = Files.readAllBytes(newestFile);
+    bytes[bytes.length - 1] ^= 1;
+    Files.write(newestFile, bytes);
+
+    // then
+    assertThrows(
+        IOException.class, () -> SnapshotFiles.upTo(3, manifest.getParent(), StateStoreTest.GROUP));
   }
 
   @Test
