@@ -5,17 +5,11 @@ import io.skep.adapter.export.host.ExporterStates;
 import io.skep.adapter.export.stream.Gap;
 import io.skep.adapter.export.stream.RecordFiles;
 import io.skep.adapter.export.stream.RecordTransfer;
-import io.skep.domain.cluster.Broker;
 import io.skep.domain.cluster.Topology;
-import io.skep.domain.protocol.PeerCall.ReadRecords;
-import io.skep.domain.protocol.QueryResult.HistoryRead;
 import io.skep.port.out.BrokerClient;
 import io.skep.port.out.Membership;
-import io.skep.port.out.Reply;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,7 +18,6 @@ import org.slf4j.LoggerFactory;
 /// until they have arrived.
 final class MissingRecords {
   private static final Logger LOG = LoggerFactory.getLogger(MissingRecords.class);
-  private static final long ANSWER_MS = 10_000;
   private static final long STOP_MS = 2_000;
   private static final long RETRY_MS = 500;
 
@@ -122,7 +115,7 @@ final class MissingRecords {
   }
 
   /// @return whether there was any progress
-  private boolean fetch(Gap gap) throws InterruptedException {
+  private boolean fetch(Gap gap) {
     try {
       if (states.lowest(exporters) >= gap.upTo()) {
         filled(gap.upTo());
@@ -130,18 +123,17 @@ final class MissingRecords {
       }
       Topology topology = membership.topology();
       int without = 0;
-      for (Broker broker : topology.brokers()) {
-        if (broker.nodeId() == settings.nodeId() || !holdsPartition(broker)) continue;
-        Source source = new Source(broker);
+      for (RecordSource source :
+          RecordSource.all(topology, settings.nodeId(), partitionId, brokers, states)) {
         if (fetch(gap, source)) return true;
-        if (source.hasNone) without++;
+        if (source.hasNone()) without++;
       }
       if (topology.partitionCount() == 0 || without < topology.replicaCount(partitionId) - 1)
         return false;
-      // A gap at the very start only means that the exporters are new.
-      if (gap.after() > 0)
+      // A gap at the very start only means that the exporters are new, unless a file was damaged.
+      if (gap.after() > 0 || files.wasTruncated())
         LOG.warn(
-            "Partition {}: no replica has records {} to {}. They were produced while no exporter was configured",
+            "Partition {}: no replica has records {} to {}. They were produced while no exporter was configured, or their file was damaged",
             partitionId,
             gap.after() + 1,
             gap.upTo());
@@ -154,25 +146,14 @@ final class MissingRecords {
     }
   }
 
-  private boolean holdsPartition(Broker broker) {
-    return broker.partitions().stream().anyMatch(each -> each.partitionId() == partitionId);
-  }
-
   private void filled(long upTo) throws IOException {
     states.filled(upTo);
     states.store();
   }
 
   /// @return whether any part of the gap was fetched
-  private boolean fetch(Gap gap, Source source) throws IOException, InterruptedException {
-    var shipment = new RecordTransfer(gap.after());
-    while (!closed && shipment.position() < gap.upTo() && !shipment.isFull()) {
-      long before = shipment.position() + shipment.begunBytes();
-      ByteBuffer piece = source.next(shipment, gap.upTo());
-      if (piece == null) break;
-      shipment.add(piece);
-      if (shipment.position() + shipment.begunBytes() == before) break;
-    }
+  private boolean fetch(Gap gap, RecordSource source) throws IOException {
+    RecordTransfer shipment = source.fetch(gap, () -> closed);
     if (closed || shipment.position() == gap.after()) return false;
     files.insert(gap.after(), shipment);
     filled(shipment.position());
@@ -181,39 +162,8 @@ final class MissingRecords {
         partitionId,
         gap.after() + 1,
         shipment.position(),
-        source.broker.nodeId());
+        source.nodeId());
     return true;
-  }
-
-  /// A replica from which records are requested.
-  private final class Source {
-    private final Broker broker;
-    private boolean hasNone;
-
-    Source(Broker broker) {
-      this.broker = broker;
-    }
-
-    /// @return the next piece, or `null` if the replica returns none
-    ByteBuffer next(RecordTransfer shipment, long upTo) throws IOException, InterruptedException {
-      var reply = new CompletableFuture<Reply>();
-      var wanted = new ReadRecords(partitionId, shipment.position(), upTo, shipment.begunBytes());
-      brokers.send(broker, partitionId, wanted, ANSWER_MS, reply::complete);
-      switch (reply.join()) {
-        case Reply.Answered(HistoryRead(byte[] content)) -> {
-          ByteBuffer piece = ByteBuffer.wrap(content);
-          byte[] told = new byte[piece.getInt()];
-          piece.get(told);
-          if (told.length > 0) states.adopt(told);
-          hasNone = !piece.hasRemaining();
-          return hasNone ? null : piece;
-        }
-        case Reply.Answered _ -> hasNone = true;
-        // A broker of an earlier version rejects the request as malformed.
-        case Reply.Refused refused -> hasNone = refused.reason() == Reply.Reason.MALFORMED;
-      }
-      return null;
-    }
   }
 
   /// Stops fetching. Nothing is written after this returns, unless the disk hangs.

@@ -207,6 +207,11 @@ final class PartitionRecords {
     seen = position;
   }
 
+  /// See [RecordFiles#leaveDamaged]. Waits for the writer thread.
+  void leaveDamagedFile() {
+    then(files::leaveDamaged).join();
+  }
+
   /// See [io.skep.port.out.RecordSink#copy].
   void copy(long position, Path directory) throws IOException {
     then(() -> {}).join();

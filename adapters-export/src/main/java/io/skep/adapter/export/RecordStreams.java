@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// The record streams of this broker's partitions, and their exporters. No stream exists while no
@@ -50,16 +51,22 @@ public final class RecordStreams implements RecordSink {
     final PartitionRecords records;
     final PartitionExporters exporters;
     final MissingRecords missing;
+    final RecordRepair repair;
 
     /// The term in which this broker is the leader; 0 while it is not.
     private volatile long term;
 
     Partition(
-        int id, PartitionRecords records, PartitionExporters exporters, MissingRecords missing) {
+        int id,
+        PartitionRecords records,
+        PartitionExporters exporters,
+        MissingRecords missing,
+        RecordRepair repair) {
       this.id = id;
       this.records = records;
       this.exporters = exporters;
       this.missing = missing;
+      this.repair = repair;
     }
 
     boolean isLed() {
@@ -100,6 +107,7 @@ public final class RecordStreams implements RecordSink {
     closing = true;
     for (Partition partition : partitions.values()) {
       partition.missing.close();
+      partition.repair.close();
       partition.exporters.close();
     }
     care.stop();
@@ -107,7 +115,10 @@ public final class RecordStreams implements RecordSink {
 
   /// Writes the remaining records to the files.
   public void stop() {
-    for (Partition partition : partitions.values()) partition.records.close();
+    for (Partition partition : partitions.values()) {
+      partition.repair.close();
+      partition.records.close();
+    }
   }
 
   @Override
@@ -174,6 +185,7 @@ public final class RecordStreams implements RecordSink {
     Partition partition = partitions.remove(partitionId);
     if (partition != null) {
       partition.missing.close();
+      partition.repair.close();
       partition.exporters.remove();
       recordMeters.remove(partitionId);
       partition.records.close();
@@ -212,7 +224,15 @@ public final class RecordStreams implements RecordSink {
               partitionId, files, states, host.ids(), exporters::wake, missing::fetch);
       recordMeters.add(partitionId, records);
       missing.fetch();
-      return new Partition(partitionId, records, exporters, missing);
+      // The range of a file is unknown while the records after it are missing.
+      Supplier<List<RecordSource>> sources =
+          () ->
+              missing.isFetching()
+                  ? List.of()
+                  : RecordSource.all(
+                      membership.topology(), settings.nodeId(), partitionId, brokers, states);
+      var repair = new RecordRepair(partitionId, files, records, sources);
+      return new Partition(partitionId, records, exporters, missing, repair);
     } catch (IOException e) {
       throw new UncheckedIOException(
           "Expected to open the records in '%s', but: %s".formatted(directory, e), e);

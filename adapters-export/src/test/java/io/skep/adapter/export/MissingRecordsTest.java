@@ -10,6 +10,8 @@ import io.skep.domain.engine.admin.export.ExportCommand.SwitchExporting;
 import io.skep.domain.engine.admin.export.ExportPhase;
 import io.skep.domain.engine.process.variable.VariableEvent.VariableCreated;
 import io.skep.domain.json.JsonObject;
+import io.skep.harness.BitFlips;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -64,6 +66,33 @@ class MissingRecordsTest {
       List<Long> positions = script.positions();
       assertTrue(positions.getFirst() <= 6, "begins at " + positions.getFirst());
       assertEquals(replicas.exported(positions.getFirst(), positions.getLast()), positions);
+    }
+  }
+
+  @Test
+  void shouldRepairADamagedFileFromAnotherReplica() throws IOException {
+    try (var replicas = new Replicas(directory, 3, TestExporter.settings(id))) {
+      // given: the records are in the files, and broker 1 has not read them
+      script.behaviour =
+          (_, _) -> {
+            throw new IllegalStateException("away");
+          };
+      replicas.lead(0);
+      bring(replicas, 300);
+      replicas.of(1).persist(1, 300);
+      Path file = directory.resolve("broker-1/1/0000000000000000001.records");
+      BitFlips.at(file, Files.size(file) / 2, 0);
+
+      // when
+      replicas.lead(1);
+      Patience.await("the former leader to stop", () -> script.calls.contains("close"));
+      script.behaviour = (_, _) -> {};
+      bring(replicas, 10);
+
+      // then
+      Patience.await("the last", () -> script.positions().contains(310L));
+      assertEquals(replicas.exported(1, 310), script.positions());
+      replicas.of(1).copy(1, 310, Files.createDirectory(directory.resolve("copy")));
     }
   }
 

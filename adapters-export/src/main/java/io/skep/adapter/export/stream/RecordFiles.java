@@ -58,6 +58,12 @@ public final class RecordFiles implements AutoCloseable {
   /// The position up to which records were deleted although an exporter may have needed them.
   private volatile long droppedUpTo = -1;
 
+  private boolean wasTruncated;
+  private volatile Runnable onDamage = () -> {};
+
+  /// The first position of the file that [#verifyNext] has read last.
+  private long verified;
+
   private RecordFiles(Path directory, long segmentBytes) {
     this.directory = directory;
     this.segmentBytes = segmentBytes;
@@ -81,6 +87,9 @@ public final class RecordFiles implements AutoCloseable {
   }
 
   private void recover() throws IOException {
+    try (var unfinished = Files.newDirectoryStream(directory, "*" + Segment.SUFFIX + ".tmp")) {
+      for (Path file : unfinished) Files.delete(file);
+    }
     List<Path> found;
     try (var files = Files.list(directory)) {
       found = files.filter(file -> file.toString().endsWith(Segment.SUFFIX)).sorted().toList();
@@ -111,8 +120,14 @@ public final class RecordFiles implements AutoCloseable {
       appended = Math.max(appended, scan.lastRecord());
       lastRecord = appended;
     }
+    wasTruncated = torn;
     if (newest != null)
       unsynced.add(new Open(newest, FileChannel.open(newest.file, StandardOpenOption.WRITE)));
+  }
+
+  /// Whether [#open] has dropped a torn or damaged end.
+  public boolean wasTruncated() {
+    return wasTruncated;
   }
 
   /// The position of the last record or mark, or 0 if there is none.
@@ -179,8 +194,7 @@ public final class RecordFiles implements AutoCloseable {
     ByteBuffer frames = shipment.wholeFrames();
     long length = Segment.HEADER_BYTES + (long) frames.remaining();
     try (var channel = create(unfinished)) {
-      var header = ByteBuffer.allocate(Segment.HEADER_BYTES);
-      write(channel, header.putLong(Segment.MAGIC).putLong(before).flip(), 0);
+      write(channel, Segment.header(before), 0);
       write(channel, frames, Segment.HEADER_BYTES);
       channel.force(true);
     }
@@ -189,7 +203,7 @@ public final class RecordFiles implements AutoCloseable {
     segments.put(first, new Segment(file, first, length));
   }
 
-  private static FileChannel create(Path file) throws IOException {
+  static FileChannel create(Path file) throws IOException {
     return FileChannel.open(
         file,
         Set.of(
@@ -213,8 +227,7 @@ public final class RecordFiles implements AutoCloseable {
     Path file = directory.resolve(Segment.name(position));
     FileChannel channel = create(file);
     try {
-      var header = ByteBuffer.allocate(Segment.HEADER_BYTES);
-      write(channel, header.putLong(Segment.MAGIC).putLong(last).flip(), 0);
+      write(channel, Segment.header(last), 0);
     } catch (IOException e) {
       channel.close();
       throw e;
@@ -284,7 +297,7 @@ public final class RecordFiles implements AutoCloseable {
     return from;
   }
 
-  private void delete(Segment segment) {
+  private synchronized void delete(Segment segment) {
     if (segments.remove(segment.firstPosition) == null) return;
     try {
       Files.deleteIfExists(segment.file);
@@ -298,12 +311,16 @@ public final class RecordFiles implements AutoCloseable {
   ///
   /// @param upTo the last position that may be in the copy
   /// @param to an existing directory
+  /// @throws IOException also if a file is damaged
   public void copy(long upTo, Path to) throws IOException {
     var copies = new ArrayList<Path>();
     for (Segment segment : segments.values()) {
       if (segment.firstPosition > upTo) return;
       try {
-        SegmentScan scan = SegmentScan.of(segment.file, upTo);
+        SegmentScan scan = scan(segment, upTo);
+        if (scan == null)
+          throw new IOException(
+              "Expected records in '%s', but it is damaged".formatted(segment.file));
         if (scan.position() < 0 && !scan.rest().hasRemaining()) continue;
         copy(segment.file, scan, to);
         copies.add(to.resolve(segment.file.getFileName()));
@@ -316,16 +333,90 @@ public final class RecordFiles implements AutoCloseable {
   }
 
   private static void copy(Path file, SegmentScan scan, Path to) throws IOException {
-    long length = scan.length();
-    try (var in = FileChannel.open(file, StandardOpenOption.READ);
-        var out =
-            FileChannel.open(
-                to.resolve(file.getFileName()),
-                Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE),
-                ownerOnly("rw-------"))) {
-      for (long at = 0; at < length; ) at += in.transferTo(at, length - at, out);
-      write(out, scan.rest(), length);
+    try (var out = create(to.resolve(file.getFileName()))) {
+      copy(file, scan.length(), out);
+      write(out, scan.rest(), scan.length());
     }
+  }
+
+  /// Appends the first bytes of a file to a channel.
+  static void copy(Path file, long length, FileChannel out) throws IOException {
+    try (var in = FileChannel.open(file, StandardOpenOption.READ)) {
+      for (long at = 0; at < length; ) at += in.transferTo(at, length - at, out);
+    }
+  }
+
+  // ---- damage
+
+  /// Returns `null` if the file is damaged before that position.
+  private @Nullable SegmentScan scan(Segment segment, long upTo) throws IOException {
+    long written = segment.length;
+    SegmentScan scan = SegmentScan.of(segment.file, upTo);
+    if (scan.isStopped() || scan.length() >= written) return scan;
+    noteDamage(segment);
+    return null;
+  }
+
+  /// Verifies one file, and the next one with each call. For one thread.
+  public void verifyNext() throws IOException {
+    Map.Entry<Long, Segment> next = segments.higherEntry(verified);
+    if (next == null) next = segments.firstEntry();
+    if (next == null) return;
+    verified = next.getKey();
+    try {
+      scan(next.getValue(), Long.MAX_VALUE);
+    } catch (NoSuchFileException _) {
+      // It was exported meanwhile.
+    }
+  }
+
+  /// @param action called on the thread that first finds a file damaged
+  public void onDamage(Runnable action) {
+    onDamage = action;
+  }
+
+  void noteDamage(Segment segment) {
+    if (segment.isDamaged || segments.get(segment.firstPosition) != segment) return;
+    segment.isDamaged = true;
+    LOG.error(
+        "The record file '{}' is damaged. It is repaired as soon as another replica provides its records. Without one, restart the broker to skip the records from the damage to the last checkpoint",
+        segment.file);
+    onDamage.run();
+  }
+
+  public boolean hasDamage() {
+    return segments.values().stream().anyMatch(segment -> segment.isDamaged);
+  }
+
+  /// Starts a new file if the newest one is damaged, so that it can be repaired.
+  public void leaveDamaged() throws IOException {
+    if (newest != null && newest.isDamaged && last >= newest.firstPosition) leaveGap(last + 1);
+  }
+
+  /// The files that are known to be damaged, except for the newest.
+  public List<DamagedFile> damaged() {
+    var damaged = new ArrayList<DamagedFile>();
+    for (Segment segment : segments.values()) {
+      Segment next = after(segment);
+      if (segment.isDamaged && next != null)
+        damaged.add(new DamagedFile(this, segment, next.firstPosition - 1));
+    }
+    return damaged;
+  }
+
+  /// Returns `null` unless the file was replaced, and so has another length.
+  synchronized @Nullable Segment replacementOf(Segment segment) {
+    Segment current = segments.get(segment.firstPosition);
+    return current == segment ? null : current;
+  }
+
+  /// Puts a synced file in the place of another, unless that was deleted.
+  synchronized boolean replace(Segment damaged, Path repaired, long length) throws IOException {
+    if (segments.get(damaged.firstPosition) != damaged) return false;
+    Files.move(repaired, damaged.file, StandardCopyOption.ATOMIC_MOVE);
+    segments.put(damaged.firstPosition, new Segment(damaged.file, damaged.firstPosition, length));
+    Disk.REAL.syncDirectory(directory);
+    return true;
   }
 
   /// How many files are open for writing.

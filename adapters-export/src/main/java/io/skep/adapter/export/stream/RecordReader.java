@@ -61,12 +61,16 @@ public final class RecordReader implements AutoCloseable {
       if (frame < 0 || buffer.remaining() < frame) {
         if (fill(Math.max(frame, CHUNK))) continue;
         Segment current = requireNonNull(segment);
+        // A file's length grows by whole frames.
+        if (buffer.hasRemaining() && offset >= current.length) throw damaged();
         Segment next = files.after(current);
         // The current file may have grown before the next one began.
         if (next == null || offset - buffer.remaining() < current.length) return null;
         open(next);
         continue;
       }
+      // Also a frame that is skipped, because its damage may be what has it skipped.
+      if (!frames.isWhole(buffer, frame)) throw damaged();
       long at = Frames.position(buffer);
       boolean isMark = Frames.isMark(buffer);
       if (at <= position || isMark) {
@@ -74,7 +78,6 @@ public final class RecordReader implements AutoCloseable {
         position = Math.max(position, at);
         continue;
       }
-      if (!frames.isWhole(buffer, frame)) throw damaged();
       if (Frames.isBlock(buffer)) {
         block = Frames.readBlock(buffer, frame, names);
         continue;
@@ -96,6 +99,7 @@ public final class RecordReader implements AutoCloseable {
   }
 
   private IOException damaged() {
+    files.noteDamage(requireNonNull(segment));
     return new IOException(
         "Expected a record after position %d in '%s', but the data there is damaged"
             .formatted(position, requireNonNull(segment).file));
@@ -136,7 +140,10 @@ public final class RecordReader implements AutoCloseable {
     while (next != null) {
       try {
         channel = FileChannel.open(next.file, StandardOpenOption.READ);
-        break;
+        Segment repaired = files.replacementOf(next);
+        if (repaired == null) break;
+        close();
+        next = repaired;
       } catch (NoSuchFileException e) {
         // Deleted meanwhile.
         next = files.after(next);
@@ -162,9 +169,10 @@ public final class RecordReader implements AutoCloseable {
     ByteBuffer room = buffer.capacity() >= length ? buffer.clear() : ByteBuffer.allocate(length);
     room.limit(length);
     while (room.hasRemaining()) {
-      if (requireNonNull(channel).read(room, from + room.position()) < 0)
-        throw new IOException(
-            "Expected %d bytes in '%s', but it is shorter".formatted(end, segment.file));
+      if (requireNonNull(channel).read(room, from + room.position()) >= 0) continue;
+      files.noteDamage(segment);
+      throw new IOException(
+          "Expected %d bytes in '%s', but it is shorter".formatted(end, segment.file));
     }
     buffer = room.flip();
     offset = from + length;

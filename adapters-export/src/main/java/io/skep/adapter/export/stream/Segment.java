@@ -1,5 +1,6 @@
 package io.skep.adapter.export.stream;
 
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 
 /// One of the files that hold a partition's records.
@@ -24,10 +25,17 @@ final class Segment {
   /// Whether the file has been deleted from the directory.
   volatile boolean isDeleted;
 
+  volatile boolean isDamaged;
+
   Segment(Path file, long firstPosition, long length) {
     this.file = file;
     this.firstPosition = firstPosition;
     this.length = length;
+  }
+
+  /// @param before the last position of the previous file, or a lower one
+  static ByteBuffer header(long before) {
+    return ByteBuffer.allocate(HEADER_BYTES).putLong(MAGIC).putLong(before).flip();
   }
 
   static String name(long firstPosition) {

@@ -14,7 +14,9 @@ import java.nio.file.StandardOpenOption;
 /// @param lastRecord the position of the last frame that is not a mark, or -1 if there is none
 /// @param rest if the scan was to end within the next block, its records up to there as a block of
 ///   their own; otherwise empty
-record SegmentScan(long length, long before, long position, long lastRecord, ByteBuffer rest) {
+/// @param isStopped whether the scan has ended at its position, and not at damage or the file's end
+record SegmentScan(
+    long length, long before, long position, long lastRecord, ByteBuffer rest, boolean isStopped) {
   private static final int CHUNK = 1 << 20;
 
   static SegmentScan of(Path file) throws IOException {
@@ -26,25 +28,28 @@ record SegmentScan(long length, long before, long position, long lastRecord, Byt
     var frames = new Frames();
     long position = -1;
     long lastRecord = -1;
+    boolean isStopped = false;
     try (var channel = FileChannel.open(file, StandardOpenOption.READ)) {
       ByteBuffer buffer = ByteBuffer.allocate(CHUNK).limit(0);
       var header = fill(channel, 0, ByteBuffer.allocate(Segment.HEADER_BYTES), 0);
       if (header.remaining() < Segment.HEADER_BYTES || header.getLong() != Segment.MAGIC)
-        return new SegmentScan(0, -1, -1, -1, frames.written());
+        return new SegmentScan(0, -1, -1, -1, frames.written(), false);
       long before = header.getLong();
       long length = Segment.HEADER_BYTES;
       while (true) {
         int frame = Frames.frameBytes(buffer);
         if (frame < 0 && buffer.remaining() >= Frames.HEAD_BYTES) break;
         if (frame < 0 || buffer.remaining() < frame) {
+          // A damaged length must not size the buffer.
+          if (Math.max(frame, Frames.HEAD_BYTES) > channel.size() - length) break;
           buffer = fill(channel, length, buffer, Math.max(frame, CHUNK));
-          frame = Frames.frameBytes(buffer);
-          if (frame < 0 || buffer.remaining() < frame) break;
+          continue;
         }
         if (!frames.isWhole(buffer, frame)) break;
         if (Frames.position(buffer) > upTo) {
           if (Frames.isBlock(buffer))
             cut(Frames.readBlock(buffer, frame, new NameCache()), upTo, frames);
+          isStopped = true;
           break;
         }
         position = Frames.position(buffer);
@@ -52,7 +57,7 @@ record SegmentScan(long length, long before, long position, long lastRecord, Byt
         buffer.position(buffer.position() + frame);
         length += frame;
       }
-      return new SegmentScan(length, before, position, lastRecord, frames.written());
+      return new SegmentScan(length, before, position, lastRecord, frames.written(), isStopped);
     }
   }
 

@@ -491,7 +491,7 @@ class RecordFilesTest {
     }
   }
 
-  private static StoredRecord record(long position, String text) {
+  static StoredRecord record(long position, String text) {
     byte[] value = ("{\"name\":\"" + text + "\"}").getBytes(UTF_8);
     return new StoredRecord(
         position,
