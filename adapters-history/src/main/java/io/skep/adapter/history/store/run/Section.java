@@ -1,5 +1,7 @@
 package io.skep.adapter.history.store.run;
 
+import static java.util.Objects.requireNonNull;
+
 import io.skep.adapter.history.sql.UncheckedSqlException;
 import java.nio.ByteBuffer;
 import java.sql.SQLException;
@@ -90,15 +92,26 @@ final class Section {
     }
 
     private int verify(int offset, int count) {
-      if (checksums == null || verified == null) return at + offset;
+      if (verified == null) return at + offset;
+      int first = offset >> CHUNK_BITS;
       int last = (offset + count - 1) >> CHUNK_BITS;
-      for (int chunk = offset >> CHUNK_BITS; chunk <= last; chunk++) {
-        if ((verified[chunk >> 6] & 1L << chunk) != 0) continue;
-        if (checksumOf(chunk, null) != checksums[chunk])
-          throw new UncheckedSqlException(damage.get());
-        verified[chunk >> 6] |= 1L << chunk;
-      }
+      // A scan calls this for each cell, so the usual case has no loop.
+      if (first != last || (verified[first >> 6] & 1L << first) == 0) verify(first, last, verified);
       return at + offset;
+    }
+
+    private void verify(int first, int last, long[] bits) {
+      for (int chunk = first; chunk <= last; chunk++) {
+        if ((bits[chunk >> 6] & 1L << chunk) != 0) continue;
+        if (checksumOf(chunk, null) != requireNonNull(checksums)[chunk])
+          throw new UncheckedSqlException(damage.get());
+        bits[chunk >> 6] |= 1L << chunk;
+      }
+    }
+
+    /// A range that is read often, without further checks.
+    ByteBuffer range(int offset, int count) {
+      return bytes.slice(verify(offset, count), count);
     }
 
     byte get(int offset) {

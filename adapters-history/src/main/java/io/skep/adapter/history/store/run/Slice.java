@@ -7,6 +7,7 @@ import io.skep.adapter.history.store.pack.Group;
 import io.skep.adapter.history.store.pack.Layout;
 import io.skep.adapter.history.store.pack.ValueFilter;
 import io.skep.adapter.history.store.value.Difference;
+import java.nio.ByteBuffer;
 import java.util.List;
 
 /// Up to a few thousand rows of one table in a [Run], in the order of their IDs. Rows have a fixed
@@ -56,6 +57,10 @@ final class Slice {
   final int rows;
   private final Run run;
   private final Section.Reader bytes;
+
+  /// The header and the descriptions of the cells.
+  private final ByteBuffer head;
+
   private final int rowsAt;
   final int rowBytes;
 
@@ -65,19 +70,20 @@ final class Slice {
     this.table = table;
     this.firstRow = firstRow;
     this.rows = rows;
-    rowBytes = bytes.getInt(0);
-    rowsAt = section(ROWS);
+    rowsAt = bytes.getInt(ROWS * Integer.BYTES);
+    head = bytes.range(0, rowsAt);
+    rowBytes = head.getInt(0);
   }
 
   private int section(int section) {
-    return bytes.getInt(section * Integer.BYTES);
+    return head.getInt(section * Integer.BYTES);
   }
 
   /// @param row from 0 within the slice
   long cell(int row, int cell) {
     int described = HEADER_BYTES + cell * CELL_BYTES;
-    long lowest = bytes.getLong(described);
-    int place = bytes.getInt(described + Long.BYTES);
+    long lowest = head.getLong(described);
+    int place = head.getInt(described + Long.BYTES);
     int width = place & 0xffff;
     if (width == 0) return lowest;
     return lowest
