@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A broker's disk flips bits in a run of partition 1, a segment of partition 2 and the live file
 /// of partition 3. No client searches until the broker has found all of them by itself.
@@ -46,9 +46,15 @@ class FlippedHistoryTest {
   private int victim;
 
   @ParameterizedTest
-  @CsvSource({"1, false", "1, true", "3, false", "3, true"})
-  void shouldRepairFromAReplicaOrReportAGap(int brokers, boolean isStopped) {
-    Seeds.of(1, random -> check(brokers, isStopped, random));
+  @ValueSource(booleans = {false, true})
+  void shouldRepairFromAnotherReplica(boolean isStopped) {
+    Seeds.of(1, random -> check(3, isStopped, random));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldReportAGapWithoutAnotherReplica(boolean isStopped) {
+    Seeds.of(1, random -> check(1, isStopped, random));
   }
 
   private void check(int brokers, boolean isStopped, SplittableRandom random) throws IOException {
