@@ -12,9 +12,9 @@ import io.skep.domain.protocol.PeerCall.CopyHistory;
 import io.skep.port.out.history.HistoryException;
 import io.skep.port.out.history.HistoryFeed.Stored;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -188,20 +188,19 @@ final class PartitionFiles {
   void scan(HistoryScan.Pause pause) throws InterruptedException {
     PartitionIndex running = index;
     if (running == null || !running.isRunning() || database.snapshot() == null) return;
-    long startNanos = System.nanoTime();
     try {
       DatabaseDamage.check(database, running::isRunning);
-      for (String name : LostSegments.names(database)) {
-        pause.after(Duration.ofNanos(System.nanoTime() - startNanos));
-        startNanos = System.nanoTime();
+      pause.after(Files.size(database.file()));
+      if (!running.isRunning()) return;
+      for (var file : LostSegments.listed(database).entrySet()) {
         if (!running.isRunning()) return;
-        LostSegments.verifyIfListed(database, name);
+        LostSegments.verifyIfListed(database, file.getKey());
+        pause.after(file.getValue());
       }
     } catch (SQLException | IOException | RuntimeException e) {
       if (running.isRunning() && !running.readFailed(e))
         LOG.warn("Could not check the history of partition {}: {}", partitionId, e.toString());
     }
-    pause.after(Duration.ofNanos(System.nanoTime() - startNanos));
   }
 
   /// See [io.skep.port.out.history.HistoryFeed#verifySegments].

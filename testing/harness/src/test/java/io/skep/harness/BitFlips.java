@@ -33,7 +33,7 @@ public final class BitFlips {
     at(file, used[random.nextInt(used.length)], random.nextInt(Byte.SIZE));
   }
 
-  /// @param bit 0 to 7
+  /// Flips one bit, 0 to 7, of the byte at an offset.
   public static void at(Path file, long offset, int bit) throws IOException {
     try (var channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
       var one = ByteBuffer.allocate(1);

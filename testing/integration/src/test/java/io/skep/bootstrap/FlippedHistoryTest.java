@@ -178,7 +178,7 @@ class FlippedHistoryTest {
       }
     } catch (CompletionException _) {
       // The replica is being repaired.
-      return Set.of();
+      found.clear();
     }
     return found;
   }

@@ -370,7 +370,7 @@ public final class RecordFiles implements AutoCloseable {
     }
   }
 
-  /// @param action called on the thread that first finds a file damaged
+  /// Has an action run on the thread that first finds a file damaged.
   public void onDamage(Runnable action) {
     onDamage = action;
   }

@@ -12,7 +12,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 
 /// Finds, verifies and abandons the segments and runs that the live file lists, but whose files are
 /// missing or damaged.
@@ -38,7 +38,7 @@ public final class LostSegments {
   public static void verifyAll(Database database) throws SQLException, IOException {
     SegmentLoss last = null;
     try (var _ = database.segments().hold()) {
-      for (String name : names(database)) {
+      for (String name : listed(database).keySet()) {
         try {
           database.segments().verify(name);
         } catch (SegmentLoss e) {
@@ -49,14 +49,14 @@ public final class LostSegments {
     if (last != null) throw last;
   }
 
-  /// Reads a file that was among the [#names]. The writer may have replaced it since.
+  /// Reads a file that was [#listed]. The writer may have replaced it since.
   ///
   /// @throws SegmentLoss if it is still listed, and is missing or damaged
   public static void verifyIfListed(Database database, String name)
       throws SQLException, IOException {
     SegmentFiles files = database.segments();
     try (var _ = files.hold()) {
-      if (!isIntact(files, name) && names(database).contains(name)) files.verify(name);
+      if (!isIntact(files, name) && listed(database).containsKey(name)) files.verify(name);
     }
   }
 
@@ -68,10 +68,10 @@ public final class LostSegments {
     }
   }
 
-  /// The names of the files that the live file lists.
-  public static Set<String> names(Database database) throws SQLException, IOException {
+  /// The sizes of the files that the live file lists, in bytes and by name.
+  public static Map<String, Long> listed(Database database) throws SQLException, IOException {
     try (Connection connection = database.openAlone()) {
-      return new SegmentCatalog(connection).files().keySet();
+      return new SegmentCatalog(connection).files();
     }
   }
 
