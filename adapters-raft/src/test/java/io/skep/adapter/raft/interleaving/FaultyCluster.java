@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 
 /// Three real replicas of one partition under load, with the faults that a test can cause.
@@ -25,7 +26,9 @@ final class FaultyCluster implements AutoCloseable {
   private final Cluster cluster;
   private final Map<Integer, Member> members = new ConcurrentHashMap<>();
 
-  private record Member(Broker broker, Client client, ScriptedPeer peer) {}
+  /// @param division kept, because Ratis forgets that of a replica that has stopped
+  private record Member(
+      Broker broker, RaftServer.Division division, Client client, ScriptedPeer peer) {}
 
   FaultyCluster(Path directory) {
     cluster = new Cluster(directory, SIZE, 1);
@@ -44,7 +47,8 @@ final class FaultyCluster implements AutoCloseable {
     broker.replicas.put(1, replica);
     broker.logs.put(1, broker.open(partition, replica));
     var client = new Client(ledger, replica, broker.log());
-    members.put(nodeId, new Member(broker, client, new ScriptedPeer(broker)));
+    members.put(
+        nodeId, new Member(broker, RatisAccess.division(broker), client, new ScriptedPeer(broker)));
   }
 
   private void stop(int nodeId) {
@@ -72,7 +76,7 @@ final class FaultyCluster implements AutoCloseable {
   /// The highest term that a majority has reached. Takes no lock.
   long majorityTerm() {
     return members.values().stream()
-        .mapToLong(member -> RatisAccess.division(member.broker()).getInfo().getCurrentTerm())
+        .mapToLong(member -> member.division().getInfo().getCurrentTerm())
         .sorted()
         .toArray()[SIZE / 2];
   }
@@ -87,7 +91,7 @@ final class FaultyCluster implements AutoCloseable {
 
   /// Takes no lock.
   long flushedIndex(int nodeId) {
-    return RatisAccess.division(members.get(nodeId).broker()).getRaftLog().getFlushIndex();
+    return members.get(nodeId).division().getRaftLog().getFlushIndex();
   }
 
   private RecordingReplica replica(int nodeId) {
@@ -100,7 +104,7 @@ final class FaultyCluster implements AutoCloseable {
     Member member = members.get(nodeId);
     int leader = member.broker().log().leader();
     if (leader < 0) return;
-    var log = RatisAccess.division(member.broker()).getRaftLog();
+    var log = member.division().getRaftLog();
     // A paused thread may hold the log's lock.
     Thread.startVirtualThread(
         () -> {
@@ -122,7 +126,7 @@ final class FaultyCluster implements AutoCloseable {
   }
 
   private static String describe(Member member) {
-    var division = RatisAccess.division(member.broker());
+    var division = member.division();
     return "%s, leading %b, match %s, next %s"
         .formatted(
             division,

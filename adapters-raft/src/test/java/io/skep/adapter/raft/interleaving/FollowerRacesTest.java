@@ -31,9 +31,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /// One real follower, whose threads the test holds. The test sends the requests of brokers 1 and 2.
 @Tag("slow")
+@Isolated("hooks act on all brokers in the JVM")
 class FollowerRacesTest {
   private static final String BEFORE_APPEND = "RaftServerImpl.appendEntriesAsync:\\d+>append";
   private static final String BEFORE_FLUSH = "SegmentedRaftLogWorker.\\w+:\\d+>flush";

@@ -17,7 +17,7 @@ import javax.management.ObjectName;
 
 /// Lets a test delay the threads and messages of all brokers in this JVM, at the calls that
 /// [HookInserter] adds to their code. Create it before the brokers start: a method that is already
-/// running keeps its former code.
+/// running keeps its former code. The test must be `@Isolated`.
 public final class Hooks implements AutoCloseable {
   private static volatile Instrumentation jvm;
   private static volatile Consumer<String> boundaries = _ -> {};

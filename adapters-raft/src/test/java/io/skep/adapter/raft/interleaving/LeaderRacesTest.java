@@ -26,9 +26,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /// Real candidates and leaders, whose threads the test holds.
 @Tag("slow")
+@Isolated("hooks act on all brokers in the JVM")
 class LeaderRacesTest {
   private static final String BEFORE_TRANSFER = "RaftServerImpl.transferLeadershipAsync:\\d+>lock";
 
@@ -131,7 +133,8 @@ class LeaderRacesTest {
   void shouldTakeEntriesAfterATransferThatFailedAtOnce() {
     // given: a transfer to a follower that has all entries
     Broker leader = startWithStableLeader();
-    final Breakpoint start = breakpoint = new Breakpoint(at -> at.matches(BEFORE_TRANSFER));
+    var start = new Breakpoint(at -> at.matches(BEFORE_TRANSFER));
+    breakpoint = start;
     leader.replica().unfit = 0;
     leader.log().rebalance();
     start.awaitThread();

@@ -16,12 +16,14 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /// Searches real Ratis and the fast path for schedules that break what [Ledger] checks.
 ///
 /// A seed fixes the faults, but not the order in which the threads run. A failure therefore prints
 /// the last episodes, from which to write a test with a controlled order.
 @Tag("slow")
+@Isolated("hooks act on all brokers in the JVM")
 class ReplicationFaultsTest {
   private static final int EPISODES = 40;
 
