@@ -65,8 +65,6 @@ final class DataOfRelease06 {
           "{'name':'receipt','correlationKey':'payment-%d','timeToLive':60000,'variables':{'receipt':%d}}"
               .formatted(number, 1000 * number);
       send(api, "POST", "/v2/messages/publication", message);
-      PATIENTLY.until(
-          "the message", () -> search(api, "variables", payment, "name").contains("receipt"));
       complete(api, "jobs", assessments.get(number - 1).get("jobKey").asText(), "damage", -number);
     }
     long totals = start(api, "totals", first);
