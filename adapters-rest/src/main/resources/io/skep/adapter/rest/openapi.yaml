@@ -6286,7 +6286,7 @@ components:
             - `HISTORY_DISABLED`: The request needs the history, which is disabled.
             - `INSTANCE_CANCELED`: The process instance whose result the request awaited was canceled.
             - `JOB_LEASED`: The job is leased, and the request has no `jobLeaseToken`.
-            - `MESSAGE_QUEUE_FULL`: The queue of a subscription is full, or there is no room to keep a signal for delayed instances. Retry later.
+            - `MESSAGE_QUEUE_FULL`: The queue of a subscription is full, or there is no room to keep a signal for delayed instances. Retry later. A message with a time to live is refused only during a pause or a hold.
             - `NO_RECEIVER`: No selected instance waits for the message, and it starts no process.
             - `PROCESS_PAUSED`: The process is paused or held, and the request had no effect. Retry after it is resumed, also with the same idempotency key.
             - `RESPONSE_NOT_STORED`: The request with this idempotency key has run once, but its response is not available.

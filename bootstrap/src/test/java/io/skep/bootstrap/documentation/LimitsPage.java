@@ -339,12 +339,12 @@ final class LimitsPage {
         "messages in the [queue of a subscription](bpmn.md#message-queues)",
         "domain",
         "MessageQueues.MAX_MESSAGES",
-        "409");
+        "409, or buffered if it has a time to live");
     fixed(
         "bytes of variables in the queue of a subscription",
         "domain",
         "MessageQueues.MAX_BYTES",
-        "409");
+        "409, or buffered if it has a time to live");
     fixed(
         "signals that a partition keeps for [delayed instances](bpmn.md#delays)",
         "domain",

@@ -46,7 +46,7 @@ public final class MessageQueues {
       MessageSubscription receiver = receivers.get(i);
       if (!isFull(receiver)) continue;
       String problem =
-          "Expected fewer than %d messages and %d bytes of variables to be queued for the subscription to message '%s' with correlation key '%s', but there are %d messages and %d bytes. Retry later%s."
+          "Expected fewer than %d messages and %d bytes of variables to be queued for the subscription to message '%s' with correlation key '%s', but there are %d messages and %d bytes. %s"
               .formatted(
                   MAX_MESSAGES,
                   MAX_BYTES,
@@ -54,7 +54,9 @@ public final class MessageQueues {
                   content.correlationKey(),
                   receiver.queue().size(),
                   bytesOf(receiver),
-                  content.isKept() ? "" : ", or publish the message with a time to live");
+                  content.isKept()
+                      ? "Retry later."
+                      : "Retry later, or publish the message with a time to live.");
       turn.reject(new Rejection(Reason.INVALID_STATE, problem, ProblemCode.MESSAGE_QUEUE_FULL));
       return true;
     }
