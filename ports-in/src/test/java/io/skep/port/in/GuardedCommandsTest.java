@@ -35,6 +35,7 @@ class GuardedCommandsTest {
   private static final Set<String> OF_PARTITIONS =
       Set.of(
           "AnswerClaim",
+          "CatchJobError",
           "ClaimBusinessId",
           "CompleteElement",
           "ContinueAdHoc",
@@ -48,7 +49,9 @@ class GuardedCommandsTest {
           "ParkedCommand",
           "ReachListeners",
           "ReceiveMessages",
+          "ReceiveQueuedSignal",
           "RefuseMessage",
+          "SetJobVariables",
           "StartNotification",
           "TakeMessage",
           "TakeOverMessage",
