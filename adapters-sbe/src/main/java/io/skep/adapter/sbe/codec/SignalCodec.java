@@ -10,6 +10,7 @@ import io.skep.domain.engine.process.signal.SignalCommand.BroadcastSignal;
 import io.skep.domain.engine.process.signal.SignalCommand.DistributeSignal;
 import io.skep.domain.engine.process.signal.SignalCommand.ListSignalTakers;
 import io.skep.domain.engine.process.signal.SignalCommand.ReachListeners;
+import io.skep.domain.engine.process.signal.SignalCommand.ReceiveQueuedSignal;
 import io.skep.domain.json.JsonObject;
 import org.agrona.MutableDirectBuffer;
 
@@ -40,7 +41,7 @@ final class SignalCodec {
               .putVariables(variables.text(), 0, variables.text().length)
               .tenantId(tenantId)
               .limit();
-      case DistributeSignal _, ListSignalTakers _, ReachListeners _ ->
+      case DistributeSignal _, ListSignalTakers _, ReachListeners _, ReceiveQueuedSignal _ ->
           NamedCodec.encode(command, to, at);
     };
   }

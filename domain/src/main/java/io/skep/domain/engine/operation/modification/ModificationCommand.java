@@ -9,6 +9,7 @@ import io.skep.domain.engine.kernel.audit.Verb;
 import io.skep.domain.engine.kernel.permission.CommandPermits;
 import io.skep.domain.engine.process.deployment.DeploymentPermissions;
 import io.skep.domain.engine.process.element.ElementPermissions;
+import io.skep.domain.engine.process.queue.InstanceChange;
 import io.skep.domain.engine.process.variable.VariableFilter;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.limit.Footprint;
@@ -29,7 +30,7 @@ public sealed interface ModificationCommand extends Command {
       List<Long> terminations,
       List<String> terminatedElementIds,
       List<Move> moves)
-      implements ModificationCommand {
+      implements ModificationCommand, InstanceChange {
 
     /// Creates a modification without moves and without terminations by element ID.
     public ModifyProcessInstance(

@@ -31,6 +31,7 @@ import io.skep.domain.engine.process.queue.DelayCommand.OfferJob;
 import io.skep.domain.engine.process.queue.DelayCommand.TriggerQueuedTimer;
 import io.skep.domain.engine.process.queue.QueuedCause;
 import io.skep.domain.engine.process.signal.SignalCommand.ReachListeners;
+import io.skep.domain.engine.process.signal.SignalCommand.ReceiveQueuedSignal;
 import io.skep.domain.engine.process.usertask.TaskListenerCommand.ContinueTask;
 import io.skep.domain.json.JsonObject;
 import java.util.ArrayList;
@@ -94,6 +95,7 @@ final class StepExport {
       if (step instanceof EventDelivery delivery && bringsEvent(delivery)) throw beingDelivered();
       if (step instanceof TriggerQueuedTimer(_, boolean isManual) && !isManual) hasTimer = true;
       else if (step.kind().isOfClients()
+          || step instanceof ReceiveQueuedSignal
           || (step instanceof DelayCommand && !(step instanceof OfferJob))
           || (hasTimer && step instanceof ElementStep))
         throw new NotExportable(

@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Turn;
-import io.skep.domain.engine.operation.modification.ModificationCommand.ModifyProcessInstance;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.ElementInstanceTable;
 import io.skep.domain.engine.process.element.adhoc.AdHocSubProcess;
@@ -88,7 +87,7 @@ public final class CalledInstances {
         awaited != null
             && at.definition().model().element(awaited.event()) instanceof AttachedEvent event
             && event.interrupting();
-    return interrupts || step instanceof ModifyProcessInstance
+    return interrupts || step instanceof InstanceChange
         ? Delay.ALL_DEPTHS
         : turn.state().elements().get(at.processInstanceKey()).callDepth();
   }

@@ -3,7 +3,6 @@ package io.skep.domain.engine.process.queue;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
 import io.skep.domain.engine.Feature;
-import io.skep.domain.engine.process.signal.SignalCommand.ReachListeners;
 import io.skep.domain.json.JsonObject;
 import java.util.List;
 
@@ -24,12 +23,6 @@ public sealed interface DelayCommand extends Command {
 
   /// Correlates a message that a subscription holds.
   record TakeQueuedMessage(long subscriptionKey, long messageKey) implements DelayCommand {}
-
-  /// Brings a signal to a root instance and the instances that it has called.
-  ///
-  /// @param subscriptionKey the receiver; 0 for all subscriptions that opened after the broadcast
-  record ReceiveQueuedSignal(long processInstanceKey, long subscriptionKey, ReachListeners signal)
-      implements DelayCommand {}
 
   /// Lets workers activate a job, whose variables the earlier causes could still have changed.
   record OfferJob(long jobKey) implements DelayCommand {}

@@ -8,8 +8,8 @@ import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.kernel.setting.ClusterSetting;
 import io.skep.domain.engine.kernel.setting.SettingChanged;
 import io.skep.domain.engine.process.element.ElementInstance;
-import io.skep.domain.engine.process.queue.DelayCommand.ReceiveQueuedSignal;
 import io.skep.domain.engine.process.signal.SignalCommand.ReachListeners;
+import io.skep.domain.engine.process.signal.SignalCommand.ReceiveQueuedSignal;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -44,21 +44,25 @@ public record KeptSignals(List<Kept> all, long bytes) {
     return all.size() >= MAX_SIGNALS || bytes >= MAX_BYTES;
   }
 
-  /// Keeps a signal that has just arrived, if a delayed instance may need it.
-  ///
-  /// @param thrower `null` unless an element instance of this partition has thrown it
-  public static void keep(ReachListeners signal, @Nullable ElementInstance thrower, Turn turn) {
-    State state = turn.state();
-    if (Lags.of(state).all().isEmpty()
-        || !isAwaited(signal, Lags.of(state).on(state.partitionId()))) return;
-    KeptSignals before = of(state);
-    var moment = new Moment(turn.nowMs(), turn.nextKey(), false);
-    if (!before.all.isEmpty() && !moment.isAfter(before.all.getLast().moment()))
-      moment = new Moment(before.all.getLast().moment().atMs(), moment.key(), false);
+  /// Whether a delayed instance of this partition may come to wait for a signal.
+  public static boolean isNeeded(ReachListeners signal, State state) {
+    Lags lags = Lags.of(state);
+    return !lags.all().isEmpty() && isAwaited(signal, lags.on(state.partitionId()));
+  }
+
+  /// The moment of a signal that arrives now. It is the latest, even if the clock was set back.
+  public static Moment nextMoment(Turn turn) {
+    List<Kept> all = of(turn.state()).all;
+    long atMs = all.isEmpty() ? turn.nowMs() : Math.max(turn.nowMs(), all.getLast().moment.atMs());
+    return new Moment(atMs, turn.nextKey(), false);
+  }
+
+  public static void add(Kept kept, Turn turn) {
+    KeptSignals before = of(turn.state());
     var all = new ArrayList<>(before.all);
-    all.add(new Kept(moment, thrower == null ? 0 : Delays.rootOf(thrower, turn).key(), signal));
-    long bytes = before.bytes + signal.variables().textLength();
-    turn.append(new SettingChanged<>(moment.key(), SETTING, new KeptSignals(all, bytes)));
+    all.add(kept);
+    long bytes = before.bytes + kept.signal.variables().textLength();
+    turn.append(new SettingChanged<>(kept.moment.key(), SETTING, new KeptSignals(all, bytes)));
   }
 
   private static boolean isAwaited(ReachListeners signal, List<Lag> lags) {

@@ -4,7 +4,6 @@ import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.State;
 import io.skep.domain.engine.Turn;
-import io.skep.domain.engine.operation.modification.ModificationCommand.ModifyProcessInstance;
 import io.skep.domain.engine.process.element.ElementEvent.JobWithheld;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.ElementStep;
@@ -32,11 +31,10 @@ import io.skep.domain.engine.process.message.Waiting;
 import io.skep.domain.engine.process.queue.DelayCommand.AnnounceLags;
 import io.skep.domain.engine.process.queue.DelayCommand.CatchJobError;
 import io.skep.domain.engine.process.queue.DelayCommand.OfferJob;
-import io.skep.domain.engine.process.queue.DelayCommand.ReceiveQueuedSignal;
 import io.skep.domain.engine.process.queue.DelayCommand.SetJobVariables;
 import io.skep.domain.engine.process.queue.DelayCommand.TakeQueuedMessage;
 import io.skep.domain.engine.process.queue.DelayCommand.TriggerQueuedTimer;
-import io.skep.domain.engine.process.signal.Signals;
+import io.skep.domain.engine.process.signal.SignalCommand.ReceiveQueuedSignal;
 import io.skep.domain.engine.process.timer.QueuedTimers;
 import io.skep.domain.engine.process.variable.VariableCommand.SetVariables;
 import io.skep.domain.json.JsonObject;
@@ -53,8 +51,6 @@ public final class QueuedSteps {
           QueuedTimers.trigger(key, isManual, turn);
       case TakeQueuedMessage(long key, long messageKey) ->
           QueuedMessages.take(key, messageKey, turn);
-      case ReceiveQueuedSignal(long rootKey, long key, var signal) ->
-          Signals.receiveQueued(rootKey, key, signal, turn);
       case OfferJob(long key) -> {
         Job job = turn.state().jobs().get(key);
         if (job != null && job.isWithheld()) turn.append(new JobWithheld(key, false));
@@ -79,14 +75,14 @@ public final class QueuedSteps {
     if (step instanceof ReopenSubscription(long key))
       return PartKind.MESSAGE_SUBSCRIPTION.holderOf(key, state);
     if (step instanceof SetVariables set) return set.elementInstanceKey();
-    if (step instanceof ModifyProcessInstance modify) return modify.processInstanceKey();
+    if (step instanceof InstanceChange change) return change.processInstanceKey();
+    if (step instanceof ReceiveQueuedSignal(long rootKey, long key, _))
+      return key == 0 ? rootKey : PartKind.SIGNAL_SUBSCRIPTION.holderOf(key, state);
     if (step instanceof ActivateActivities activate) return activate.elementInstanceKey();
     if (!(step instanceof DelayCommand own)) return 0;
     return switch (own) {
       case TriggerQueuedTimer(long key, _) -> PartKind.TIMER.holderOf(key, state);
       case TakeQueuedMessage(long key, _) -> PartKind.MESSAGE_SUBSCRIPTION.holderOf(key, state);
-      case ReceiveQueuedSignal(long rootKey, long key, _) ->
-          key == 0 ? rootKey : PartKind.SIGNAL_SUBSCRIPTION.holderOf(key, state);
       case OfferJob(long key) -> PartKind.JOB.holderOf(key, state);
       case CatchJobError(long key, _, _, _) -> PartKind.JOB.holderOf(key, state);
       case SetJobVariables(long key, _, _) -> key;

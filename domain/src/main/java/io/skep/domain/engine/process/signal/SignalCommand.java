@@ -111,4 +111,17 @@ public sealed interface SignalCommand extends Command {
       return KIND;
     }
   }
+
+  /// Brings a signal to a delayed root instance and the instances that it has called.
+  ///
+  /// @param subscriptionKey the receiver; 0 for all subscriptions that opened after the broadcast
+  record ReceiveQueuedSignal(long processInstanceKey, long subscriptionKey, ReachListeners signal)
+      implements SignalCommand {
+    private static final CommandKind KIND = CommandKind.step();
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
 }

@@ -20,7 +20,6 @@ import io.skep.domain.engine.process.element.lifecycle.Elements;
 import io.skep.domain.engine.process.element.limits.InstanceSizeLimit;
 import io.skep.domain.engine.process.instance.Children;
 import io.skep.domain.engine.process.queue.CalledInstances;
-import io.skep.domain.engine.process.queue.DelayCommand.ReceiveQueuedSignal;
 import io.skep.domain.engine.process.queue.Delays;
 import io.skep.domain.engine.process.queue.KeptSignals;
 import io.skep.domain.engine.process.queue.Lags;
@@ -29,6 +28,7 @@ import io.skep.domain.engine.process.queue.QueuedCause;
 import io.skep.domain.engine.process.signal.SignalCommand.*;
 import io.skep.domain.engine.process.signal.SignalCommand.BroadcastSignal;
 import io.skep.domain.engine.process.signal.SignalCommand.ListSignalTakers;
+import io.skep.domain.engine.process.signal.SignalCommand.ReceiveQueuedSignal;
 import io.skep.domain.engine.process.signal.SignalEvent.*;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.limit.Footprint;
@@ -54,6 +54,8 @@ public final class Signals {
       case DistributeSignal signal -> take(signal, turn);
       case ListSignalTakers list -> turn.answer(takers(list, turn));
       case ReachListeners reach -> reach(reach, reach.signalKey(), turn);
+      case ReceiveQueuedSignal(long rootKey, long key, var signal) ->
+          receiveQueued(rootKey, key, signal, turn);
     }
   }
 
@@ -108,7 +110,7 @@ public final class Signals {
     turn.append(signal);
     // Who is made by this signal came later than it.
     ReachListeners to = toListeners(sent, turn);
-    KeptSignals.keep(to, thrower, turn);
+    keep(to, thrower, turn);
     start(signal, turn);
     reach(to, signal.key(), turn);
   }
@@ -157,7 +159,7 @@ public final class Signals {
         new SignalBroadcast(sent.signalKey(), sent.name(), sent.variables(), sent.tenantId());
     turn.append(signal);
     ReachListeners to = toListeners(sent, turn);
-    KeptSignals.keep(to, null, turn);
+    keep(to, null, turn);
     reach(to, signal.key(), turn);
   }
 
@@ -208,10 +210,19 @@ public final class Signals {
     return true;
   }
 
+  /// Keeps a signal that has just arrived, if a delayed instance may need it.
+  ///
+  /// @param thrower `null` unless an element instance of this partition has thrown it
+  private static void keep(ReachListeners signal, @Nullable ElementInstance thrower, Turn turn) {
+    if (!KeptSignals.isNeeded(signal, turn.state())) return;
+    long throwerKey = thrower == null ? 0 : Delays.rootOf(thrower, turn).key();
+    KeptSignals.add(new KeptSignals.Kept(KeptSignals.nextMoment(turn), throwerKey, signal), turn);
+  }
+
   /// Lets a signal occur in a root instance whose earlier causes have run.
   ///
   /// @param subscriptionKey 0 for all subscriptions that have opened since the broadcast
-  public static void receiveQueued(
+  private static void receiveQueued(
       long rootKey, long subscriptionKey, ReachListeners signal, Turn turn) {
     List<Long> keys =
         subscriptionKey != 0 ? List.of(subscriptionKey) : openedSince(signal, rootKey, turn);
