@@ -21,11 +21,20 @@ class DelayedStepsDataIT {
   /// `-Dskep.writer=BUILD`, for a build of release 0.6.
   private static final String ARCHIVE = "/delayed-steps-of-logic-18.zip";
 
+  /// The same, written with the queued causes of logic 19.
+  private static final String CAUSES_ARCHIVE = "/queued-causes-of-logic-19.zip";
+
   @TempDir Path directory;
 
   @Test
   void shouldContinueTheDelayedStepsOfLogic18() throws IOException {
     PackedData.resource(ARCHIVE, directory.resolve("data"));
+    expect(directory);
+  }
+
+  @Test
+  void shouldContinueTheQueuedCausesOfLogic19() throws IOException {
+    PackedData.resource(CAUSES_ARCHIVE, directory.resolve("data"));
     expect(directory);
   }
 
