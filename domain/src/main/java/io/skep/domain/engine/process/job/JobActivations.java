@@ -153,7 +153,7 @@ final class JobActivations {
     private boolean withholds(Job job) {
       if (turn.gateIfNeeded() == null) return false;
       ElementInstance at = turn.state().elements().get(job.elementInstanceKey());
-      if (!Delays.isBehind(at, turn)) return false;
+      if (!Delays.withholdsJobs(at, turn)) return false;
       turn.append(new JobWithheld(job.key(), true));
       Delays.queue(at, Delays.arrival(at, turn), new OfferJob(job.key()), turn);
       return true;

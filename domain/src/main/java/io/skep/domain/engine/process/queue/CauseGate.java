@@ -46,6 +46,12 @@ public final class CauseGate {
   /// The root instance whose current cause this turn continues; 0 if there is none.
   private long runningKey;
 
+  /// Set if that cause is a later one, which runs ahead of the current one.
+  private @Nullable EarlyIterations early;
+
+  /// Of the root instances whose jobs this turn has asked about, by their keys.
+  private final Map<Long, EarlyIterations> offering = new HashMap<>();
+
   private @Nullable Moment lateMoment;
   private List<Command> afterStep = List.of();
   private @Nullable Waiting showing;
@@ -94,6 +100,24 @@ public final class CauseGate {
   void run(ElementInstance root, @Nullable Moment moment) {
     runningKey = root.key();
     lateMoment = moment;
+  }
+
+  /// Lets a later cause run as far as it stays within an early iteration. Its other steps keep its
+  /// place in the queue.
+  void runEarly(ElementInstance root, Moment moment, EarlyIterations iterations) {
+    run(root, moment);
+    early = iterations;
+  }
+
+  /// Whether workers may have the jobs of an element instance, although a hold has stopped steps.
+  boolean offersEarly(ElementInstance at) {
+    ElementInstance root = rootOf(at);
+    Delay delay = root.delay();
+    if (delay == null || delay.status() != Delay.Status.RESTRAINED || !root.laterCauses().isEmpty())
+      return false;
+    return offering
+        .computeIfAbsent(root.key(), _ -> new EarlyIterations(root, turn))
+        .allowsWork(at);
   }
 
   boolean isRunning(ElementInstance root) {
@@ -151,11 +175,17 @@ public final class CauseGate {
       return true;
     }
     Delay.Status status = delays.of(step, at, root);
+    if (status == null && isEarly(root) && !requireNonNull(early).allows(step, at))
+      status = Delay.Status.READY;
     if (status == null) return false;
     Waiting first = startWaiting(at, status);
     if (first.moment == null && delays.showsToken(step, at)) showing = first;
     else add(step, at, first);
     return showing == null;
+  }
+
+  private boolean isEarly(ElementInstance root) {
+    return early != null && root.key() == runningKey;
   }
 
   /// A stopped instance still answers a message that it has taken, because the sender may wait.
@@ -219,11 +249,11 @@ public final class CauseGate {
             && root.state() != ElementState.TERMINATING;
     if (root.delay() == null)
       turn.append(new DelayChanged(root.key(), Delay.since(Moment.now(turn))));
+    Moment moment = isEarly(root) ? lateMoment : null;
+    if (isLater) moment = Delays.arrival(root, turn);
     var started =
         new Waiting(
-            status,
-            at.processInstanceKey() == root.key() ? 0 : at.definition().key(),
-            isLater ? Delays.arrival(root, turn) : null);
+            status, at.processInstanceKey() == root.key() ? 0 : at.definition().key(), moment);
     waiting.put(root.key(), started);
     return started;
   }
@@ -261,9 +291,14 @@ public final class CauseGate {
     } else {
       // After a repair, the steps that waited before it are ahead of these.
       Delay delay = requireNonNull(root.delay()).reaching(own.callDepth);
+      // A later cause needs a turn to find out whether it may run early.
+      boolean mayRunEarly =
+          own.status == Delay.Status.RESTRAINED
+              && !root.laterCauses().isEmpty()
+              && !Holds.of(turn.state()).processes().isEmpty();
       delay =
           root.queuedSteps() == null
-              ? delay.waitingFor(own.status, own.definitionKey)
+              ? delay.waitingFor(mayRunEarly ? Delay.Status.READY : own.status, own.definitionKey)
               : delay.waitingFor(Delay.Status.READY, 0);
       turn.append(new StepsQueued(rootKey, List.copyOf(own.steps), false));
       Delays.change(rootKey, delay, turn);

@@ -46,6 +46,11 @@ public final class Delays {
     return gate != null && gate.isBehind(at);
   }
 
+  /// Whether the jobs of an element instance must wait for earlier causes.
+  public static boolean withholdsJobs(ElementInstance at, Turn turn) {
+    return isBehind(at, turn) && !turn.gate().offersEarly(at);
+  }
+
   /// The root instance of the call hierarchy that an element instance belongs to.
   public static ElementInstance rootOf(ElementInstance at, Turn turn) {
     return turn.gate().rootOf(at);

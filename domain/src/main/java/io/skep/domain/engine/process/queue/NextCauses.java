@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Hands out the causes that [Delays] has queued in a root instance, one at a time.
 public final class NextCauses {
+  private static final int MAX_OFFERS = 100;
+
   private NextCauses() {}
 
   /// Takes the next steps of an instance that has its turn: the rest of its current cause, or else
@@ -43,7 +45,8 @@ public final class NextCauses {
       endCause(root, turn);
       return List.of();
     }
-    if (isStillStopped(next.steps().getFirst(), root, turn)) return List.of();
+    if (isStillStopped(next.steps().getFirst(), root, turn))
+      return hasBegun ? takeEarly(elements.get(root.key()), turn) : List.of();
 
     if (hasBegun) turn.append(new StepsDequeued(root.key()));
     else
@@ -53,6 +56,32 @@ public final class NextCauses {
     Delays.change(root.key(), delay, turn);
     gate.run(root, delay.current());
     return next.steps();
+  }
+
+  /// Takes the next cause of an instance that a hold has stopped, if it belongs to one of its
+  /// [EarlyIterations]. Offers of jobs are taken together.
+  private static List<Command> takeEarly(ElementInstance root, Turn turn) {
+    List<QueuedCause> later = root.laterCauses().all();
+    if (later.isEmpty() || requireNonNull(root.delay()).status() != Delay.Status.RESTRAINED)
+      return List.of();
+    var iterations = new EarlyIterations(root, turn);
+    var steps = new ArrayList<Command>();
+    for (QueuedCause cause : later) {
+      boolean isOffer = cause.steps().getFirst() instanceof OfferJob;
+      if (!steps.isEmpty() && (!isOffer || steps.size() == MAX_OFFERS)) break;
+      if (!mayRunEarly(cause.steps().getFirst(), iterations, turn)) break;
+      steps.addAll(cause.steps());
+      turn.append(new CauseTaken(root.key()));
+      if (!isOffer) break;
+    }
+    if (!steps.isEmpty()) turn.gate().runEarly(root, later.getFirst().moment(), iterations);
+    return List.copyOf(steps);
+  }
+
+  private static boolean mayRunEarly(Command step, EarlyIterations iterations, Turn turn) {
+    ElementInstance at = QueuedSteps.elementOf(step, turn);
+    if (at == null) return step instanceof OfferJob;
+    return iterations.allows(step, at) && turn.gate().delayOf(step, at) == null;
   }
 
   /// The timers that have become due in safe mode are triggered after it, like those of a busy

@@ -109,7 +109,7 @@ class HoldsTest {
   }
 
   @Test
-  void shouldOfferTheJobsOfALongerLoopOnlyOnceAllItsIterationsHaveBegun() {
+  void shouldFinishALongerLoopUnderTheHold() {
     // given
     partition.deploy(loop(150).end("end"));
     hold("loop", 8);
@@ -119,11 +119,48 @@ class HoldsTest {
     int done = workOff("loop", 8 + MARGIN);
 
     // then
-    assertEquals(0, done);
-    assertEquals(8 + MARGIN, elementsOf("loop"));
-    release();
-    assertEquals(150, workOff("loop", 151));
+    assertEquals(150, done);
     partition.assertNothingLeft();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {8, 150})
+  void shouldFinishALongerLoopOfSubProcessesUnderTheHold(int limit) {
+    // given
+    partition.deploy(
+        ModelBuilder.process("loop")
+            .start("start")
+            .each(Each.times(400))
+            .subProcess("item")
+            .start("item-start")
+            .task("work")
+            .endSubProcess());
+    hold("loop", limit);
+
+    // when
+    partition.create("loop");
+
+    // then
+    assertEquals(400, workOff("loop", 2 * limit + MARGIN));
+    partition.assertNothingLeft();
+  }
+
+  @Test
+  void shouldKeepAResultThatLaterIterationsCouldReadBehindTheLoop() {
+    // given
+    partition.deploy(loop(150).end("end"));
+    hold("loop", 8);
+    long key = partition.create("loop");
+    settle();
+
+    // when
+    partition.complete(partition.activateAny("work").getFirst(), "{\"shared\":1}");
+    settle();
+
+    // then
+    assertNull(partition.state().variables().get(key));
+    release();
+    assertEquals(0, partition.state().variables().get(key).indexOf("shared"));
   }
 
   @Test
