@@ -40,8 +40,12 @@ public final class QueuedTimers {
     if (timer.isQueued()) return;
     turn.append(new TimerQueued(timer.key(), true));
     // A date that had passed when its element began comes after the rest of that cause.
-    long earliestMs = holderOf(timer, turn).startedAtMs() + 1;
-    queueAt(Math.max(timer.start().dueAtMs(), earliestMs), timer, turn);
+    ElementInstance holder = holderOf(timer, turn);
+    long atMs = Math.max(timer.start().dueAtMs(), holder.startedAtMs() + 1);
+    if (atMs <= turn.nowMs()) queueAt(atMs, timer, turn);
+    else
+      Delays.queue(
+          holder, Delays.arrival(holder, turn), new TriggerQueuedTimer(timer.key(), false), turn);
   }
 
   /// A timer fires as its millisecond begins, and timers of one millisecond by their keys.
