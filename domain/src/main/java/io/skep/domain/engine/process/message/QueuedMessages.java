@@ -11,6 +11,7 @@ import io.skep.domain.engine.process.queue.Delay;
 import io.skep.domain.engine.process.queue.DelayCommand.TakeQueuedMessage;
 import io.skep.domain.engine.process.queue.Delays;
 import io.skep.domain.engine.process.queue.Moment;
+import io.skep.domain.engine.process.queue.QueuedCause;
 import io.skep.domain.engine.process.slot.Homes;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,9 @@ public final class QueuedMessages {
     Message local = turn.state().messages().get(message.messageKey());
     Moment moment = local == null ? null : local.moment();
     if (Delays.isLate(holder, turn)) {
+      // It has outlived its time to live in the subscription's queue, and is a cause of its own.
+      if (local == null && Homes.isHere(subscription.start().correlationKey(), turn))
+        moment = momentByKey(message.messageKey(), Delays.rootOf(holder, turn), turn);
       if (moment == null || !moment.isAfter(requireNonNull(turn.lateMoment()))) return false;
     } else if (!Delays.isBehind(holder, turn) && !mayBeShared(local, holder, turn)) return false;
     turn.append(new MessageHeld(subscription.key(), message.queued()));
@@ -44,6 +48,15 @@ public final class QueuedMessages {
     if (!Homes.isHere(correlationKey, turn))
       query(subscription.key(), holder, correlationKey, turn);
     return true;
+  }
+
+  /// Places a message whose time is unknown behind the causes that have lower keys.
+  private static Moment momentByKey(long messageKey, ElementInstance root, Turn turn) {
+    long atMs = requireNonNull(turn.lateMoment()).atMs();
+    for (QueuedCause cause : root.laterCauses().all())
+      if (cause.moment().key() > 0 && cause.moment().key() < messageKey)
+        atMs = Math.max(atMs, cause.moment().atMs());
+    return new Moment(atMs, messageKey, true);
   }
 
   /// A called instance that continues without its stopped caller must not take a message ahead of

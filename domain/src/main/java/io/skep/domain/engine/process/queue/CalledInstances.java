@@ -50,14 +50,17 @@ public final class CalledInstances {
   /// @param process an instance below the root instance
   static boolean isIndependent(ElementInstance process, ElementInstance root, Turn turn) {
     Delay delay = requireNonNull(root.delay());
-    if (!delay.isStopped() || process.callDepth() <= delay.callDepth()) return false;
+    // An overdue timer that was queued in this turn has not had its first turn yet.
+    boolean isStopped = delay.isStopped() || root.isSuspended();
+    if (!isStopped || process.callDepth() <= delay.callDepth()) return false;
     ElementInstanceTable elements = turn.state().elements();
     for (var at = elements.get(process.callerKey()); at != null; at = elements.get(at.aroundKey()))
       if (elements.get(at.processInstanceKey()).callDepth() <= delay.callDepth()
           && mayEndChildren(at)) return false;
+    // A suspended instance misses signals, so it need not keep its called instances from them.
     return Subscriptions.goesOn(process, turn)
         && KeptSignals.nextFor(root, turn.state()) == null
-        && !AwaitedNames.hasOwnSignals(root.definition(), turn.state());
+        && (root.isSuspended() || !AwaitedNames.hasOwnSignals(root.definition(), turn.state()));
   }
 
   /// Whether steps of its own process instance can end what runs in an element instance.
