@@ -15,9 +15,11 @@ import io.skep.harness.Await;
 import io.skep.harness.BitFlips;
 import io.skep.port.out.history.HistoryFeed.Stored;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.AfterEach;
@@ -40,7 +42,7 @@ class FlippedBitsTest {
   private Database database;
   private long ended;
   private long running;
-  private long other;
+  private final List<Long> waiting = new ArrayList<>();
 
   enum Kind {
     RUN,
@@ -60,12 +62,29 @@ class FlippedBitsTest {
     fixture.review("reviewed");
     fixture.pack();
     running = fixture.engine.create("order", "{\"text\":\"%s\"}".formatted(IBAN));
-    other = fixture.engine.create("order", "{\"text\":\"%s\"}".formatted("long ".repeat(200)));
-    for (int i = 0; i < 30; i++) fixture.engine.create("root", "{\"text\":\"waits " + i + "\"}");
+    fixture.engine.create("order", "{\"text\":\"%s\"}".formatted("long ".repeat(200)));
+    waiting.clear();
+    for (int i = 0; i < 30; i++)
+      waiting.add(fixture.engine.create("root", "{\"text\":%s}".formatted(textOf(i))));
     fixture.settle();
     // Closing moves the write-ahead log into the live file.
     reopen();
     fixture.assertSameItems(history);
+  }
+
+  private static String textOf(int waitingIndex) {
+    return "\"waits " + waitingIndex + "\"";
+  }
+
+  /// The index of a waiting instance that is in one file with the next. Where a file ends depends
+  /// on the timing of the writer.
+  private int firstOfTwoInOneRun() throws Exception {
+    for (Path file : files(Kind.RUN)) {
+      String content = Files.readString(file, StandardCharsets.ISO_8859_1);
+      for (int i = 0; i + 1 < waiting.size(); i++)
+        if (content.contains(textOf(i)) && content.contains(textOf(i + 1))) return i;
+    }
+    throw new AssertionError("Expected a run with two instances");
   }
 
   private void reopen() {
@@ -126,9 +145,11 @@ class FlippedBitsTest {
   void shouldNotMergeADamagedRun() throws Exception {
     // given
     fill();
-    damage(Kind.RUN, IBAN);
+    int first = firstOfTwoInOneRun();
+    damage(Kind.RUN, textOf(first));
 
     // when: the deletion of another instance has the run rewritten
+    long other = waiting.get(first + 1);
     fixture.inBatch(BatchType.CANCEL_PROCESS_INSTANCE, other);
     fixture.inBatch(BatchType.DELETE_PROCESS_INSTANCE, other);
 
