@@ -116,6 +116,10 @@ final class Admission {
     if (!configured.zones().isEmpty()) zoned = configured;
   }
 
+  synchronized boolean isAbandoned() {
+    return abandoned;
+  }
+
   PeerHistories peers() {
     return peers;
   }

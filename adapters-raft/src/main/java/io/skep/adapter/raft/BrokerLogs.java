@@ -16,14 +16,21 @@ import io.skep.port.out.Replica;
 import io.skep.port.out.UncleanExits;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /// Opens this broker's partitions: in Ratis' server those that others have copies of, the rest
 /// without it.
 @Singleton
 public final class BrokerLogs implements PartitionLogs {
+  /// The other replicas may be starting too, or have just lost this one as their leader.
+  private static final Duration LEADER_WAIT = Duration.ofSeconds(20);
+
+  private static final long LOOK_NANOS = 50_000_000;
+
   private final InternalApiSettings settings;
   private final BrokerInternalApi api;
   private final Disk disk;
@@ -57,6 +64,23 @@ public final class BrokerLogs implements PartitionLogs {
     return holders > 1
         ? RatisPartitionLog.open(partition, replica, settings, running, running.server())
         : SingleReplicaLog.open(partition, replica, settings, running, disk);
+  }
+
+  /// A leader has every acknowledged entry. Without one, these files may be the only copy.
+  @Override
+  public boolean setAside(int partitionId) {
+    RunningApi running = api.running();
+    ClusterLayout layout = running.marker().layout();
+    int holders =
+        layout == null ? settings.replicationFactor() : layout.holders(partitionId).size();
+    if (holders < PartitionLogs.LEAST_FOR_REPAIR) return false;
+    long deadline = System.nanoTime() + LEADER_WAIT.toNanos();
+    while (!running.admission().peers().hasLeader(partitionId)) {
+      if (System.nanoTime() - deadline > 0 || running.admission().isAbandoned()) return false;
+      LockSupport.parkNanos(LOOK_NANOS);
+    }
+    running.marker().setAside(partitionId);
+    return true;
   }
 
   @Override

@@ -148,18 +148,42 @@ public final class HeldReplicas {
     // A single replica uses another log implementation than several replicas do.
     if (isAlone != alone.contains(id)) close(id);
     if (!replicas.containsKey(id)) {
-      var replica =
-          factory.create(
-              PartitionOrigin.in(layout, id),
-              logs.layouts().isEmpty() ? null : old -> reopenSoon(id, old));
-      replica.follow(layout);
-      replica.opened(logs.open(partition.replicas(), replica));
-      replicas.put(id, replica);
+      replicas.put(id, openOrFetch(layout, partition));
       if (isAlone) alone.add(id);
     }
     replicas.get(id).follow(layout);
     replicas.get(id).log().prefer(layout.candidates(id));
     if (layout.isLeaving(id, self)) replicas.get(id).log().expectRemoval();
+  }
+
+  private PartitionReplica openOrFetch(ClusterLayout layout, PartitionLayout partition) {
+    int id = partition.partitionId();
+    PartitionReplica first = create(layout, id);
+    try {
+      first.opened(logs.open(partition.replicas(), first));
+      return first;
+    } catch (LogException e) {
+      if (!e.isDamage() || !logs.setAside(id)) throw e;
+      operatorLog.error(
+          "Partition %d is damaged on this broker, which now fetches it from the other replicas. Check the disk. The partition needs no other repair"
+              .formatted(id),
+          e);
+    }
+    // The first one may have restored a snapshot.
+    close(List.of(first));
+    forget(id);
+    PartitionReplica empty = create(layout, id);
+    empty.opened(logs.open(partition.replicas(), empty));
+    return empty;
+  }
+
+  private PartitionReplica create(ClusterLayout layout, int id) {
+    PartitionReplica replica =
+        factory.create(
+            PartitionOrigin.in(layout, id),
+            logs.layouts().isEmpty() ? null : old -> reopenSoon(id, old));
+    replica.follow(layout);
+    return replica;
   }
 
   /// Reopens a replica in the background, so that it replays its log from the last checkpoint.

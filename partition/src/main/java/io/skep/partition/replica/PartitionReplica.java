@@ -6,6 +6,7 @@ import io.skep.domain.cluster.PartitionRole;
 import io.skep.domain.cluster.admission.ReplicaHold;
 import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.engine.kernel.store.Archive;
+import io.skep.domain.engine.kernel.store.ArchiveException;
 import io.skep.domain.engine.process.queue.Hold;
 import io.skep.domain.engine.process.queue.ProcessName;
 import io.skep.domain.protocol.PartitionRequest;
@@ -26,9 +27,11 @@ import io.skep.port.out.Clock;
 import io.skep.port.out.OperatorLog;
 import io.skep.port.out.OtherHistoryException;
 import io.skep.port.out.PartitionLog;
+import io.skep.port.out.PartitionLogs;
 import io.skep.port.out.RecordSink;
 import io.skep.port.out.Replica;
 import io.skep.port.out.Reply;
+import io.skep.port.out.Scheduler;
 import io.skep.port.out.StoredState;
 import java.io.IOException;
 import java.util.LinkedHashMap;
@@ -38,10 +41,15 @@ import java.util.function.Consumer;
 /// This broker's replica of one partition: runs what the log holds, and if it leads, answers and
 /// does what the turns ask of the outside.
 public final class PartitionReplica implements Replica {
+  /// Keeps a disk that fails every read from reopening a replica without a pause.
+  private static final long REPAIR_AFTER_MS = 1_000;
+
   private final int partitionId;
   private final RecordSink recordSink;
   private final OperatorLog operatorLog;
   private final Clock clock;
+  private final Scheduler scheduler;
+  private final Runnable reopen;
   private final ReplicaAssembly parts;
   private final LogAssembly log;
   private final HistoryAssembly history;
@@ -60,8 +68,9 @@ public final class PartitionReplica implements Replica {
     recordSink = environment.records();
     operatorLog = environment.log();
     clock = environment.clock();
-    parts =
-        new ReplicaAssembly(origin, environment, reopen == null ? null : () -> reopen.accept(this));
+    scheduler = environment.scheduler();
+    this.reopen = reopen == null ? null : () -> reopen.accept(this);
+    parts = new ReplicaAssembly(origin, environment, this.reopen);
     log = parts.log;
     history = parts.history;
     leader = parts.leader;
@@ -178,6 +187,16 @@ public final class PartitionReplica implements Replica {
               .formatted(
                   partitionId, requireNonNullElse(applier.failedCommand(), "its log failed")),
           cause);
+    if (cause instanceof ArchiveException && canBeRepaired())
+      scheduler.schedule(REPAIR_AFTER_MS, reopen);
+  }
+
+  /// Opening a replica again finds its damage, and uses an older snapshot or the other replicas.
+  private boolean canBeRepaired() {
+    ClusterLayout layout = progress.layout;
+    return reopen != null
+        && layout != null
+        && layout.holders(partitionId).size() >= PartitionLogs.LEAST_FOR_REPAIR;
   }
 
   /// What the broker itself has to do waits while there is no room.

@@ -6,6 +6,8 @@ import org.jspecify.annotations.Nullable;
 
 /// The replicated logs of this broker.
 public interface PartitionLogs {
+  /// With fewer replicas, the others are no majority without a damaged one.
+  int LEAST_FOR_REPAIR = 3;
 
   /// Opens this broker's replica of a partition: restores the newest snapshot, applies what the log
   /// has beyond it, and takes part in elections. Returns once the replica takes part; it may still
@@ -14,6 +16,14 @@ public interface PartitionLogs {
   /// @throws LogException if what is on disk cannot be used; the message names the file and the way
   ///   out
   PartitionLog open(Replicas partition, Replica replica);
+
+  /// Sets the files of a damaged partition aside if the other replicas work without it. The next
+  /// [#open] then fetches it from them. May wait some seconds for their leader.
+  ///
+  /// @return whether it has done so
+  default boolean setAside(int partitionId) {
+    return false;
+  }
 
   /// Empty where nothing outlives the process: such a cluster stays as it is configured.
   default Optional<Layouts> layouts() {

@@ -155,7 +155,7 @@ public final class LogTail {
   }
 
   private LogException refused(String what) {
-    return new LogException(what + ". " + wayOut, null);
+    return LogException.damage(what + ". " + wayOut, null);
   }
 
   /// The index behind the last entry, 0 if there never was one.

@@ -167,6 +167,7 @@ public final class SingleReplicaLog implements MemberLog {
     care =
         List.of(
             host.housekeeping().everyBriefly(CHECKPOINT_LOOK_MS, this::look),
+            LogScan.start(partitionId, directory, snapshots, host.housekeeping()),
             // By itself: it may have to wait for the disk.
             host.housekeeping().every(LogGuard.LOOK_MS, this::hasSyncedMore, this::rememberSynced));
     thread.start();

@@ -5,6 +5,7 @@ import io.skep.adapter.raft.log.Housekeeping.Cancellable;
 import io.skep.adapter.raft.log.LogFollower;
 import io.skep.adapter.raft.log.LogGuard;
 import io.skep.adapter.raft.log.LogHost;
+import io.skep.adapter.raft.log.LogScan;
 import io.skep.adapter.raft.log.MemberLog;
 import io.skep.adapter.raft.ratis.fastpath.FastAppendPaths;
 import io.skep.adapter.raft.settings.InternalApiSettings;
@@ -158,6 +159,7 @@ public final class RatisPartitionLog implements MemberLog {
     care =
         List.of(
             host.housekeeping().every(LOOK_MS, this::look),
+            LogScan.start(id, host.marker().logOf(uuid), snapshots, host.housekeeping()),
             // By itself: it may have to wait for the disk.
             host.housekeeping().every(LogGuard.LOOK_MS, this::rememberSynced),
             host.housekeeping().every(LEFTOVERS_LOOK_MS, store::deleteAbandonedTransfers));

@@ -31,7 +31,7 @@ public record LostState(RaftStorage storage, Path snapshots, int partitionId) {
     if (full != null) return new LogException(full, failure);
     Throwable cause = failure;
     while (cause.getCause() != null) cause = cause.getCause();
-    return new LogException(
+    return LogException.damage(
         "Expected to open the log of partition %d in '%s', but: %s. %s"
             .formatted(
                 partitionId,
@@ -51,7 +51,7 @@ public record LostState(RaftStorage storage, Path snapshots, int partitionId) {
     long first = empty ? next : segments.getFirst().first();
     boolean mayMissEntries = empty && !problems.isEmpty();
     if (first <= next && !mayMissEntries) return;
-    throw new LogException(
+    throw LogException.damage(
         "Expected a snapshot of partition %d in '%s' that connects to the log, which begins at %s, but %s. %s"
             .formatted(
                 partitionId,

@@ -162,7 +162,7 @@ public final class SnapshotStore implements StateMachineStorage {
       states.check(maxBytes);
     } catch (IOException e) {
       throw new ArchiveException(
-          "Expected the state files of partition %d to be intact, but %s. Restart the broker, which uses an older snapshot if there is one without that file. If it refuses to start: %s"
+          "Expected the state files of partition %d to be intact, but %s. With three replicas or more, the broker repairs it. Otherwise restart the broker, which uses an older snapshot if there is one without that file. If it refuses to start: %s"
               .formatted(partitionId, e.getMessage(), wayOut()),
           e);
     }

@@ -52,6 +52,7 @@ public final class Snapshots {
   private volatile long takenAt = System.nanoTime();
   private volatile long notBefore = takenAt;
   private volatile boolean closed;
+  private volatile long damagedIndex = -1;
   private volatile @Nullable String failure;
 
   /// The index of the last regular checkpoint if extra ones have followed, else the highest number.
@@ -95,7 +96,7 @@ public final class Snapshots {
   /// Other checkpoints are extra: they shorten a restart, but let no log be dropped, so that a
   /// follower can be away for as long as without them.
   private boolean isRegularDue(long now) {
-    long erased = replica.erasedIndex();
+    long erased = obsoleteIndex();
     if (!scrubbing.isDone(erased) && scrubbing.wantsCheckpoint(erased, now)) return true;
     return entries >= entriesBetween
         // Not if the log has grown by less than the last one took: that would be more writing than
@@ -135,7 +136,7 @@ public final class Snapshots {
   public void take(TermIndex at, LongConsumer saved, Consumer<Exception> broken) {
     if (closed || !hasChanged || store.isBeingReplaced() || !busy.compareAndSet(false, true))
       return;
-    long erased = replica.erasedIndex();
+    long erased = obsoleteIndex();
     boolean isExtra =
         replica.hasLongReplay() && !isRegularDue(System.nanoTime()) && !replica.needsCheckpoint();
     Checkpoint checkpoint = replica.checkpoint();
@@ -230,6 +231,21 @@ public final class Snapshots {
     if (!closed) check.advance(broken);
   }
 
+  /// The index of the newest snapshot, -1 if there is none.
+  public long latestIndex() {
+    return store.latestIndex();
+  }
+
+  /// Has the log's files up to an index dropped, like those from before an erasure.
+  public void dropLogUpTo(long index) {
+    damagedIndex = Math.max(damagedIndex, index);
+  }
+
+  /// No file from before this entry may stay.
+  private long obsoleteIndex() {
+    return Math.max(replica.erasedIndex(), damagedIndex);
+  }
+
   /// Whether files from before the replica's last erasure are still there.
   public boolean keepsErased() {
     return !scrubbing.isDone(replica.erasedIndex());
@@ -240,7 +256,7 @@ public final class Snapshots {
   ///
   /// @param purge drops the log's files up to an index
   public void sweep(long now, LongConsumer purge) {
-    long erased = replica.erasedIndex();
+    long erased = obsoleteIndex();
     if (closed || scrubbing.isDone(erased) || busy.get() || !scrubbing.isSweepDue(erased, now))
       return;
     if (!busy.compareAndSet(false, true)) return;

@@ -373,7 +373,8 @@ public final class BrokerMarker implements AutoCloseable {
 
   /// They are.
   public synchronized void deleted(int partitionId) {
-    dropped.remove(partitionId);
+    UUID group = dropped.remove(partitionId);
+    if (group != null) DamagedFiles.delete(logOf(group));
     persist();
   }
 
@@ -393,7 +394,7 @@ public final class BrokerMarker implements AutoCloseable {
   public synchronized void expectLog(int partitionId, UUID group) {
     if (!partitions.containsKey(partitionId)) return;
     Path log = logOf(group);
-    if (hasLog(log)) return;
+    if (hasLog(log) || CatchUpMark.isIn(log)) return;
     throw new LogException(
         ("Expected the log of partition %d in '%s', because this broker was a replica of it, but it is not there. Restore it; or, if the partition's other replicas are complete, delete the line '%s' from '%s', and the broker fetches it from them")
             .formatted(partitionId, log, PARTITION + partitionId, file),
@@ -424,17 +425,27 @@ public final class BrokerMarker implements AutoCloseable {
     return true;
   }
 
+  /// Makes a closed replica start empty, and catch up before it votes.
+  public void setAside(int partitionId) {
+    synchronized (this) {
+      catchingUp.add(partitionId);
+      DamagedFiles.setAside(logOf(groupOf(partitionId)));
+    }
+    onCaughtUp.run();
+  }
+
   /// From now on the replica votes.
   public void caughtUp(int partitionId) {
     synchronized (this) {
       if (!catchingUp.contains(partitionId)) return;
+      DamagedFiles.delete(logOf(groupOf(partitionId)));
       CatchUpMark.remove(logOf(groupOf(partitionId)));
       catchingUp.remove(partitionId);
     }
     onCaughtUp.run();
   }
 
-  /// @param action called when [#claim] may have changed by [#caughtUp]
+  /// @param action called when [#claim] may have changed by [#caughtUp] or [#setAside]
   public void onCaughtUp(Runnable action) {
     onCaughtUp = action;
   }

@@ -19,6 +19,10 @@ final class CatchUpMark {
     return Files.exists(partition.resolve(NAME));
   }
 
+  static boolean is(Path file) {
+    return file.endsWith(NAME);
+  }
+
   /// Also creates the directory.
   static void put(Path partition) {
     try {
