@@ -7,6 +7,7 @@ import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.job.secret.SecretPlace;
 import io.skep.domain.engine.process.job.secret.SecretReferences;
 import io.skep.domain.engine.process.job.secret.SecretSight;
+import io.skep.domain.engine.process.queue.Overwritten;
 import io.skep.domain.engine.process.variable.VariableScope;
 import io.skep.domain.expression.EvaluationContext;
 import io.skep.domain.expression.Expression;
@@ -68,6 +69,9 @@ final class ScopeContext implements EvaluationContext {
 
   private SplittableRandom displayRandom;
 
+  /// See [Turn#readAsBefore].
+  List<Overwritten> overwritten = List.of();
+
   ScopeContext(State state, TurnCauses inputs) {
     this.state = state;
     this.inputs = inputs;
@@ -78,6 +82,7 @@ final class ScopeContext implements EvaluationContext {
     this.seed = seed;
     random = null;
     steps = 0;
+    overwritten = List.of();
   }
 
   /// `null` if there is none.
@@ -268,7 +273,11 @@ final class ScopeContext implements EvaluationContext {
     for (long key = scopeKey; key != 0; ) {
       VariableScope variables = state.variables().get(key);
       int i = variables == null ? -1 : variables.indexOf(name);
-      if (i >= 0 && (key != scopeKey || !hiddenLocal.contains(name))) return variables.value(i);
+      if (i >= 0 && (key != scopeKey || !hiddenLocal.contains(name))) {
+        Overwritten earlier = Overwritten.find(overwritten, key, name);
+        if (earlier == null) return variables.value(i);
+        if (!earlier.before().isEmpty()) return earlier.before().value(0);
+      }
       ElementInstance instance = state.elements().get(key);
       key = instance == null ? 0 : instance.scopeKey();
     }

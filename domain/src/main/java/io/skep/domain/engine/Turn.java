@@ -24,6 +24,7 @@ import io.skep.domain.engine.process.job.JobEvent;
 import io.skep.domain.engine.process.job.quota.QuotaEvent;
 import io.skep.domain.engine.process.queue.CauseGate;
 import io.skep.domain.engine.process.queue.Moment;
+import io.skep.domain.engine.process.queue.Overwritten;
 import io.skep.domain.engine.process.trace.EndedSpan;
 import io.skep.domain.engine.process.trace.Spans;
 import io.skep.domain.engine.process.usertask.TaskSummaries;
@@ -168,6 +169,16 @@ public final class Turn {
   /// The moment of the delayed cause that this turn runs, `null` if the turn is on time.
   public @Nullable Moment lateMoment() {
     return gate == null ? null : gate.lateMoment();
+  }
+
+  /// Makes the rest of this turn read some variables with their earlier values.
+  public void readAsBefore(List<Overwritten> variables) {
+    context.overwritten = variables;
+  }
+
+  /// See [#readAsBefore].
+  public List<Overwritten> overwritten() {
+    return context.overwritten;
   }
 
   /// When the turn would have run without a delay, epoch milliseconds.
@@ -488,6 +499,7 @@ public final class Turn {
   /// States a fact, and applies it.
   public void append(Event event) {
     if (has(Feature.STORABLE_VALUES)) Storable.check(event);
+    if (gate != null && event instanceof VariableEvent.Assignment set) gate.beforeAssignment(set);
     if (!state.guards().isEmpty()) InstanceSteps.before(event, this);
     RecordContext context = recording ? contexts.of(event) : null;
     EndedSpan ended = tracing ? Spans.endedBy(event, this) : null;

@@ -2,6 +2,7 @@ package io.skep.domain.engine;
 
 import io.skep.domain.engine.admin.clustervariable.ClusterVariable;
 import io.skep.domain.engine.process.element.Place;
+import io.skep.domain.engine.process.queue.Moment;
 import io.skep.domain.expression.Expression;
 import io.skep.domain.json.JsonObject;
 import java.util.List;
@@ -47,6 +48,14 @@ public sealed interface TurnCause {
   /// An instance has thrown a signal, so it is no input if it reaches the same root instance.
   record SignalThrown(int firstEvent, long processInstanceKey, long signalKey)
       implements TurnCause {}
+
+  /// The turn has run a cause of a root instance late, or has left some of it for later.
+  ///
+  /// @param moment when the cause has arrived or occurred
+  record Delayed(int firstEvent, long rootKey, Moment moment) implements TurnCause {}
+
+  /// The timer that is triggered next was fired by an operator, while its instance was delayed.
+  record TimerFired(int firstEvent, long timerKey) implements TurnCause {}
 
   /// A variable was set to the value that it already had. Reported only for values of more than
   /// [#LONG_BYTES].

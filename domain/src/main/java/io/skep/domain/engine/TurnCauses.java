@@ -14,6 +14,7 @@ import io.skep.domain.engine.process.element.Part;
 import io.skep.domain.engine.process.element.PartKind;
 import io.skep.domain.engine.process.element.Place;
 import io.skep.domain.engine.process.job.JobCommand;
+import io.skep.domain.engine.process.queue.Moment;
 import io.skep.domain.expression.Expression;
 import io.skep.domain.json.JsonObject;
 import java.util.List;
@@ -102,6 +103,16 @@ public final class TurnCauses {
   /// See [SignalThrown].
   public void signalThrown(long processInstanceKey, long signalKey) {
     if (isOn) outcome.causes.add(new SignalThrown(nextEvent(), processInstanceKey, signalKey));
+  }
+
+  /// See [TurnCause.Delayed].
+  public void delayed(long rootKey, Moment moment) {
+    if (isOn) outcome.causes.add(new TurnCause.Delayed(nextEvent(), rootKey, moment));
+  }
+
+  /// See [TurnCause.TimerFired].
+  public void timerFired(long timerKey) {
+    if (isOn) outcome.causes.add(new TurnCause.TimerFired(nextEvent(), timerKey));
   }
 
   /// See [ValueRepeated].

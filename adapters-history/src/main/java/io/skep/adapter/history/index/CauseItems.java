@@ -33,6 +33,7 @@ import io.skep.domain.engine.process.job.secret.SecretCommand;
 import io.skep.domain.engine.process.message.HeldMessage;
 import io.skep.domain.engine.process.message.MessageEvent.InstanceStarted;
 import io.skep.domain.engine.process.message.ProcessSubscriptionEvent.MessageCorrelated;
+import io.skep.domain.engine.process.queue.Moment;
 import io.skep.domain.engine.process.timer.TimerChange;
 import io.skep.domain.engine.process.timer.TimerCommand.FireTimer;
 import io.skep.domain.engine.process.timer.TimerEvent;
@@ -42,6 +43,7 @@ import io.skep.domain.view.CauseFields;
 import io.skep.domain.view.ElementInstanceFields;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.JobFields;
+import io.skep.domain.view.ProcessInstanceFields;
 import io.skep.domain.view.VariableFields;
 import io.skep.domain.view.VariableValueFields;
 import io.skep.domain.view.field.TypedField;
@@ -79,6 +81,11 @@ final class CauseItems {
 
   private final List<PendingCause> pending = new ArrayList<>();
   private final Long2ObjectHashMap<PendingCause> latestByInstance = new Long2ObjectHashMap<>();
+
+  /// When the causes of the current turn have occurred, by the keys of the delayed root instances.
+  private final Map<Long, Moment> moments = new HashMap<>();
+
+  private long firedTimerKey;
   private long highestKey;
   private boolean hasEvents;
   private boolean hasCaughtUp;
@@ -146,6 +153,8 @@ final class CauseItems {
           causeOf(instanceKey, number).targetKey = signalKey;
       case SignalThrown(_, long instanceKey, long signalKey) ->
           causeOf(instanceKey, number).addThrownSignal(signalKey);
+      case TurnCause.Delayed(_, long rootKey, Moment moment) -> moments.put(rootKey, moment);
+      case TurnCause.TimerFired(_, long timerKey) -> firedTimerKey = timerKey;
       case ValueRepeated value -> {
         PendingCause cause = latestByInstance.get(value.processInstanceKey());
         if (cause != null) cause.match(value, number - 1);
@@ -160,6 +169,7 @@ final class CauseItems {
   private void start(CommandRun next, long number) {
     flush();
     run = next;
+    if (next.command() instanceof FireTimer fire) firedTimerKey = fire.timerKey();
     Place target = next.target();
     if (target == null || !CommandCauses.has(next.command())) return;
     long targetKey = next.targetKey() == target.key() ? 0 : next.targetKey();
@@ -263,7 +273,7 @@ final class CauseItems {
       open(place, timer.start().element(), timer.key(), number)
           .describe(CauseType.TIMER)
           .date("dueDate", Math.min(timer.start().dueAtMs(), TimerChange.LATEST_MS))
-          .flag("isManual", command() instanceof FireTimer fire && fire.timerKey() == timer.key());
+          .flag("isManual", firedTimerKey == timer.key());
     } else if (event instanceof ConditionTriggered condition) {
       open(place, condition.start().event(), condition.key(), number).type = CauseType.CONDITION;
     }
@@ -366,7 +376,23 @@ final class CauseItems {
           .key(
               "activationNumber",
               stored.number(Entity.JOB, cause.targetKey, JobFields.ACTIVATION_NUMBER));
+    if (!moments.isEmpty()) describeDelay(cause);
     cause.writeTexts(row, batch);
+  }
+
+  private void describeDelay(PendingCause cause) {
+    long rootKey =
+        stored.number(
+            Entity.PROCESS_INSTANCE,
+            cause.instanceKey,
+            ProcessInstanceFields.ROOT_PROCESS_INSTANCE_KEY);
+    Moment moment = moments.get(rootKey == 0 ? cause.instanceKey : rootKey);
+    if (moment == null) return;
+    cause
+        .details()
+        .date("occurredDate", moment.atMs())
+        .text("occurredKey", Long.toString(moment.key()))
+        .flag("isAfterKey", moment.isAfterKey());
   }
 
   private long placeOf(PendingCause cause) {
@@ -385,6 +411,8 @@ final class CauseItems {
     // Clearing the map would take as long as the largest turn so far needed room.
     for (int i = 0; i < pending.size(); i++) latestByInstance.remove(pending.get(i).instanceKey);
     pending.clear();
+    moments.clear();
+    firedTimerKey = 0;
     run = null;
     highestKey = 0;
     hasEvents = false;

@@ -2,6 +2,7 @@ package io.skep.analysis.replay;
 
 import static io.skep.analysis.past.HistoryReader.number;
 import static io.skep.analysis.past.HistoryReader.text;
+import static io.skep.analysis.replay.CauseOrder.timeOf;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
@@ -71,6 +72,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Turns the causes of an instance and of those that it called into [Inputs], by the rules in
@@ -132,17 +134,13 @@ final class InputReader {
     var commands = new TreeMap<Long, List<Hit>>();
     for (Past past : root.withCalled()) {
       for (Hit cause : past.causes()) {
-        commands
-            .computeIfAbsent(
-                requireNonNullElse(CauseFields.COMMAND_KEY.of(cause), cause.id()),
-                _ -> new ArrayList<>())
-            .add(cause);
+        commands.computeIfAbsent(commandKeyOf(cause), _ -> new ArrayList<>()).add(cause);
         signalKeys.addAll(
             detailsOf(cause).list("thrownSignalKeys", key -> Long.valueOf(Json.unquote(key))));
       }
     }
-    for (List<Hit> causes : commands.values())
-      addCommand(causes.stream().sorted(Comparator.comparingLong(Hit::id)).toList());
+    commands.values().forEach(causes -> causes.sort(Comparator.comparingLong(Hit::id)));
+    CauseOrder.of(commands.values()).forEach(this::addCommand);
     // Without its caller, nothing catches the error with which a called instance ends.
     if (isCalled() && root.process().hasEnded()) addCancellation(inputs.all().getLast().atMs());
     return inputs;
@@ -152,7 +150,7 @@ final class InputReader {
     return number(ProcessInstanceFields.PARENT_PROCESS_INSTANCE_KEY, root.instance()) > 0;
   }
 
-  /// Adds the causes that one command had in these instances.
+  /// Adds the causes that one request or event had in these instances.
   private void addCommand(List<Hit> causes) {
     int first = inputs.all().size();
     var messages = new TreeMap<Long, OfMessage>();
@@ -198,7 +196,11 @@ final class InputReader {
         .forEach(context.buffered()::add);
     for (Hit cause : causes)
       addClusterVariables(Members.of(CauseFields.CLUSTER_VARIABLES.of(cause)), context);
-    addDraws(causes);
+    causes.stream()
+        .collect(
+            Collectors.groupingBy(InputReader::commandKeyOf, TreeMap::new, Collectors.toList()))
+        .values()
+        .forEach(this::addDraws);
   }
 
   @SuppressWarnings("ReferenceEquality") // Two messages can be equal.
@@ -246,9 +248,8 @@ final class InputReader {
     return variable.valueAsOf(stored.asOf()).getBytes(UTF_8);
   }
 
-  private static long timeOf(Hit cause) {
-    return requireNonNullElse(
-        CauseFields.PROCESS_TIME.of(cause), number(CauseFields.TIMESTAMP, cause));
+  private static long commandKeyOf(Hit cause) {
+    return requireNonNullElse(CauseFields.COMMAND_KEY.of(cause), cause.id());
   }
 
   private static Members detailsOf(Hit cause) {

@@ -115,6 +115,27 @@ class GeneratedReplaysTest {
   }
 
   @Test
+  void shouldFindNoDifferenceAfterPauses() {
+    for (long seed = FIRST_SEED; seed < FIRST_SEED + MODELS; seed++) {
+      // given
+      var random = new SplittableRandom(seed);
+      String id = "portable" + seed;
+      Resource file = portable(id, random);
+      production.deploy(file);
+      for (int i = 0; i < INSTANCES; i++) {
+        production.process(start(id, i));
+        new RandomWorld(production.engine, production::process, random).withPauses().run(STEPS);
+      }
+
+      // when
+      count(seed, production.replay(id, List.of(), file));
+    }
+
+    // then
+    assertNoDifference();
+  }
+
+  @Test
   void shouldFindNoDifferenceWithInferredInputs() {
     production.recordsCauses = false;
     for (long seed = FIRST_SEED; goesOn(seed, !counts.containsKey(Outcome.SAME.name())); seed++) {

@@ -6,6 +6,7 @@ import static io.skep.domain.engine.EngineFixture.json;
 import io.skep.analysis.sandbox.Sandbox;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.ModelGenerator;
+import io.skep.domain.engine.admin.setting.SettingCommand.SetProcessPaused;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.adhoc.AdHocCommand.ActivateActivities;
 import io.skep.domain.engine.process.element.adhoc.AdHocCommand.Activity;
@@ -23,6 +24,7 @@ import io.skep.domain.engine.process.job.JobCommand.UpdateJobRetries;
 import io.skep.domain.engine.process.job.JobKind;
 import io.skep.domain.engine.process.job.JobResult;
 import io.skep.domain.engine.process.message.MessageCommand.PublishMessage;
+import io.skep.domain.engine.process.queue.ProcessName;
 import io.skep.domain.engine.process.signal.SignalCommand.BroadcastSignal;
 import io.skep.domain.engine.process.timer.TimerChange;
 import io.skep.domain.engine.process.timer.TimerCommand;
@@ -33,7 +35,9 @@ import io.skep.domain.engine.process.usertask.UserTaskCommand.CompleteUserTask;
 import io.skep.domain.engine.process.variable.VariableCommand.SetVariables;
 import io.skep.domain.json.JsonObject;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 
@@ -47,6 +51,8 @@ final class RandomWorld {
   private final Consumer<Command> commands;
   private final SplittableRandom random;
   private boolean intervenes;
+  private boolean pauses;
+  private final Set<ProcessName> paused = new LinkedHashSet<>();
 
   /// @param commands runs a command in the engine
   RandomWorld(Sandbox engine, Consumer<Command> commands, SplittableRandom random) {
@@ -62,14 +68,34 @@ final class RandomWorld {
     return this;
   }
 
+  /// Adds pauses of processes.
+  RandomWorld withPauses() {
+    pauses = true;
+    return this;
+  }
+
   /// Acts until no instance is left. It cancels those that have not ended after so many steps.
   void run(int steps) {
     for (int i = 0; !engine.elements().isEmpty(); i++) {
       if (i > steps + 10_000) throw new AssertionError("The instances do not end");
       if (random.nextInt(SIMULTANEOUS) > 0) pass(random.nextInt(1, 2_000));
+      if (pauses && (i >= steps || random.nextInt(6) == 0)) resume();
+      if (engine.elements().isEmpty()) break;
+      if (pauses && i < steps && random.nextInt(4) == 0) pause(oneOf(engine.elements()));
       List<Runnable> actions = i < steps ? actions() : endings();
       if (!actions.isEmpty()) oneOf(actions).run();
     }
+    resume();
+  }
+
+  private void pause(ElementInstance element) {
+    var process = new ProcessName(TENANT, element.definition().bpmnProcessId());
+    if (paused.add(process)) send(new SetProcessPaused(process, true));
+  }
+
+  private void resume() {
+    paused.forEach(process -> send(new SetProcessPaused(process, false)));
+    paused.clear();
   }
 
   private List<Runnable> actions() {

@@ -69,6 +69,9 @@ final class StepExport {
     }
     if (self.isSuspended()) held.addAll(self.heldSteps());
     if (self.queuedSteps() != null) queued.addAll(self.queuedSteps().commands());
+    if (self.delay() != null && !self.delay().overwritten().isEmpty())
+      throw new NotExportable(
+          Reason.INVALID_STATE, "a hold has stopped its loop: try again after the hold has ended");
     later.addAll(self.laterCauses().all());
   }
 

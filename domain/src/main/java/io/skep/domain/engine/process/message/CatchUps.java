@@ -206,12 +206,16 @@ public final class CatchUps {
 
   private static void end(ElementInstance root, Turn turn) {
     var elements = turn.state().elements();
-    WithheldDeadlines.release(root, requireNonNull(elements.get(root.key()).catchUp()), turn);
+    CatchUp catchUp = requireNonNull(elements.get(root.key()).catchUp());
+    WithheldDeadlines.release(root, catchUp, turn);
+    // An older called instance has not waited for it, and may have queued steps of its own.
+    long calledAfterKey = turn.has(Feature.WHOLE_CAUSES) ? catchUp.key() : 0;
     var jobKeys = new ArrayList<Long>();
     for (ElementInstance element : Children.withDescendants(root, turn)) {
       for (long key : element.parts(PartKind.JOB))
         if (elements.isHeldByCatchUp(turn.state().jobs().get(key))) jobKeys.add(key);
-      if (element.calledKey() != 0 && elements.get(element.calledKey()).catchUp() != null)
+      if (element.calledKey() > calledAfterKey
+          && elements.get(element.calledKey()).catchUp() != null)
         turn.then(new ContinueCatchUp(element.calledKey()));
     }
     turn.append(new CatchUpEnded(root.key(), List.copyOf(jobKeys)));

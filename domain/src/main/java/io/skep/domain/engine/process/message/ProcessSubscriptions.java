@@ -60,6 +60,8 @@ public final class ProcessSubscriptions {
       answer(key, held.messageKey(), held.request(), slotOf(start, turn), false, turn);
     turn.append(new SubscriptionClosed(key, self.key(), start, self.place()));
     Homes.deliver(start.correlationKey(), new CloseSubscription(key), turn);
+    // Another subscription of the instance may get the message next.
+    if (held != null) QueuedMessages.awaitHome(key, self.key(), start.correlationKey(), turn);
   }
 
   /// Its process instance was suspended just now.

@@ -71,7 +71,7 @@ public final class QueuedMessages {
     ElementInstance holder = turn.state().elements().get(subscription.elementInstanceKey());
     Delay delay = Delays.rootOf(holder, turn).delay();
     var step = new TakeQueuedMessage(subscription.key(), message.messageKey());
-    boolean isEarlier = delay != null && delay.current().isAfter(moment);
+    boolean isEarlier = delay != null && !moment.isAfter(delay.current());
     Delays.queue(holder, isEarlier ? Moment.FIRST : moment, step, turn);
   }
 

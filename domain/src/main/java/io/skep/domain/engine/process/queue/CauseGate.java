@@ -16,6 +16,9 @@ import io.skep.domain.engine.process.element.ElementState;
 import io.skep.domain.engine.process.element.ElementStep;
 import io.skep.domain.engine.process.message.CorrelationCommand.AnswerAwaited;
 import io.skep.domain.engine.process.message.MessageCommand.AcceptMessage;
+import io.skep.domain.engine.process.variable.VariableEvent.Assignment;
+import io.skep.domain.engine.process.variable.Variables;
+import io.skep.domain.json.JsonObject;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -42,6 +45,13 @@ public final class CauseGate {
 
   /// The instances whose earlier causes are all queued.
   private final Set<Long> prepared = new HashSet<>();
+
+  /// The called instances that continue without their stopped callers. Their own steps must not
+  /// change that in the middle of a cause.
+  private final Set<Long> independent = new HashSet<>();
+
+  /// Of the timers that this turn has fired, by the keys of their root instances.
+  private final Map<Long, Moment> timerMoments = new HashMap<>();
 
   /// The root instance whose current cause this turn continues; 0 if there is none.
   private long runningKey;
@@ -120,6 +130,31 @@ public final class CauseGate {
         .allowsWork(at);
   }
 
+  /// Notes that a timer fires in an element instance. If its steps come to wait behind those of a
+  /// stopped caller, they keep its place among the other timers of that millisecond.
+  public void beginsAt(Moment moment, ElementInstance at) {
+    timerMoments.put(rootOf(at).key(), moment);
+  }
+
+  /// Keeps the value that an early step overwrites. Any other change of such a variable is a
+  /// repair, which is meant for the waiting steps. Call it before the assignment is applied.
+  public void beforeAssignment(Assignment change) {
+    ElementInstance scope = elements.get(change.scopeKey());
+    ElementInstance root = scope == null ? null : rootOf(scope);
+    if (root == null || root.delay() == null) return;
+    List<Overwritten> known = root.delay().overwritten();
+    Overwritten entry = Overwritten.find(known, change.scopeKey(), change.name());
+    if (isEarly(root) ? entry != null || !requireNonNull(early).isReadLater(scope) : entry == null)
+      return;
+    var all = new ArrayList<>(known);
+    if (entry != null) all.remove(entry);
+    else {
+      JsonObject before = Variables.local(scope.key(), List.of(change.name()), turn);
+      all.add(new Overwritten(scope.key(), change.name(), before));
+    }
+    Delays.change(root.key(), root.delay().with(List.copyOf(all)), turn);
+  }
+
   boolean isRunning(ElementInstance root) {
     return root.key() == runningKey && !waiting.containsKey(runningKey);
   }
@@ -150,8 +185,11 @@ public final class CauseGate {
       return false;
     if (prepared.add(at.processInstanceKey())) Delays.queueEarlierCauses(at, turn);
     ElementInstance root = elements.get(rootKey);
-    return root.delay() != null
-        && !CalledInstances.isIndependent(elements.get(at.processInstanceKey()), root, turn);
+    if (root.delay() == null || independent.contains(at.processInstanceKey())) return false;
+    if (!CalledInstances.isIndependent(elements.get(at.processInstanceKey()), root, turn))
+      return true;
+    independent.add(at.processInstanceKey());
+    return false;
   }
 
   /// Whether a step must not run now. In that case, [#store] queues it.
@@ -250,7 +288,7 @@ public final class CauseGate {
     if (root.delay() == null)
       turn.append(new DelayChanged(root.key(), Delay.since(Moment.now(turn))));
     Moment moment = isEarly(root) ? lateMoment : null;
-    if (isLater) moment = Delays.arrival(root, turn);
+    if (isLater) moment = timerMoments.getOrDefault(root.key(), Delays.arrival(root, turn));
     var started =
         new Waiting(
             status, at.processInstanceKey() == root.key() ? 0 : at.definition().key(), moment);
@@ -274,6 +312,7 @@ public final class CauseGate {
 
   /// Stores the steps that have to wait. Call it after the turn's last step.
   public void store() {
+    if (lateMoment != null) turn.inputs().delayed(runningKey, lateMoment);
     waiting.forEach(this::store);
     ElementInstance running = waiting.containsKey(runningKey) ? null : elements.get(runningKey);
     if (running != null) NextCauses.endCause(running, turn);
@@ -283,6 +322,10 @@ public final class CauseGate {
   private void store(long rootKey, Waiting own) {
     ElementInstance root = elements.get(rootKey);
     if (root == null) return;
+    if (rootKey != runningKey)
+      turn.inputs()
+          .delayed(
+              rootKey, own.moment != null ? own.moment : requireNonNull(root.delay()).current());
     if (own.moment != null) {
       var cause = new QueuedCause(own.moment, List.copyOf(own.steps), requestBytes);
       Delays.queue(root, cause, own.callDepth, turn);

@@ -3,6 +3,7 @@ package io.skep.domain.engine.process.queue;
 import io.skep.domain.encoding.Numbered;
 import io.skep.domain.encoding.RecordForm;
 import io.skep.domain.engine.process.element.ElementInstance;
+import java.util.List;
 
 /// The state of a root instance that has not finished its causes. The rest of the current cause is
 /// in its [ElementInstance#queuedSteps], and the others are in its [ElementInstance#laterCauses].
@@ -13,8 +14,14 @@ import io.skep.domain.engine.process.element.ElementInstance;
 /// @param pendingReports how many reports of buffered messages other partitions have yet to send.
 ///   The next cause waits for them, because such a message may be older
 /// @param callDepth the waiting steps belong to instances of at most this depth
+/// @param overwritten the variables that later causes have set ahead of the current one
 public record Delay(
-    Moment current, Status status, long definitionKey, int pendingReports, int callDepth) {
+    Moment current,
+    Status status,
+    long definitionKey,
+    int pendingReports,
+    int callDepth,
+    List<Overwritten> overwritten) {
   public static final RecordForm<Delay> FORM = RecordForm.of(Delay.class);
 
   /// As the [#callDepth], if a waiting cause may end any called instance.
@@ -44,7 +51,7 @@ public record Delay(
   }
 
   static Delay since(Moment moment) {
-    return new Delay(moment, Status.READY, 0, 0, 0);
+    return new Delay(moment, Status.READY, 0, 0, 0, List.of());
   }
 
   /// Whether an operator or a short heap has stopped the instance, which may take long.
@@ -57,19 +64,26 @@ public record Delay(
     return status == Status.READY || status == Status.RESTRAINED;
   }
 
+  /// The same when the next cause begins.
   Delay at(Moment moment) {
-    return new Delay(moment.notBefore(current), status, definitionKey, pendingReports, callDepth);
+    return new Delay(
+        moment.notBefore(current), status, definitionKey, pendingReports, callDepth, List.of());
   }
 
   Delay waitingFor(Status reason, long inDefinitionKey) {
-    return new Delay(current, reason, inDefinitionKey, pendingReports, callDepth);
+    return new Delay(current, reason, inDefinitionKey, pendingReports, callDepth, overwritten);
   }
 
   Delay awaiting(int reports) {
-    return new Delay(current, status, definitionKey, reports, callDepth);
+    return new Delay(current, status, definitionKey, reports, callDepth, overwritten);
   }
 
   Delay reaching(int depth) {
-    return new Delay(current, status, definitionKey, pendingReports, Math.max(callDepth, depth));
+    return new Delay(
+        current, status, definitionKey, pendingReports, Math.max(callDepth, depth), overwritten);
+  }
+
+  Delay with(List<Overwritten> variables) {
+    return new Delay(current, status, definitionKey, pendingReports, callDepth, variables);
   }
 }

@@ -1,5 +1,7 @@
 package io.skep.domain.engine.process.queue;
 
+import static java.util.Objects.requireNonNull;
+
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.State;
 import io.skep.domain.engine.Turn;
@@ -8,22 +10,25 @@ import io.skep.domain.engine.process.element.ElementCommand.CompleteElement;
 import io.skep.domain.engine.process.element.ElementCommand.ContinueLoop;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.ElementInstanceTable;
+import io.skep.domain.engine.process.element.event.Subscriptions;
+import io.skep.domain.engine.process.element.event.definition.ConditionDefinition;
+import io.skep.domain.engine.process.element.model.ProcessModel;
 import io.skep.domain.engine.process.element.multiinstance.MultiInstance;
 import io.skep.domain.engine.process.queue.DelayCommand.OfferJob;
-import io.skep.domain.engine.process.variable.VariableScope;
-import io.skep.domain.json.JsonObject;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /// Lets the first iterations of a parallel loop run while a hold stops the others. The loop could
 /// otherwise never make room for itself.
 ///
 /// This changes the order of causes, so it is limited to what gives the same result in either
-/// order: the waiting steps are [QuietSteps], and the early ones change nothing outside their own
-/// iteration.
+/// order: the waiting steps are [QuietSteps], the early ones stay within their own iteration, and
+/// the variables that they set outside it are kept as [Overwritten].
 final class EarlyIterations {
+  /// With this many [Overwritten] variables, further results wait. Each read searches them.
+  private static final int MAX_OVERWRITTEN = 100;
+
   private final Turn turn;
   private final ElementInstanceTable elements;
 
@@ -38,6 +43,7 @@ final class EarlyIterations {
     elements = turn.state().elements();
     isAllowed =
         root.queuedSteps() != null
+            && requireNonNull(root.delay()).overwritten().size() < MAX_OVERWRITTEN
             && KeptSignals.nextFor(root, turn.state()) == null
             && areHeldAndQuiet(root.queuedSteps().commands());
   }
@@ -47,9 +53,17 @@ final class EarlyIterations {
     for (Command step : steps) {
       ElementInstance at = QueuedSteps.elementOf(step, turn);
       if (at == null || isPaused(at) || !quiet.leadsToWork(step, at)) return false;
-      while (at != null && unfinished.add(at.key())) at = elements.get(at.aroundKey());
+      for (; at != null && unfinished.add(at.key()); at = elements.get(at.aroundKey()))
+        if (at.scopeKey() == 0 && hasConditions(at.definition().model())) return false;
     }
     return true;
+  }
+
+  /// A conditional event reacts to an early value before the waiting steps have run, or misses it.
+  private static boolean hasConditions(ProcessModel model) {
+    return model.elements().stream()
+        .flatMap(element -> Subscriptions.awaitedEvents(element, model).stream())
+        .anyMatch(event -> event.definition() instanceof ConditionDefinition);
   }
 
   private boolean isPaused(ElementInstance at) {
@@ -57,71 +71,43 @@ final class EarlyIterations {
     return Restraints.isPaused(state.loads().of(at.definition().key()).name(), state);
   }
 
-  /// Whether workers may have the jobs of an element instance.
-  boolean allowsWork(ElementInstance at) {
-    return isAllowed && iterationOf(at) != null;
+  /// Whether the waiting steps can read the variables of a scope.
+  boolean isReadLater(ElementInstance scope) {
+    return unfinished.contains(scope.key());
+  }
+
+  /// Whether an element instance may continue before the steps that wait. It must be in an
+  /// iteration of a parallel loop, in which no step waits, and whose end ends nothing else.
+  boolean allowsWork(ElementInstance start) {
+    for (ElementInstance at = start; isAllowed && !unfinished.contains(at.key()); ) {
+      ElementInstance around = elements.get(at.aroundKey());
+      if (around == null) return false;
+      if (around.element() instanceof MultiInstance loop
+          && !loop.sequential()
+          && loop.completion() == null
+          && !endsLoop(at, around)) return true;
+      at = around;
+    }
+    return false;
+  }
+
+  /// The token of a loop that has ended could reach a join ahead of a waiting one.
+  private boolean endsLoop(ElementInstance iteration, ElementInstance body) {
+    return !unfinished.contains(body.key())
+        && unfinished.contains(body.processInstanceKey())
+        && body.firstChild() == iteration.key()
+        && iteration.nextSibling() == 0;
   }
 
   /// Whether a step may run before those that wait.
   ///
   /// @param at the step's element instance
   boolean allows(Command step, ElementInstance at) {
-    ElementInstance iteration = isAllowed ? iterationOf(at) : null;
-    if (iteration == null) return false;
-    if (step instanceof OfferJob) return true;
-    // A called instance has its own variables, and returns them in a step of its caller.
-    boolean isCalled = at.processInstanceKey() != iteration.processInstanceKey();
-    if (!isCalled && writesWhenLeft(at, iteration)) return false;
+    if (!allowsWork(at)) return false;
     if (step instanceof ActivateElement next)
-      return QuietSteps.isQuiet(at.definition().model().element(next.element()));
-    if (step instanceof CompleteElement(_, JsonObject variables))
-      return isCalled || staysWithin(iteration, at, variables);
-    return step instanceof ContinueLoop;
-  }
-
-  /// The nearest iteration of a parallel loop around an element instance, or the instance itself.
-  /// Returns `null` if there is none, if a step waits in it, or if its end can end others.
-  private @Nullable ElementInstance iterationOf(ElementInstance start) {
-    for (ElementInstance at = start; !unfinished.contains(at.key()); ) {
-      ElementInstance around = elements.get(at.aroundKey());
-      if (around == null) return null;
-      if (around.element() instanceof MultiInstance loop && !loop.sequential())
-        return loop.completion() == null && !writesAsLast(around, loop) ? at : null;
-      at = around;
-    }
-    return null;
-  }
-
-  /// A loop that has begun all its iterations ends with the last one, and passes on its results.
-  private boolean writesAsLast(ElementInstance body, MultiInstance loop) {
-    if (unfinished.contains(body.key()) || loop.results().isEmpty()) return false;
-    return unfinished.contains(body.processInstanceKey());
-  }
-
-  private boolean writesWhenLeft(ElementInstance start, ElementInstance iteration) {
-    for (ElementInstance at = start; ; at = elements.get(at.scopeKey())) {
-      if (at.element().node().outputs() != null) return true;
-      if (at.element() instanceof MultiInstance loop && !loop.results().isEmpty()) return true;
-      if (at.key() == iteration.key()) return false;
-    }
-  }
-
-  /// Whether each variable of a result belongs to a scope within the iteration, or is unchanged.
-  private boolean staysWithin(ElementInstance iteration, ElementInstance at, JsonObject variables) {
-    for (int i = 0; i < variables.size(); i++)
-      if (!staysWithin(iteration, at, variables, i)) return false;
-    return true;
-  }
-
-  private boolean staysWithin(
-      ElementInstance iteration, ElementInstance start, JsonObject variables, int member) {
-    boolean isWithin = true;
-    for (ElementInstance at = start; at != null; at = elements.get(at.scopeKey())) {
-      VariableScope scope = turn.state().variables().get(at.key());
-      int index = scope == null ? -1 : scope.indexOf(variables.name(member));
-      if (index >= 0) return isWithin || scope.hasValue(index, variables, member);
-      if (at.key() == iteration.key()) isWithin = false;
-    }
-    return false;
+      return QuietSteps.staysInScope(at.definition().model().element(next.element()));
+    return step instanceof OfferJob
+        || step instanceof CompleteElement
+        || step instanceof ContinueLoop;
   }
 }

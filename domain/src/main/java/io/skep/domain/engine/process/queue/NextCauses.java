@@ -10,6 +10,8 @@ import io.skep.domain.engine.process.element.ElementEvent.StepsDequeued;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.ElementInstanceTable;
 import io.skep.domain.engine.process.element.ElementState;
+import io.skep.domain.engine.process.message.CorrelationCommand.CorrelateAwaited;
+import io.skep.domain.engine.process.message.MessageCommand.CorrelateMessage;
 import io.skep.domain.engine.process.queue.DelayCommand.OfferJob;
 import io.skep.domain.engine.process.queue.DelayCommand.TakeQueuedMessage;
 import io.skep.domain.engine.process.queue.DelayCommand.TriggerQueuedTimer;
@@ -52,9 +54,10 @@ public final class NextCauses {
     else
       for (int i = queuedAt(next.moment(), root); i > 0; i--)
         turn.append(new CauseTaken(root.key()));
-    delay = delay.at(next.moment()).waitingFor(Delay.Status.READY, 0);
+    delay = (hasBegun ? delay : delay.at(next.moment())).waitingFor(Delay.Status.READY, 0);
     Delays.change(root.key(), delay, turn);
     gate.run(root, delay.current());
+    turn.readAsBefore(delay.overwritten());
     return next.steps();
   }
 
@@ -135,11 +138,16 @@ public final class NextCauses {
   /// The key of the signal or message that a cause brings to one of its receivers, else 0. Another
   /// partition delivers a message to each receiver in a turn of its own.
   private static long eventOf(QueuedCause cause, ElementInstance root) {
-    if (cause.steps().getFirst() instanceof TakeQueuedMessage(_, long key))
-      return Routing.ofKey(key) == Routing.ofKey(root.key()) ? key : 0;
-    return cause.steps().getFirst() instanceof ReceiveQueuedSignal step
-        ? step.signal().signalKey()
-        : 0;
+    Command first = cause.steps().getFirst();
+    if (first instanceof ReceiveQueuedSignal step) return step.signal().signalKey();
+    long messageKey =
+        switch (first) {
+          case TakeQueuedMessage step -> step.messageKey();
+          case CorrelateMessage step -> step.messageKey();
+          case CorrelateAwaited step -> step.messageKey();
+          default -> 0;
+        };
+    return Routing.ofKey(messageKey) == Routing.ofKey(root.key()) ? messageKey : 0;
   }
 
   private static boolean awaitsReports(ElementInstance root) {

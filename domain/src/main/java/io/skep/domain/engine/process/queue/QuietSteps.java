@@ -23,6 +23,7 @@ import io.skep.domain.engine.process.element.task.CallActivity;
 import io.skep.domain.engine.process.element.task.JobTask;
 import io.skep.domain.engine.process.element.task.NativeUserTask;
 import io.skep.domain.engine.process.element.task.PassThrough;
+import io.skep.domain.engine.process.element.task.ScriptTask;
 import io.skep.domain.engine.process.element.task.UserJobTask;
 import io.skep.domain.expression.StaticText;
 import java.util.HashSet;
@@ -41,8 +42,13 @@ final class QuietSteps {
     this.turn = turn;
   }
 
+  /// Whether entering an element does no more outside it than set variables.
+  static boolean staysInScope(Element element) {
+    return isQuiet(element) || element instanceof ScriptTask;
+  }
+
   /// Whether entering an element changes nothing outside it.
-  static boolean isQuiet(Element element) {
+  private static boolean isQuiet(Element element) {
     if (isWork(element)) return true;
     return element.node().outputs() == null
         && (element instanceof StartEvent

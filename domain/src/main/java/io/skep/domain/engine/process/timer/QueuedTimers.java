@@ -16,6 +16,7 @@ import io.skep.domain.engine.process.queue.Delays;
 import io.skep.domain.engine.process.queue.Moment;
 import io.skep.domain.engine.process.queue.NextCauses;
 import io.skep.domain.engine.process.queue.ProcessName;
+import io.skep.domain.engine.process.queue.QueuedCause;
 import io.skep.domain.engine.process.queue.Restraints;
 import org.jspecify.annotations.NullMarked;
 
@@ -31,27 +32,34 @@ public final class QueuedTimers {
     if (turn.gateIfNeeded() == null) return false;
     ElementInstance holder = holderOf(timer, turn);
     ProcessName process = turn.state().loads().of(holder.definition().key()).name();
-    if (!Delays.isBehind(holder, turn) && !Restraints.isPaused(process, turn.state())) return false;
-    queue(turn.state().timers().get(timer.key()), turn);
-    return true;
+    boolean waits = Delays.isBehind(holder, turn) || Restraints.isPaused(process, turn.state());
+    if (waits) queue(turn.state().timers().get(timer.key()), turn);
+    else turn.gate().beginsAt(momentOf(timer, turn), holder);
+    return waits;
   }
 
   private static void queue(Timer timer, Turn turn) {
     if (timer.isQueued()) return;
     turn.append(new TimerQueued(timer.key(), true));
-    // A date that had passed when its element began comes after the rest of that cause.
+    var step = new TriggerQueuedTimer(timer.key(), false);
+    Delays.queue(holderOf(timer, turn), momentOf(timer, turn), step, turn);
+  }
+
+  private static Moment momentOf(Timer timer, Turn turn) {
     ElementInstance holder = holderOf(timer, turn);
-    long atMs = Math.max(timer.start().dueAtMs(), holder.startedAtMs() + 1);
-    if (atMs <= turn.nowMs()) queueAt(atMs, timer, turn);
-    else
-      Delays.queue(
-          holder, Delays.arrival(holder, turn), new TriggerQueuedTimer(timer.key(), false), turn);
+    Moment moment = momentAt(Math.min(timer.start().dueAtMs(), turn.nowMs()), timer);
+    // A date that had passed when its element began comes after the rest of that cause.
+    if (moment.atMs() <= holder.startedAtMs())
+      for (QueuedCause cause : Delays.rootOf(holder, turn).laterCauses().all()) {
+        if (cause.moment().atMs() > holder.startedAtMs()) break;
+        if (cause.moment().isAfterKey() && cause.moment().isAfter(moment)) moment = cause.moment();
+      }
+    return moment;
   }
 
   /// A timer fires as its millisecond begins, and timers of one millisecond by their keys.
-  private static void queueAt(long atMs, Timer timer, Turn turn) {
-    var moment = new Moment(atMs, Long.MIN_VALUE + timer.key(), false);
-    Delays.queue(holderOf(timer, turn), moment, new TriggerQueuedTimer(timer.key(), false), turn);
+  private static Moment momentAt(long atMs, Timer timer) {
+    return new Moment(atMs, Long.MIN_VALUE + timer.key(), false);
   }
 
   /// Queues the due timers of an instance, except the cycles that wait for the end of a hold.
@@ -87,7 +95,8 @@ public final class QueuedTimers {
             && Subscriptions.definition(event) instanceof TimerDefinition(var kind, _)
             && kind == TimerDefinition.Kind.DURATION;
     long atMs = timer.start().dueAtMs() - (isShifted ? turn.nowMs() - turn.causeMs() : 0);
-    if (atMs <= turn.nowMs()) queueAt(atMs, timer, turn);
+    if (atMs <= turn.nowMs())
+      Delays.queue(holder, momentAt(atMs, timer), new TriggerQueuedTimer(key, false), turn);
   }
 
   /// Fires a queued timer. One that is not due yet fires only if a later cause would overtake it.
@@ -96,6 +105,7 @@ public final class QueuedTimers {
     if (timer == null) return;
     boolean isDue = timer.isQueued() || timer.start().dueAtMs() <= turn.nowMs();
     if (timer.isQueued()) turn.append(new TimerQueued(key, false));
+    if (isManual) turn.inputs().timerFired(key);
     if (isManual
         || (!turn.state().timers().isAtLimit(timer)
             && (isDue || NextCauses.hasLaterCause(holderOf(timer, turn), turn))))

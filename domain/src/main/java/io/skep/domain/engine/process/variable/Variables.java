@@ -7,6 +7,7 @@ import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.adhoc.AdHocActivation;
 import io.skep.domain.engine.process.queue.Delays;
+import io.skep.domain.engine.process.queue.Overwritten;
 import io.skep.domain.engine.process.usertask.UserTasks;
 import io.skep.domain.engine.process.variable.VariableCommand.SetVariables;
 import io.skep.domain.engine.process.variable.VariableEvent.*;
@@ -134,6 +135,7 @@ public final class Variables {
   ///
   /// @param names the only ones wanted; empty for all
   public static JsonObject visible(long scopeKey, List<String> names, Turn turn) {
+    if (!turn.overwritten().isEmpty()) return overlaid(scopeKey, names, turn);
     VariableScope only = null;
     for (long key = scopeKey; key != 0; key = turn.state().elements().get(key).scopeKey()) {
       VariableScope scope = turn.state().variables().get(key);
@@ -177,7 +179,12 @@ public final class Variables {
       VariableScope scope = turn.state().variables().get(key);
       int size = scope == null ? 0 : scope.size();
       for (int i = 0; i < size; i++) {
-        if (isWanted(scope.name(i), names) && seen.add(scope.name(i))) scope.appendTo(object, i);
+        String name = scope.name(i);
+        Overwritten earlier = Overwritten.find(turn.overwritten(), key, name);
+        if (earlier != null && earlier.before().isEmpty()) continue;
+        if (!isWanted(name, names) || !seen.add(name)) continue;
+        if (earlier == null) scope.appendTo(object, i);
+        else object.append(name, earlier.before(), 0);
       }
     }
     return object.build();

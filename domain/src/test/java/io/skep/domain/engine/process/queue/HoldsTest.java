@@ -1,17 +1,14 @@
 package io.skep.domain.engine.process.queue;
 
-import static io.skep.domain.engine.EngineFixture.TENANT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.engine.AdHocDraft;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Each;
-import io.skep.domain.engine.EngineFixture;
 import io.skep.domain.engine.Events;
 import io.skep.domain.engine.ModelBuilder;
 import io.skep.domain.engine.Partitions;
@@ -21,14 +18,10 @@ import io.skep.domain.engine.operation.modification.ModificationCommand.Mapping;
 import io.skep.domain.engine.operation.modification.ModificationCommand.MigrateProcessInstance;
 import io.skep.domain.engine.operation.modification.ModificationCommand.ModifyProcessInstance;
 import io.skep.domain.engine.operation.transfer.ImportOptions;
-import io.skep.domain.engine.process.element.ElementCommand.ContinueFollowUps;
 import io.skep.domain.engine.process.instance.SuspensionCommand.ResumeProcessInstance;
 import io.skep.domain.engine.process.instance.SuspensionCommand.SuspendProcessInstance;
-import io.skep.domain.engine.process.job.ActivatedJob;
 import io.skep.domain.engine.process.job.JobCommand.CompleteJob;
-import io.skep.domain.engine.process.job.JobKind;
 import io.skep.domain.engine.process.job.JobResult;
-import io.skep.domain.engine.process.queue.QueueCommand.HoldProcesses;
 import io.skep.domain.expression.StaticText;
 import io.skep.domain.json.JsonObject;
 import java.time.Duration;
@@ -38,131 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// What a hold stops, and what it must not stop.
-class HoldsTest {
-  /// By how many elements a small hold is passed for the causes that wait.
-  private static final int MARGIN = 100;
-
-  private final EngineFixture partition = new EngineFixture();
-
-  private void hold(String processId, int maxElements) {
-    var hold = new Hold(new ProcessName(TENANT, processId), maxElements, partition.nowMs());
-    partition.process(new HoldProcesses(List.of(hold)));
-  }
-
-  private void release() {
-    partition.process(new HoldProcesses(List.of()));
-    settle();
-  }
-
-  /// Runs all steps that may run. Each command that the engine asks for has to change something.
-  private void settle() {
-    while (partition.engine().hasBacklog()) {
-      long before = partition.digest();
-      partition.process(new ContinueFollowUps());
-      assertNotEquals(before, partition.digest(), "the engine asks for turns that do nothing");
-    }
-  }
-
-  private long elementsOf(String processId) {
-    ProcessLoad load = partition.state().loads().find(new ProcessName(TENANT, processId));
-    return load == null ? 0 : load.elements();
-  }
-
-  /// Completes jobs until there are none.
-  ///
-  /// @return their number
-  private int workOff(String processId, int maxElements) {
-    for (int done = 0; ; ) {
-      settle();
-      List<ActivatedJob> jobs = partition.activateAny("work");
-      if (jobs.isEmpty() && !partition.engine().hasBacklog()) return done;
-      for (ActivatedJob job : jobs) {
-        partition.complete(job, "{}");
-        assertTrue(elementsOf(processId) <= maxElements, () -> elementsOf(processId) + " elements");
-        done++;
-      }
-    }
-  }
-
-  private static ModelBuilder loop(int items) {
-    return ModelBuilder.process("loop").start("start").each(Each.times(items)).task("work");
-  }
-
-  private static ModelBuilder oneTask(String processId) {
-    return ModelBuilder.process(processId).start("start").task("work");
-  }
-
-  @Test
-  void shouldFinishTheLoopsThatFitIntoTheMarginOneAfterTheOther() {
-    // given
-    partition.deploy(loop(80).end("end"));
-    hold("loop", 8);
-
-    // when
-    for (int i = 0; i < 3; i++) partition.create("loop");
-    settle();
-
-    // then
-    assertEquals(8, elementsOf("loop"));
-    assertEquals(240, workOff("loop", 8 + MARGIN));
-    partition.assertNothingLeft();
-  }
-
-  @Test
-  void shouldFinishALongerLoopUnderTheHold() {
-    // given
-    partition.deploy(loop(150).end("end"));
-    hold("loop", 8);
-    partition.create("loop");
-
-    // when
-    int done = workOff("loop", 8 + MARGIN);
-
-    // then
-    assertEquals(150, done);
-    partition.assertNothingLeft();
-  }
-
-  @ParameterizedTest
-  @ValueSource(ints = {8, 150})
-  void shouldFinishALongerLoopOfSubProcessesUnderTheHold(int limit) {
-    // given
-    partition.deploy(
-        ModelBuilder.process("loop")
-            .start("start")
-            .each(Each.times(400))
-            .subProcess("item")
-            .start("item-start")
-            .task("work")
-            .endSubProcess());
-    hold("loop", limit);
-
-    // when
-    partition.create("loop");
-
-    // then
-    assertEquals(400, workOff("loop", 2 * limit + MARGIN));
-    partition.assertNothingLeft();
-  }
-
-  @Test
-  void shouldKeepAResultThatLaterIterationsCouldReadBehindTheLoop() {
-    // given
-    partition.deploy(loop(150).end("end"));
-    hold("loop", 8);
-    long key = partition.create("loop");
-    settle();
-
-    // when
-    partition.complete(partition.activateAny("work").getFirst(), "{\"shared\":1}");
-    settle();
-
-    // then
-    assertNull(partition.state().variables().get(key));
-    release();
-    assertEquals(0, partition.state().variables().get(key).indexOf("shared"));
-  }
-
+class HoldsTest extends HeldPartition {
   @Test
   void shouldLetAnElementTakeThePlaceOfOneThatEndsAboveTheLimit() {
     // given
@@ -175,23 +44,6 @@ class HoldsTest {
 
     // then
     assertEquals(5, partition.elements("second").size());
-  }
-
-  @Test
-  void shouldKeepALoopAtTheLimitUntilWorkersHaveCompletedItInLogic18() {
-    // given
-    partition.follow(18);
-    partition.deploy(loop(20).end("end"));
-    hold("loop", 8);
-
-    // when
-    for (int i = 0; i < 3; i++) partition.create("loop");
-    settle();
-
-    // then
-    assertEquals(8, elementsOf("loop"));
-    assertEquals(60, workOff("loop", 8));
-    partition.assertNothingLeft();
   }
 
   @Test
@@ -226,81 +78,6 @@ class HoldsTest {
     // then
     assertEquals(5, elementsOf("loop"));
     assertEquals(1, elementsOf("other"));
-  }
-
-  @Test
-  void shouldNotFillTheLimitWithSubProcessesThatCannotEnterTheirTasks() {
-    // given
-    partition.deploy(
-        ModelBuilder.process("loop")
-            .start("start")
-            .each(Each.times(25))
-            .subProcess("item")
-            .start("item-start")
-            .task("work")
-            .subProcess("inner")
-            .start("inner-start")
-            .subProcess("inmost")
-            .start("inmost-start")
-            .task("second")
-            .type("work")
-            .endSubProcess()
-            .endSubProcess()
-            .endSubProcess());
-    hold("loop", 20);
-
-    // when
-    partition.create("loop");
-
-    // then
-    assertEquals(50, workOff("loop", 20 + MARGIN));
-    partition.assertNothingLeft();
-  }
-
-  @Test
-  void shouldNotFillTheLimitWithSubProcessesThatWaitOnlyForTheirDeadlines() {
-    // given
-    partition.deploy(
-        ModelBuilder.process("order")
-            .start("start")
-            .subProcess("scope")
-            .start("scope-start")
-            .subProcess("inner")
-            .start("inner-start")
-            .task("work")
-            .endSubProcess()
-            .endSubProcess()
-            .interruptedBy("late", Events.after("PT1H")));
-    hold("order", 2);
-
-    // when
-    for (int i = 0; i < 5; i++) partition.create("order");
-    partition.restart();
-
-    // then
-    assertEquals(5, workOff("order", 4));
-    partition.assertNothingLeft();
-  }
-
-  @Test
-  void shouldStopALoopOfSubProcessesThatAllWaitThemselves() {
-    // given
-    partition.deploy(
-        ModelBuilder.process("loop")
-            .start("start")
-            .each(Each.times(30))
-            .subProcess("item")
-            .start("item-start")
-            .endSubProcess()
-            .heardBy(JobKind.START_LISTENER, "work"));
-    hold("loop", 5);
-
-    // when
-    partition.create("loop");
-    settle();
-
-    // then
-    assertTrue(elementsOf("loop") <= 10, () -> elementsOf("loop") + " elements");
   }
 
   @Test

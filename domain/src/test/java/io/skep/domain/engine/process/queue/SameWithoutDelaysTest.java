@@ -4,7 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.skep.domain.Seeds;
 import io.skep.domain.engine.Engine;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A delay changes no result: see [DelayedPair]. `-Dseeds=` sets the number of models.
 class SameWithoutDelaysTest {
@@ -13,6 +16,14 @@ class SameWithoutDelaysTest {
   @Test
   void shouldGiveTheSamePathsValuesAndIncidents() {
     Seeds.of(SEEDS, random -> new DelayedPair(random, false).compare(Engine.LOGIC_VERSION));
+  }
+
+  /// Timers of one millisecond, messages with several receivers, and called instances that continue
+  /// without their callers.
+  @ParameterizedTest
+  @ValueSource(longs = {9363, 20618, 20877, 25522, 35787, 37168, 37332, 38352, 41501})
+  void shouldGiveTheSameResultsInRareOrders(long seed) {
+    new DelayedPair(new SplittableRandom(seed), false).compare(Engine.LOGIC_VERSION);
   }
 
   @Test

@@ -1,0 +1,68 @@
+package io.skep.analysis.replay;
+
+import static java.util.Objects.requireNonNullElse;
+
+import io.skep.analysis.past.HistoryReader;
+import io.skep.domain.engine.process.queue.Moment;
+import io.skep.domain.view.CauseFields;
+import io.skep.domain.view.field.Hit;
+import io.skep.domain.view.value.CauseType;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Puts the recorded commands of a root instance into the order that they would have had without a
+/// delay. The history has a queued request where it arrived, but a queued event where it took
+/// effect.
+final class CauseOrder {
+  private CauseOrder() {}
+
+  /// The causes of the commands that have run one request or event.
+  private record Group(Moment moment, List<Hit> causes) {
+    /// A replay repeats suspensions, and the engine then delays the same events by itself.
+    boolean endsSuspension() {
+      return CauseFields.TYPE.of(causes.getFirst()) == CauseType.RESUMPTION;
+    }
+  }
+
+  /// @param commands the causes of each command, in the order of the log
+  /// @return the causes of each request or event
+  static List<List<Hit>> of(Collection<List<Hit>> commands) {
+    var groups = new ArrayList<Group>();
+    for (List<Hit> causes : commands) {
+      Moment moment = momentOf(causes.getFirst());
+      int at = groups.size();
+      while (moment != null
+          && at > 1
+          && groups.get(at - 1).moment.isAfter(moment)
+          && !groups.get(at - 1).endsSuspension()) at--;
+      if (moment == null) moment = new Moment(timeOf(causes.getFirst()), Long.MIN_VALUE, false);
+      else if (at > 0 && groups.get(at - 1).moment.equals(moment)) {
+        groups.get(at - 1).causes.addAll(causes);
+        continue;
+      }
+      groups.add(at, new Group(moment, new ArrayList<>(causes)));
+    }
+    return groups.stream().map(Group::causes).toList();
+  }
+
+  /// When a cause has arrived or occurred, epoch milliseconds.
+  static long timeOf(Hit cause) {
+    Moment moment = momentOf(cause);
+    if (moment != null) return moment.atMs();
+    return requireNonNullElse(
+        CauseFields.PROCESS_TIME.of(cause), HistoryReader.number(CauseFields.TIMESTAMP, cause));
+  }
+
+  /// `null` unless the cause was delayed.
+  private static @Nullable Moment momentOf(Hit cause) {
+    Members details = Members.of(CauseFields.DETAILS.of(cause));
+    if (!details.has("occurredDate")) return null;
+    return new Moment(
+        Instant.parse(details.text("occurredDate")).toEpochMilli(),
+        Long.parseLong(details.text("occurredKey")),
+        details.flag("isAfterKey"));
+  }
+}
