@@ -19,7 +19,7 @@ public record LostState(RaftStorage storage, Path snapshots, int partitionId) {
   }
 
   private static String wayOut(Path directory, int partitionId) {
-    return ("Restore '%s' from a backup; or, if the partition's other replicas are complete, remove it together with the line 'partition.%s' in broker.properties, and the broker fetches it from them")
+    return ("With three replicas or more, the broker repairs this by itself while the others have a leader. Only if it does not: Restore '%s' from a backup; or, if the partition's other replicas are complete, remove it together with the line 'partition.%s' in broker.properties, and the broker fetches it from them")
         .formatted(directory, Integer.toString(partitionId));
   }
 

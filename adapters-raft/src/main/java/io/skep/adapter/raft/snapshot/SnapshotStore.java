@@ -120,7 +120,10 @@ public final class SnapshotStore implements StateMachineStorage {
         break;
       } catch (IOException e) {
         LOG.warn(
-            "Could not use partition {}'s snapshot '{}': {}", partitionId, file, e.getMessage());
+            "Could not use partition {}'s snapshot '{}': {}. Rebuilding its state from an older snapshot or the log",
+            partitionId,
+            file,
+            e.getMessage());
         problems.add("'%s': %s".formatted(file, e.getMessage()));
       }
     }
@@ -162,7 +165,7 @@ public final class SnapshotStore implements StateMachineStorage {
       states.check(maxBytes);
     } catch (IOException e) {
       throw new ArchiveException(
-          "Expected the state files of partition %d to be intact, but %s. With three replicas or more, the broker repairs it. Otherwise restart the broker, which uses an older snapshot if there is one without that file. If it refuses to start: %s"
+          "Expected the state files of partition %d to be intact, but %s. When the replica is opened again, as by a restart, it uses an older snapshot if there is one without that file. %s"
               .formatted(partitionId, e.getMessage(), wayOut()),
           e);
     }
