@@ -352,6 +352,11 @@ final class LimitsPage {
         "409");
     fixed("bytes of variables in those signals", "domain", "KeptSignals.MAX_BYTES", "409");
     fixed(
+        "dates of a timer cycle that fire after a pause",
+        "domain",
+        "QueuedTimers.MAX_MISSED_DATES",
+        "it fires once");
+    fixed(
         "elements, variables, jobs, tokens and events of an [imported instance](instance-format.md)",
         "domain",
         "Installation.MAX_KEYS",

@@ -3,6 +3,7 @@ package io.skep.analysis.replay;
 import static java.util.Objects.requireNonNullElse;
 
 import io.skep.analysis.past.HistoryReader;
+import io.skep.analysis.past.Past;
 import io.skep.domain.engine.process.queue.Moment;
 import io.skep.domain.view.CauseFields;
 import io.skep.domain.view.field.Hit;
@@ -46,6 +47,16 @@ final class CauseOrder {
       groups.add(at, new Group(moment, new ArrayList<>(causes)));
     }
     return groups.stream().map(Group::causes).toList();
+  }
+
+  /// Whether an instance was canceled directly after a delayed cause. A cancellation overtakes the
+  /// steps that wait, which a replay cannot repeat.
+  static boolean wasCanceledWhileDelayed(Past past) {
+    List<Hit> causes = past.causes();
+    for (int i = 1; i < causes.size(); i++)
+      if (CauseFields.TYPE.of(causes.get(i)) == CauseType.CANCELLATION)
+        return momentOf(causes.get(i - 1)) != null;
+    return false;
   }
 
   /// When a cause has arrived or occurred, epoch milliseconds.

@@ -83,7 +83,9 @@ record Recording(
     if (!maskedReads.isEmpty()) throw NotReplayable.masked(maskedReads);
     throw new NotReplayable(
         Obstacle.NOT_REPRODUCED,
-        "The original model does not reproduce the instance from its recorded inputs.");
+        CauseOrder.wasCanceledWhileDelayed(past)
+            ? "The instance was canceled while steps waited for a pause or a hold to end, so they never ran."
+            : "The original model does not reproduce the instance from its recorded inputs.");
   }
 
   Recording with(Inputs others) {

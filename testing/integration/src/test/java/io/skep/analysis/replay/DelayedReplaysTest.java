@@ -4,9 +4,12 @@ import static io.skep.domain.engine.EngineFixture.TENANT;
 import static io.skep.domain.engine.EngineFixture.createCommand;
 import static io.skep.domain.engine.EngineFixture.json;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.admin.setting.SettingCommand.SetProcessPaused;
+import io.skep.domain.engine.process.deployment.Resource;
+import io.skep.domain.engine.process.instance.InstanceCommand.CancelProcessInstance;
 import io.skep.domain.engine.process.job.Job;
 import io.skep.domain.engine.process.job.JobCommand.CompleteJob;
 import io.skep.domain.engine.process.queue.ProcessName;
@@ -37,6 +40,27 @@ class DelayedReplaysTest {
         </process>
       </definitions>
       """;
+
+  @Test
+  void shouldNameThePauseIfACancellationHasOvertakenSteps(@TempDir Path directory) {
+    try (var production = new Production(directory)) {
+      // given
+      Resource file = Production.file("order.bpmn", MODEL);
+      production.deploy(file);
+      production.process(createCommand("order", "{}"));
+      Job job = production.engine.jobs().getFirst();
+      production.process(new SetProcessPaused(new ProcessName(TENANT, "order"), true));
+      production.process(new CompleteJob(job.key(), json("{}")));
+      production.process(new CancelProcessInstance(job.place().processInstanceKey()));
+
+      // when
+      String result =
+          production.replay("order", List.of(), file).getFirst().difference().description();
+
+      // then
+      assertTrue(result.contains("canceled while steps waited"), result);
+    }
+  }
 
   @Test
   void shouldKeepATimerThatAnOperatorHasFiredBetweenTwoResults(@TempDir Path directory) {

@@ -96,7 +96,7 @@ final class StepExport {
     boolean hasTimer = false;
     for (Command step : waiting) {
       if (step instanceof EventDelivery delivery && bringsEvent(delivery)) throw beingDelivered();
-      if (step instanceof TriggerQueuedTimer(_, boolean isManual) && !isManual) hasTimer = true;
+      if (step instanceof TriggerQueuedTimer(_, boolean isManual, _) && !isManual) hasTimer = true;
       else if (step.kind().isOfClients()
           || step instanceof ReceiveQueuedSignal
           || (step instanceof DelayCommand && !(step instanceof OfferJob))

@@ -23,7 +23,6 @@ import io.skep.domain.engine.process.message.CatchUpCommand.ContinueCatchUp;
 import io.skep.domain.engine.process.message.CatchUpCommand.QueryBuffer;
 import io.skep.domain.engine.process.message.CatchUpCommand.ReportBuffer;
 import io.skep.domain.engine.process.queue.Delays;
-import io.skep.domain.engine.process.queue.Moment;
 import io.skep.domain.engine.process.queue.StepQueues;
 import io.skep.domain.engine.process.slot.Homes;
 import io.skep.domain.engine.process.timer.Timers;
@@ -130,7 +129,7 @@ public final class CatchUps {
     if (catchUp == null || catchUp.key() != report.catchUpKey()) return;
     if (Delays.isBehind(root, turn)) {
       QueuedMessages.moveToPublication(report, turn);
-      Delays.queue(root, Moment.FIRST, report, turn);
+      Delays.queue(root, Delays.first(root, turn), report, turn);
       return;
     }
 

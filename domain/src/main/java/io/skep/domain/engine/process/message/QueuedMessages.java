@@ -2,7 +2,9 @@ package io.skep.domain.engine.process.message;
 
 import static java.util.Objects.requireNonNull;
 
+import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.kernel.outbox.Mail;
 import io.skep.domain.engine.process.element.ElementEvent.MessageHeld;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.message.CatchUpCommand.QueryBuffer;
@@ -31,16 +33,18 @@ public final class QueuedMessages {
   ///
   /// @return whether the subscription holds the message
   static boolean queues(ProcessSubscription subscription, HeldMessage message, Turn turn) {
-    if (turn.state().elements().suspended().has(subscription.place().processInstanceKey()))
-      return false;
     ElementInstance holder = turn.state().elements().get(subscription.elementInstanceKey());
+    // A suspended instance declines messages, except those of a cause from before its suspension.
+    boolean isSuspended = turn.state().elements().suspended().has(holder.processInstanceKey());
+    if (isSuspended && !Delays.isLate(holder, turn)) return false;
     Message local = turn.state().messages().get(message.messageKey());
     Moment moment = local == null ? null : local.moment();
     if (Delays.isLate(holder, turn)) {
       // It has outlived its time to live in the subscription's queue, and is a cause of its own.
       if (local == null && Homes.isHere(subscription.start().correlationKey(), turn))
         moment = momentByKey(message.messageKey(), Delays.rootOf(holder, turn), turn);
-      if (moment == null || !moment.isAfter(requireNonNull(turn.lateMoment()))) return false;
+      if (!isSuspended && (moment == null || !moment.isAfter(requireNonNull(turn.lateMoment()))))
+        return false;
     } else if (!Delays.isBehind(holder, turn) && !mayBeShared(local, holder, turn)) return false;
     turn.append(new MessageHeld(subscription.key(), message.queued()));
     queue(subscription, message, moment == null ? Delays.arrival(holder, turn) : moment, turn);
@@ -72,7 +76,11 @@ public final class QueuedMessages {
     Delay delay = Delays.rootOf(holder, turn).delay();
     var step = new TakeQueuedMessage(subscription.key(), message.messageKey());
     boolean isEarlier = delay != null && !moment.isAfter(delay.current());
-    Delays.queue(holder, isEarlier ? Moment.FIRST : moment, step, turn);
+    Delays.queue(
+        holder,
+        (isEarlier ? Moment.FIRST : moment).notBefore(Delays.first(holder, turn)),
+        step,
+        turn);
   }
 
   /// Correlates a queued message, unless its subscription has given it back.
@@ -106,6 +114,13 @@ public final class QueuedMessages {
   static void receive(ReportBuffer report, Turn turn) {
     ElementInstance root = turn.state().elements().get(report.processInstanceKey());
     if (root == null || root.delay() == null) return;
+    // The message has been rejected, and may go to another subscription of this instance.
+    if (report.messageKey() != 0
+        && turn.state().processSubscriptions().get(report.subscriptionKey()) == null) {
+      var again = new QueryBuffer(root.key(), NO_CATCH_UP, report.subscriptionKey());
+      Mail.deliver(Routing.ofKey(report.messageKey()), again, turn);
+      return;
+    }
     int pending = root.delay().pendingReports();
     moveToPublication(report, turn);
     Delays.awaitReports(turn.state().elements().get(root.key()), pending - 1, turn);

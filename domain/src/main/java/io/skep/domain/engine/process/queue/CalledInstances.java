@@ -83,7 +83,8 @@ public final class CalledInstances {
   /// The depth of the instances that a waiting step can affect.
   static int depthOf(Command step, ElementInstance at, Turn turn) {
     Subscription<?> awaited = null;
-    if (step instanceof TriggerQueuedTimer(long key, _)) awaited = turn.state().timers().get(key);
+    if (step instanceof TriggerQueuedTimer(long key, _, _))
+      awaited = turn.state().timers().get(key);
     if (step instanceof TakeQueuedMessage(long key, _))
       awaited = turn.state().processSubscriptions().get(key);
     boolean interrupts =

@@ -36,6 +36,7 @@ public final class CauseGate {
   private final Turn turn;
   private final ElementInstanceTable elements;
   private final StepDelays delays;
+  private final long keyAtBegin;
 
   /// The steps that wait since this turn, by the keys of their root instances.
   private final Map<Long, Waiting> waiting = new LinkedHashMap<>();
@@ -89,6 +90,7 @@ public final class CauseGate {
     this.turn = turn;
     elements = turn.state().elements();
     delays = new StepDelays(turn);
+    keyAtBegin = turn.lastKey();
   }
 
   /// Whether a step could have to wait in this state.
@@ -186,8 +188,12 @@ public final class CauseGate {
     if (prepared.add(at.processInstanceKey())) Delays.queueEarlierCauses(at, turn);
     ElementInstance root = elements.get(rootKey);
     if (root.delay() == null || independent.contains(at.processInstanceKey())) return false;
-    if (!CalledInstances.isIndependent(elements.get(at.processInstanceKey()), root, turn))
-      return true;
+    ElementInstance process = elements.get(at.processInstanceKey());
+    boolean isCalledNow =
+        process.key() > keyAtBegin
+            && process.callerKey() != 0
+            && independent.contains(elements.get(process.callerKey()).processInstanceKey());
+    if (!isCalledNow && !CalledInstances.isIndependent(process, root, turn)) return true;
     independent.add(at.processInstanceKey());
     return false;
   }
@@ -329,6 +335,9 @@ public final class CauseGate {
     if (own.moment != null) {
       var cause = new QueuedCause(own.moment, List.copyOf(own.steps), requestBytes);
       Delays.queue(root, cause, own.callDepth, turn);
+      if (own.definitionKey != 0 && !independent.isEmpty())
+        Delays.change(
+            rootKey, requireNonNull(elements.get(rootKey).delay()).withRest(own.moment), turn);
     } else if (own.steps.isEmpty()) {
       NextCauses.endCause(root, turn);
     } else {

@@ -4,6 +4,7 @@ import io.skep.domain.encoding.Numbered;
 import io.skep.domain.encoding.RecordForm;
 import io.skep.domain.engine.process.element.ElementInstance;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// The state of a root instance that has not finished its causes. The rest of the current cause is
 /// in its [ElementInstance#queuedSteps], and the others are in its [ElementInstance#laterCauses].
@@ -15,13 +16,15 @@ import java.util.List;
 ///   The next cause waits for them, because such a message may be older
 /// @param callDepth the waiting steps belong to instances of at most this depth
 /// @param overwritten the variables that later causes have set ahead of the current one
+/// @param rest of the last queued cause that a called instance has begun without its stopped caller
 public record Delay(
     Moment current,
     Status status,
     long definitionKey,
     int pendingReports,
     int callDepth,
-    List<Overwritten> overwritten) {
+    List<Overwritten> overwritten,
+    @Nullable Moment rest) {
   public static final RecordForm<Delay> FORM = RecordForm.of(Delay.class);
 
   /// As the [#callDepth], if a waiting cause may end any called instance.
@@ -51,7 +54,7 @@ public record Delay(
   }
 
   static Delay since(Moment moment) {
-    return new Delay(moment, Status.READY, 0, 0, 0, List.of());
+    return new Delay(moment, Status.READY, 0, 0, 0, List.of(), null);
   }
 
   /// Whether an operator or a short heap has stopped the instance, which may take long.
@@ -67,23 +70,41 @@ public record Delay(
   /// The same when the next cause begins.
   Delay at(Moment moment) {
     return new Delay(
-        moment.notBefore(current), status, definitionKey, pendingReports, callDepth, List.of());
+        moment.notBefore(current),
+        status,
+        definitionKey,
+        pendingReports,
+        callDepth,
+        List.of(),
+        rest);
   }
 
   Delay waitingFor(Status reason, long inDefinitionKey) {
-    return new Delay(current, reason, inDefinitionKey, pendingReports, callDepth, overwritten);
+    return new Delay(
+        current, reason, inDefinitionKey, pendingReports, callDepth, overwritten, rest);
   }
 
   Delay awaiting(int reports) {
-    return new Delay(current, status, definitionKey, reports, callDepth, overwritten);
+    return new Delay(current, status, definitionKey, reports, callDepth, overwritten, rest);
   }
 
   Delay reaching(int depth) {
     return new Delay(
-        current, status, definitionKey, pendingReports, Math.max(callDepth, depth), overwritten);
+        current,
+        status,
+        definitionKey,
+        pendingReports,
+        Math.max(callDepth, depth),
+        overwritten,
+        rest);
+  }
+
+  Delay withRest(Moment moment) {
+    return new Delay(
+        current, status, definitionKey, pendingReports, callDepth, overwritten, moment);
   }
 
   Delay with(List<Overwritten> variables) {
-    return new Delay(current, status, definitionKey, pendingReports, callDepth, variables);
+    return new Delay(current, status, definitionKey, pendingReports, callDepth, variables, rest);
   }
 }

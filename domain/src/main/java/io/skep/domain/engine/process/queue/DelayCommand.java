@@ -19,7 +19,10 @@ public sealed interface DelayCommand extends Command {
   /// Fires a timer that has become due, or would have without the delay.
   ///
   /// @param isManual whether an operator has triggered it, whatever its date
-  record TriggerQueuedTimer(long timerKey, boolean isManual) implements DelayCommand {}
+  /// @param seenAtMs when it would have fired, so that a cycle has its later dates too; 0 if it has
+  ///   waited for a resumption or an operator
+  record TriggerQueuedTimer(long timerKey, boolean isManual, long seenAtMs)
+      implements DelayCommand {}
 
   /// Correlates a message that a subscription holds.
   record TakeQueuedMessage(long subscriptionKey, long messageKey) implements DelayCommand {}

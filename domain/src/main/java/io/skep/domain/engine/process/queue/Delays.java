@@ -117,6 +117,14 @@ public final class Delays {
     return later.isEmpty() ? now : now.notBefore(later.all().getLast().moment());
   }
 
+  /// The moment for something that belongs to the cause that an element instance has had last.
+  public static Moment first(ElementInstance at, Turn turn) {
+    Delay delay = rootOf(at, turn).delay();
+    if (delay == null || delay.rest() == null || !delay.rest().isAfter(delay.current()))
+      return Moment.FIRST;
+    return rootOf(at, turn).key() == at.processInstanceKey() ? Moment.FIRST : delay.rest();
+  }
+
   /// Queues a cause of one step.
   public static void queue(ElementInstance at, Moment moment, Command step, Turn turn) {
     queue(at, new QueuedCause(moment, List.of(step), 0), turn);

@@ -20,7 +20,8 @@ public record Moment(long atMs, long key, boolean isAfterKey) implements Compara
     return compareTo(other) > 0;
   }
 
-  Moment notBefore(Moment other) {
+  /// The later of the two.
+  public Moment notBefore(Moment other) {
     return isAfter(other) ? this : other;
   }
 

@@ -151,8 +151,12 @@ public final class NextCauses {
   }
 
   private static boolean awaitsReports(ElementInstance root) {
-    return requireNonNull(root.delay()).pendingReports() > 0
-        && root.state() != ElementState.TERMINATING;
+    Delay delay = requireNonNull(root.delay());
+    if (delay.pendingReports() == 0 || root.state() == ElementState.TERMINATING) return false;
+    // A message reaches all its receivers before the home can answer one of them.
+    return root.laterCauses().isEmpty()
+        || root.laterCauses().all().getFirst().moment().atMs() != delay.current().atMs()
+        || !(root.laterCauses().all().getFirst().steps().getFirst() instanceof TakeQueuedMessage);
   }
 
   /// Whether a further cause waits in an element's root instance.
@@ -166,7 +170,7 @@ public final class NextCauses {
   private static boolean isOnlyTimeOrOffer(QueuedCause cause) {
     Command step = cause.steps().getFirst();
     return step instanceof OfferJob
-        || (step instanceof TriggerQueuedTimer(_, boolean isManual) && !isManual);
+        || (step instanceof TriggerQueuedTimer(_, boolean isManual, _) && !isManual);
   }
 
   /// The turn has no step of a root instance left.

@@ -47,8 +47,7 @@ public final class QueuedSteps {
 
   public static void process(DelayCommand command, Turn turn) {
     switch (command) {
-      case TriggerQueuedTimer(long key, boolean isManual) ->
-          QueuedTimers.trigger(key, isManual, turn);
+      case TriggerQueuedTimer step -> QueuedTimers.trigger(step, turn);
       case TakeQueuedMessage(long key, long messageKey) ->
           QueuedMessages.take(key, messageKey, turn);
       case OfferJob(long key) -> {
@@ -81,7 +80,7 @@ public final class QueuedSteps {
     if (step instanceof ActivateActivities activate) return activate.elementInstanceKey();
     if (!(step instanceof DelayCommand own)) return 0;
     return switch (own) {
-      case TriggerQueuedTimer(long key, _) -> PartKind.TIMER.holderOf(key, state);
+      case TriggerQueuedTimer(long key, _, _) -> PartKind.TIMER.holderOf(key, state);
       case TakeQueuedMessage(long key, _) -> PartKind.MESSAGE_SUBSCRIPTION.holderOf(key, state);
       case OfferJob(long key) -> PartKind.JOB.holderOf(key, state);
       case CatchJobError(long key, _, _, _) -> PartKind.JOB.holderOf(key, state);

@@ -65,7 +65,7 @@ final class StepDelays {
     return step instanceof BeginElement
         || step instanceof ContinueLoop
         || step instanceof ContinueCatchUp
-        || (step instanceof TriggerQueuedTimer(_, boolean isManual) && !isManual)
+        || (step instanceof TriggerQueuedTimer(_, boolean isManual, _) && !isManual)
         || (step instanceof CompleteElement && at.key() > lastKeyBefore);
   }
 

@@ -1,5 +1,6 @@
 package io.skep.domain.engine.process.timer;
 
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.element.ElementEvent.TimerQueued;
 import io.skep.domain.engine.process.element.ElementInstance;
@@ -13,35 +14,53 @@ import io.skep.domain.engine.process.element.task.ReceiveTask;
 import io.skep.domain.engine.process.instance.Children;
 import io.skep.domain.engine.process.queue.DelayCommand.TriggerQueuedTimer;
 import io.skep.domain.engine.process.queue.Delays;
+import io.skep.domain.engine.process.queue.Holds;
 import io.skep.domain.engine.process.queue.Moment;
 import io.skep.domain.engine.process.queue.NextCauses;
 import io.skep.domain.engine.process.queue.ProcessName;
-import io.skep.domain.engine.process.queue.QueuedCause;
 import io.skep.domain.engine.process.queue.Restraints;
+import java.util.ArrayList;
+import java.util.Comparator;
 import org.jspecify.annotations.NullMarked;
 
 /// Gives the timers of delayed and paused instances their places among the causes, by their dates.
 @NullMarked
 public final class QueuedTimers {
+  /// A cycle that has missed more dates than this fires only once.
+  static final int MAX_MISSED_DATES = 100;
+
   private QueuedTimers() {}
 
   /// Queues a due timer if its process is paused, or its instance has earlier causes.
   ///
   /// @return whether the timer must not fire now
   static boolean queues(Timer timer, Turn turn) {
+    if (wasDueInSafeMode(timer, turn)) {
+      // As a late cause, it finds the messages that have expired since.
+      turn.gate();
+      queue(timer, 0, turn);
+      return true;
+    }
     if (turn.gateIfNeeded() == null) return false;
     ElementInstance holder = holderOf(timer, turn);
     ProcessName process = turn.state().loads().of(holder.definition().key()).name();
     boolean waits = Delays.isBehind(holder, turn) || Restraints.isPaused(process, turn.state());
-    if (waits) queue(turn.state().timers().get(timer.key()), turn);
+    if (waits) queue(turn.state().timers().get(timer.key()), turn.nowMs(), turn);
     else turn.gate().beginsAt(momentOf(timer, turn), holder);
     return waits;
   }
 
-  private static void queue(Timer timer, Turn turn) {
+  private static boolean wasDueInSafeMode(Timer timer, Turn turn) {
+    long endedAtMs = Holds.of(turn.state()).safeModeEndedAtMs();
+    return timer.start().dueAtMs() < endedAtMs
+        && turn.has(Feature.WHOLE_CAUSES)
+        && holderOf(timer, turn).startedAtMs() < endedAtMs;
+  }
+
+  private static void queue(Timer timer, long seenAtMs, Turn turn) {
     if (timer.isQueued()) return;
     turn.append(new TimerQueued(timer.key(), true));
-    var step = new TriggerQueuedTimer(timer.key(), false);
+    var step = new TriggerQueuedTimer(timer.key(), false, seenAtMs);
     Delays.queue(holderOf(timer, turn), momentOf(timer, turn), step, turn);
   }
 
@@ -49,12 +68,9 @@ public final class QueuedTimers {
     ElementInstance holder = holderOf(timer, turn);
     Moment moment = momentAt(Math.min(timer.start().dueAtMs(), turn.nowMs()), timer);
     // A date that had passed when its element began comes after the rest of that cause.
-    if (moment.atMs() <= holder.startedAtMs())
-      for (QueuedCause cause : Delays.rootOf(holder, turn).laterCauses().all()) {
-        if (cause.moment().atMs() > holder.startedAtMs()) break;
-        if (cause.moment().isAfterKey() && cause.moment().isAfter(moment)) moment = cause.moment();
-      }
-    return moment;
+    return moment.atMs() <= holder.startedAtMs()
+        ? moment.notBefore(Delays.first(holder, turn))
+        : moment;
   }
 
   /// A timer fires as its millisecond begins, and timers of one millisecond by their keys.
@@ -65,15 +81,18 @@ public final class QueuedTimers {
   /// Queues the due timers of an instance, except the cycles that wait for the end of a hold.
   public static void queueOverdue(ElementInstance process, Turn turn) {
     if (!hasTimerEvent(process.definition().model())) return;
+    boolean isAtHold = Restraints.isAtHold(process.definition().key(), turn.state());
+    var due = new ArrayList<Timer>();
     for (ElementInstance at : Children.withDescendants(process, turn)) {
       for (long key : at.parts(PartKind.TIMER)) {
         Timer timer = turn.state().timers().get(key);
         if (timer.start().dueAtMs() <= turn.nowMs()
             && !turn.state().timers().isStopped(timer)
-            && !(timer.repeats() && Restraints.isAtHold(process.definition().key(), turn.state())))
-          queue(timer, turn);
+            && !(timer.repeats() && isAtHold)) due.add(timer);
       }
     }
+    due.sort(Comparator.comparing(timer -> momentAt(timer.start().dueAtMs(), timer)));
+    for (Timer timer : due) queue(timer, 0, turn);
   }
 
   private static boolean hasTimerEvent(ProcessModel model) {
@@ -92,24 +111,43 @@ public final class QueuedTimers {
     boolean isWait = !(event instanceof AttachedEvent) || holder.element() instanceof ReceiveTask;
     boolean isShifted =
         isWait
+            && DelayedWork.hasDeadline(holder)
             && Subscriptions.definition(event) instanceof TimerDefinition(var kind, _)
             && kind == TimerDefinition.Kind.DURATION;
     long atMs = timer.start().dueAtMs() - (isShifted ? turn.nowMs() - turn.causeMs() : 0);
     if (atMs <= turn.nowMs())
-      Delays.queue(holder, momentAt(atMs, timer), new TriggerQueuedTimer(key, false), turn);
+      Delays.queue(holder, momentAt(atMs, timer), new TriggerQueuedTimer(key, false, atMs), turn);
   }
 
-  /// Fires a queued timer. One that is not due yet fires only if a later cause would overtake it.
-  public static void trigger(long key, boolean isManual, Turn turn) {
+  /// Fires a queued timer. One that is not due yet keeps its whole duration if it could end work
+  /// that was delayed too, unless a later cause would overtake it.
+  public static void trigger(TriggerQueuedTimer step, Turn turn) {
+    long key = step.timerKey();
     Timer timer = turn.state().timers().get(key);
     if (timer == null) return;
     boolean isDue = timer.isQueued() || timer.start().dueAtMs() <= turn.nowMs();
     if (timer.isQueued()) turn.append(new TimerQueued(key, false));
-    if (isManual) turn.inputs().timerFired(key);
-    if (isManual
-        || (!turn.state().timers().isAtLimit(timer)
-            && (isDue || NextCauses.hasLaterCause(holderOf(timer, turn), turn))))
-      Timers.trigger(key, turn);
+    ElementInstance holder = holderOf(timer, turn);
+    if (step.isManual()) turn.inputs().timerFired(key);
+    else if (turn.state().timers().isAtLimit(timer)
+        || (!isDue && DelayedWork.exists(holder, turn) && !NextCauses.hasLaterCause(holder, turn)))
+      return;
+    Timers.trigger(
+        key,
+        hasMissedFewDates(timer, step.seenAtMs(), turn) ? step.seenAtMs() : turn.nowMs(),
+        turn);
+  }
+
+  /// Whether a cycle fires for each of its dates after a time. Under a hold it must not grow.
+  private static boolean hasMissedFewDates(Timer timer, long afterMs, Turn turn) {
+    if (afterMs == 0 || Restraints.isAtHold(timer.place().definition().key(), turn.state()))
+      return false;
+    Timer.Start next = Timers.next(timer.start(), afterMs, turn);
+    for (int missed = 1; missed <= MAX_MISSED_DATES; missed++) {
+      if (next == null || next.dueAtMs() > turn.nowMs()) return true;
+      next = Timers.next(next, next.dueAtMs(), turn);
+    }
+    return false;
   }
 
   private static ElementInstance holderOf(Timer timer, Turn turn) {

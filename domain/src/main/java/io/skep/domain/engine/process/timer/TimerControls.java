@@ -35,7 +35,7 @@ public final class TimerControls {
       turn.answer(new Answer.Done(StartTimers.trigger(key, turn)));
     } else if (Subscriptions.mayOccur(holderOf(timer, turn), timer.event(), turn)) {
       if (Delays.isBehind(holderOf(timer, turn), turn))
-        turn.then(new TriggerQueuedTimer(key, true));
+        turn.then(new TriggerQueuedTimer(key, true, 0));
       else Timers.trigger(key, turn);
       turn.answer(new Answer.Done(timer.place().processInstanceKey()));
     } else {

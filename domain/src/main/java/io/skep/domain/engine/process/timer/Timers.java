@@ -11,6 +11,7 @@ import io.skep.domain.engine.process.element.event.definition.TimerDefinition;
 import io.skep.domain.engine.process.element.lifecycle.Extraction;
 import io.skep.domain.engine.process.incident.Incidents;
 import io.skep.domain.engine.process.message.CatchUpStarts;
+import io.skep.domain.engine.process.queue.Delays;
 import io.skep.domain.engine.process.timer.TimerCommand.*;
 import io.skep.domain.engine.process.timer.TimerEvent.*;
 import io.skep.domain.expression.Evaluation;
@@ -47,7 +48,11 @@ public final class Timers {
   /// @return `null` if that cannot be found out: there is an incident then
   public static Timer.Start start(
       ElementInstance self, int event, TimerDefinition timer, Turn turn) {
-    return start(self, event, timer, turn.nowMs(), turn);
+    boolean isLateWait =
+        timer.kind() == TimerDefinition.Kind.DURATION
+            && Delays.isLate(self, turn)
+            && !DelayedWork.hasDeadline(self);
+    return start(self, event, timer, isLateWait ? turn.causeMs() : turn.nowMs(), turn);
   }
 
   /// The same for a timer that counts from another time than now, epoch milliseconds.
@@ -150,17 +155,24 @@ public final class Timers {
 
   /// Fires a timer now, if it exists.
   public static void trigger(long key, Turn turn) {
+    trigger(key, turn.nowMs(), turn);
+  }
+
+  /// @param afterMs the next date of a cycle is its first one after this time
+  static void trigger(long key, long afterMs, Turn turn) {
     Timer timer = turn.state().timers().get(key);
     if (timer == null) return;
     ElementInstance holder = turn.state().elements().get(timer.elementInstanceKey());
     turn.append(new TimerTriggered(key, holder.key(), timer.start(), holder.place()));
     if (!Subscriptions.mayOccur(holder, timer.start().element(), turn)) return;
     Subscriptions.occur(holder, timer.start().element(), Turn.nothing(), turn);
-    Timer.Start next = next(timer.start(), turn.nowMs(), turn);
+    Timer.Start next = next(timer.start(), afterMs, turn);
     if (next != null
         && holder.definition().model().element(next.element()) instanceof AttachedEvent event
         && !event.interrupting()) {
-      turn.append(new TimerCreated(turn.nextKey(), holder.key(), next, holder.place()));
+      long nextKey = turn.nextKey();
+      turn.append(new TimerCreated(nextKey, holder.key(), next, holder.place()));
+      if (next.dueAtMs() <= turn.nowMs()) QueuedTimers.started(nextKey, turn);
     }
   }
 

@@ -149,7 +149,7 @@ final class DelayedPair {
       case 3 -> setPaused(process, false);
       case 4 -> restrain(new HoldProcesses(List.of(new Hold(process, random.nextInt(6), 0))));
       case 5 ->
-          restrain(random.nextInt(3) == 0 ? new EnterSafeMode(Long.MAX_VALUE) : new EndSafeMode());
+          onBroker(random.nextInt(3) == 0 ? new EnterSafeMode(Long.MAX_VALUE) : new EndSafeMode());
       case 6 -> {
         // Commands share their budget until the next entry begins.
         tell("next entry");
@@ -171,6 +171,13 @@ final class DelayedPair {
     delayed.home.process(command);
   }
 
+  /// Safe mode applies to all partitions of a broker.
+  private void onBroker(Command command) {
+    tell(command.toString());
+    for (int id = 1; id <= delayed.partitions.count(); id++)
+      delayed.partitions.get(id).process(command);
+  }
+
   private void suspendOrResume() {
     List<Long> running = delayed.running();
     if (running.isEmpty()) return;
@@ -187,7 +194,7 @@ final class DelayedPair {
           .get(1)
           .process(new SetProcessPaused(new ProcessName(TENANT, "p" + level), false));
     delayed.home.process(new HoldProcesses(List.of()));
-    delayed.home.process(new EndSafeMode());
+    onBroker(new EndSafeMode());
     for (long key : delayed.running()) delayed.home.process(new ResumeProcessInstance(key));
     delayed.partitions.settle();
     plain.partitions.settle();

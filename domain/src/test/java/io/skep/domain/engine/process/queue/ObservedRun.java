@@ -182,7 +182,8 @@ final class ObservedRun {
     setClock(untilMs);
   }
 
-  /// On several partitions, mail is faster than the next timer.
+  /// One timer at a time. Whether mail or a new timer with a past date comes before the next timer
+  /// of that millisecond would otherwise depend on the batch, even without a delay.
   private void triggerDue(EngineFixture partition) {
     State state = partition.engine().state();
     Due next =
@@ -190,8 +191,8 @@ final class ObservedRun {
             .due()
             .dueAt(home.nowMs(), 1, true, (key, kind) -> Restraints.allowsTimer(key, kind, state))
             .getFirst();
-    boolean isSingle = partitions.count() > 1 && next.kind() == DueIndex.Kind.TIMER;
-    partition.process(isSingle ? new TriggerTimer(next.key()) : new TriggerDue());
+    boolean isTimer = next.kind() == DueIndex.Kind.TIMER;
+    partition.process(isTimer ? new TriggerTimer(next.key()) : new TriggerDue());
   }
 
   private long nextDueAtMs() {

@@ -21,7 +21,11 @@ class SameWithoutDelaysTest {
   /// Timers of one millisecond, messages with several receivers, and called instances that continue
   /// without their callers.
   @ParameterizedTest
-  @ValueSource(longs = {9363, 20618, 20877, 25522, 35787, 37168, 37332, 38352, 41501})
+  @ValueSource(
+      longs = {
+        9363, 20618, 20877, 25522, 35787, 37168, 37332, 38352, 41501, 60631, 64490, 65305, 75377,
+        79452, 89536, 102277, 126773
+      })
   void shouldGiveTheSameResultsInRareOrders(long seed) {
     new DelayedPair(new SplittableRandom(seed), false).compare(Engine.LOGIC_VERSION);
   }

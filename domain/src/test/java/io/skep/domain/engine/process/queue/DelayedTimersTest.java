@@ -1,0 +1,126 @@
+package io.skep.domain.engine.process.queue;
+
+import static io.skep.domain.engine.EngineFixture.TENANT;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.skep.domain.engine.EngineFixture;
+import io.skep.domain.engine.Events;
+import io.skep.domain.engine.ModelBuilder;
+import io.skep.domain.engine.admin.setting.SettingCommand.SetProcessPaused;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Durations and cycles count as they would without a pause, unless that would end late work.
+class DelayedTimersTest {
+  private final EngineFixture partition = new EngineFixture();
+
+  private static ModelBuilder afterATimer() {
+    return ModelBuilder.process("order").start("start").waitFor("first", Events.after("PT4S"));
+  }
+
+  private void startAndPause(ModelBuilder model) {
+    partition.deploy(model);
+    partition.create("order", "{\"id\":\"a\"}");
+    setPaused(true);
+  }
+
+  private void setPaused(boolean isPaused) {
+    partition.process(new SetProcessPaused(new ProcessName(TENANT, "order"), isPaused));
+    partition.settle();
+  }
+
+  private void pass(int seconds) {
+    for (int i = 0; i < seconds; i++) partition.pass(Duration.ofSeconds(1));
+  }
+
+  private static ModelBuilder race(ModelBuilder model) {
+    return model
+        .firstOf("race")
+        .waitFor("answer", Events.message("answer", "id"))
+        .task("answered")
+        .at("race")
+        .waitFor("timeout", Events.after("PT2S"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldKeepAMessageBehindTwoTimers(boolean isDeadline) {
+    // given
+    ModelBuilder model =
+        isDeadline ? race(afterATimer()) : afterATimer().waitFor("second", Events.after("PT2S"));
+    startAndPause(model.waitFor("reply", Events.message("reply", "id")).task("next"));
+
+    // when
+    pass(11);
+    partition.publish("reply", "a", "{}", Duration.ZERO);
+    pass(3);
+    setPaused(false);
+
+    // then
+    assertEquals(1, partition.elements("next").size());
+  }
+
+  @Test
+  void shouldEndAWaitThatBeganDuringThePauseOnTime() {
+    startAndPause(afterATimer().waitFor("second", Events.after("PT10S")).task("next"));
+
+    pass(12);
+    setPaused(false);
+    pass(2);
+
+    assertEquals(1, partition.elements("next").size());
+  }
+
+  @Test
+  void shouldGiveALateRequestItsWholeDeadline() {
+    startAndPause(race(afterATimer().parallel("fork").task("ask").at("fork")).task("remind"));
+
+    pass(20);
+    setPaused(false);
+    pass(1);
+
+    assertEquals(1, partition.elements("race").size());
+    pass(1);
+    assertEquals(1, partition.elements("remind").size());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"R3/PT4S, 17, 3", "R/PT4S, 17, 4", "R/PT1S, 100, 100", "R/PT1S, 101, 1"})
+  void shouldFireACycleForEachOfAFewMissedDates(String cycle, int seconds, int fees) {
+    // given
+    startAndPause(
+        ModelBuilder.process("order")
+            .start("start")
+            .task("work")
+            .accompaniedBy("again", Events.every(cycle))
+            .task("fee"));
+
+    // when
+    pass(seconds);
+    setPaused(false);
+
+    // then
+    assertEquals(fees, partition.elements("fee").size());
+  }
+
+  @Test
+  void shouldKeepAMessageThatExpiresWhileSafeModeStopsATimer() {
+    // given
+    partition.deploy(afterATimer().waitFor("reply", Events.message("reply", "id")).task("next"));
+    partition.create("order", "{\"id\":\"a\"}");
+    partition.publish("reply", "a", "{}", Duration.ofSeconds(5));
+
+    // when
+    partition.process(new QueueCommand.EnterSafeMode(Long.MAX_VALUE));
+    pass(10);
+    partition.process(new QueueCommand.EndSafeMode());
+    pass(1);
+    partition.settle();
+
+    // then
+    assertEquals(1, partition.elements("next").size());
+  }
+}
