@@ -28,8 +28,9 @@ final class CauseOrder {
     }
   }
 
+  /// Returns the causes of each request or event.
+  ///
   /// @param commands the causes of each command, in the order of the log
-  /// @return the causes of each request or event
   static List<List<Hit>> of(Collection<List<Hit>> commands) {
     var groups = new ArrayList<Group>();
     for (List<Hit> causes : commands) {

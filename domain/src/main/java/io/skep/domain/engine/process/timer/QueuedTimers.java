@@ -35,16 +35,13 @@ public final class QueuedTimers {
   ///
   /// @return whether the timer must not fire now
   static boolean queues(Timer timer, Turn turn) {
-    if (wasDueInSafeMode(timer, turn)) {
-      // As a late cause, it finds the messages that have expired since.
-      turn.gate();
-      queue(timer, 0, turn);
-      return true;
-    }
-    if (turn.gateIfNeeded() == null) return false;
+    // As a late cause, such a timer finds the messages that have expired since.
+    boolean isLate = wasDueInSafeMode(timer, turn);
+    if ((isLate ? turn.gate() : turn.gateIfNeeded()) == null) return false;
     ElementInstance holder = holderOf(timer, turn);
     ProcessName process = turn.state().loads().of(holder.definition().key()).name();
-    boolean waits = Delays.isBehind(holder, turn) || Restraints.isPaused(process, turn.state());
+    boolean waits =
+        Delays.isBehind(holder, turn) || isLate || Restraints.isPaused(process, turn.state());
     if (waits) queue(turn.state().timers().get(timer.key()), turn.nowMs(), turn);
     else turn.gate().beginsAt(momentOf(timer, turn), holder);
     return waits;
