@@ -33,18 +33,16 @@ public final class QueuedMessages {
   ///
   /// @return whether the subscription holds the message
   static boolean queues(ProcessSubscription subscription, HeldMessage message, Turn turn) {
+    if (turn.state().elements().suspended().has(subscription.place().processInstanceKey()))
+      return false;
     ElementInstance holder = turn.state().elements().get(subscription.elementInstanceKey());
-    // A suspended instance declines messages, except those of a cause from before its suspension.
-    boolean isSuspended = turn.state().elements().suspended().has(holder.processInstanceKey());
-    if (isSuspended && !Delays.isLate(holder, turn)) return false;
     Message local = turn.state().messages().get(message.messageKey());
     Moment moment = local == null ? null : local.moment();
     if (Delays.isLate(holder, turn)) {
       // It has outlived its time to live in the subscription's queue, and is a cause of its own.
       if (local == null && Homes.isHere(subscription.start().correlationKey(), turn))
         moment = momentByKey(message.messageKey(), Delays.rootOf(holder, turn), turn);
-      if (!isSuspended && (moment == null || !moment.isAfter(requireNonNull(turn.lateMoment()))))
-        return false;
+      if (moment == null || !moment.isAfter(requireNonNull(turn.lateMoment()))) return false;
     } else if (!Delays.isBehind(holder, turn) && !mayBeShared(local, holder, turn)) return false;
     turn.append(new MessageHeld(subscription.key(), message.queued()));
     queue(subscription, message, moment == null ? Delays.arrival(holder, turn) : moment, turn);

@@ -15,7 +15,9 @@ import io.skep.domain.engine.process.element.ElementInstanceTable;
 import io.skep.domain.engine.process.element.ElementState;
 import io.skep.domain.engine.process.element.ElementStep;
 import io.skep.domain.engine.process.message.CorrelationCommand.AnswerAwaited;
+import io.skep.domain.engine.process.message.CorrelationCommand.CorrelateAwaited;
 import io.skep.domain.engine.process.message.MessageCommand.AcceptMessage;
+import io.skep.domain.engine.process.message.MessageCommand.CorrelateMessage;
 import io.skep.domain.engine.process.variable.VariableEvent.Assignment;
 import io.skep.domain.engine.process.variable.Variables;
 import io.skep.domain.json.JsonObject;
@@ -201,7 +203,7 @@ public final class CauseGate {
   /// Whether a step must not run now. In that case, [#store] queues it.
   public boolean queues(Command step) {
     ElementInstance at = QueuedSteps.elementOf(step, turn);
-    if (at == null) return !waiting.isEmpty() && queuesMessageStep(step);
+    if (at == null) return (runningKey != 0 || !waiting.isEmpty()) && queuesMessageStep(step);
     ElementInstance root = rootOf(at);
     Waiting earlier = waiting.get(root.key());
     if (earlier != null) {
@@ -235,8 +237,14 @@ public final class CauseGate {
   /// A stopped instance still answers a message that it has taken, because the sender may wait.
   private boolean queuesMessageStep(Command step) {
     ElementInstance subscriber = QueuedSteps.subscriberOf(step, turn);
-    Waiting earlier = subscriber == null ? null : waiting.get(rootOf(subscriber).key());
-    if (subscriber == null || earlier == null) return false;
+    if (subscriber == null) return false;
+    ElementInstance root = rootOf(subscriber);
+    // A suspended instance declines messages, except those of a cause from before its suspension.
+    if ((step instanceof CorrelateMessage || step instanceof CorrelateAwaited)
+        && subscriber.isSuspended()
+        && isRunning(root)) startWaiting(subscriber, Delay.Status.SUSPENDED);
+    Waiting earlier = waiting.get(root.key());
+    if (earlier == null) return false;
     boolean isAnswer = step instanceof AcceptMessage || step instanceof AnswerAwaited;
     if (isAnswer && (earlier.status != Delay.Status.READY || earlier.moment != null)) return false;
     add(step, subscriber, earlier);
