@@ -18,6 +18,7 @@ import io.skep.domain.engine.process.queue.Holds;
 import io.skep.domain.engine.process.queue.Moment;
 import io.skep.domain.engine.process.queue.NextCauses;
 import io.skep.domain.engine.process.queue.ProcessName;
+import io.skep.domain.engine.process.queue.QueuedCause;
 import io.skep.domain.engine.process.queue.Restraints;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -64,10 +65,15 @@ public final class QueuedTimers {
   private static Moment momentOf(Timer timer, Turn turn) {
     ElementInstance holder = holderOf(timer, turn);
     Moment moment = momentAt(Math.min(timer.start().dueAtMs(), turn.nowMs()), timer);
-    // A date that had passed when its element began comes after the rest of that cause.
-    return moment.atMs() <= holder.startedAtMs()
-        ? moment.notBefore(Delays.first(holder, turn))
-        : moment;
+    ElementInstance root = Delays.rootOf(holder, turn);
+    if (moment.atMs() > holder.startedAtMs() || root.key() == holder.processInstanceKey())
+      return moment;
+    // The date had passed when its element began, perhaps after causes of a stopped caller.
+    for (QueuedCause cause : root.laterCauses().all()) {
+      if (cause.moment().atMs() > holder.startedAtMs()) break;
+      if (cause.moment().key() >= 0) moment = moment.notBefore(cause.moment());
+    }
+    return moment.notBefore(Delays.first(holder, turn));
   }
 
   /// A timer fires as its millisecond begins, and timers of one millisecond by their keys.
