@@ -129,7 +129,12 @@ public final class QueuedMessages {
   static void moveToPublication(ReportBuffer report, Turn turn) {
     var subscription = turn.state().processSubscriptions().get(report.subscriptionKey());
     HeldMessage held = subscription == null ? null : subscription.held();
-    if (held != null && held.isQueued() && held.messageKey() == report.messageKey())
-      queue(subscription, held, new Moment(report.publishedAtMs(), turn.lastKey(), true), turn);
+    if (held == null || !held.isQueued() || held.messageKey() != report.messageKey()) return;
+    ElementInstance holder = turn.state().elements().get(subscription.elementInstanceKey());
+    Delay delay = Delays.rootOf(holder, turn).delay();
+    // In the millisecond of the current cause, it may be the message that has begun that cause.
+    boolean isEarlier = delay != null && report.publishedAtMs() <= delay.current().atMs();
+    var published = new Moment(report.publishedAtMs(), turn.lastKey(), true);
+    queue(subscription, held, isEarlier ? Moment.FIRST : published, turn);
   }
 }

@@ -283,7 +283,11 @@ public final class CauseGate {
     var shared = new ArrayList<Command>();
     for (Command step : steps) {
       ElementInstance at = QueuedSteps.elementOf(step, turn);
-      if (at == null) at = QueuedSteps.subscriberOf(step, turn);
+      if (at == null) {
+        // A message step is no cause. Behind others, it would keep its message from them.
+        at = QueuedSteps.subscriberOf(step, turn);
+        if (at != null && !waiting.containsKey(rootOf(at).key()) && isBehind(at)) at = null;
+      }
       if (at != null) {
         Waiting earlier = waiting.get(rootOf(at).key());
         add(step, at, earlier != null ? earlier : startWaiting(at, Delay.Status.READY));

@@ -10,8 +10,6 @@ import io.skep.domain.engine.process.element.ElementEvent.StepsDequeued;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.ElementInstanceTable;
 import io.skep.domain.engine.process.element.ElementState;
-import io.skep.domain.engine.process.message.CorrelationCommand.CorrelateAwaited;
-import io.skep.domain.engine.process.message.MessageCommand.CorrelateMessage;
 import io.skep.domain.engine.process.queue.DelayCommand.OfferJob;
 import io.skep.domain.engine.process.queue.DelayCommand.TakeQueuedMessage;
 import io.skep.domain.engine.process.queue.DelayCommand.TriggerQueuedTimer;
@@ -138,16 +136,11 @@ public final class NextCauses {
   /// The key of the signal or message that a cause brings to one of its receivers, else 0. Another
   /// partition delivers a message to each receiver in a turn of its own.
   private static long eventOf(QueuedCause cause, ElementInstance root) {
-    Command first = cause.steps().getFirst();
-    if (first instanceof ReceiveQueuedSignal step) return step.signal().signalKey();
-    long messageKey =
-        switch (first) {
-          case TakeQueuedMessage step -> step.messageKey();
-          case CorrelateMessage step -> step.messageKey();
-          case CorrelateAwaited step -> step.messageKey();
-          default -> 0;
-        };
-    return Routing.ofKey(messageKey) == Routing.ofKey(root.key()) ? messageKey : 0;
+    if (cause.steps().getFirst() instanceof TakeQueuedMessage(_, long key))
+      return Routing.ofKey(key) == Routing.ofKey(root.key()) ? key : 0;
+    return cause.steps().getFirst() instanceof ReceiveQueuedSignal step
+        ? step.signal().signalKey()
+        : 0;
   }
 
   private static boolean awaitsReports(ElementInstance root) {

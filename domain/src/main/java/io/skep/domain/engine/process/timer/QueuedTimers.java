@@ -70,8 +70,9 @@ public final class QueuedTimers {
       return moment;
     // The date had passed when its element began, perhaps after causes of a stopped caller.
     for (QueuedCause cause : root.laterCauses().all()) {
-      if (cause.moment().atMs() > holder.startedAtMs()) break;
-      if (cause.moment().key() >= 0) moment = moment.notBefore(cause.moment());
+      Moment other = cause.moment();
+      if (other.atMs() > holder.startedAtMs()) break;
+      if (other.key() > 0) moment = moment.notBefore(new Moment(other.atMs(), other.key(), true));
     }
     return moment.notBefore(Delays.first(holder, turn));
   }
