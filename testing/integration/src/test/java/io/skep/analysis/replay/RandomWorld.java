@@ -76,6 +76,7 @@ final class RandomWorld {
 
   /// Acts until no instance is left. It cancels those that have not ended after so many steps.
   void run(int steps) {
+    // Not polling: it pauses processes, and waits for nothing.
     for (int i = 0; !engine.elements().isEmpty(); i++) {
       if (i > steps + 10_000) throw new AssertionError("The instances do not end");
       if (random.nextInt(SIMULTANEOUS) > 0) pass(random.nextInt(1, 2_000));
