@@ -47,7 +47,8 @@ public final class QueuedSteps {
 
   public static void process(DelayCommand command, Turn turn) {
     switch (command) {
-      case TriggerQueuedTimer step -> QueuedTimers.trigger(step, turn);
+      case TriggerQueuedTimer(long key, boolean isManual, long seenAtMs) ->
+          QueuedTimers.trigger(key, isManual, seenAtMs, turn);
       case TakeQueuedMessage(long key, long messageKey) ->
           QueuedMessages.take(key, messageKey, turn);
       case OfferJob(long key) -> {

@@ -125,21 +125,17 @@ public final class QueuedTimers {
 
   /// Fires a queued timer. One that is not due yet keeps its whole duration if it could end work
   /// that was delayed too, unless a later cause would overtake it.
-  public static void trigger(TriggerQueuedTimer step, Turn turn) {
-    long key = step.timerKey();
+  public static void trigger(long key, boolean isManual, long seenAtMs, Turn turn) {
     Timer timer = turn.state().timers().get(key);
     if (timer == null) return;
     boolean isDue = timer.isQueued() || timer.start().dueAtMs() <= turn.nowMs();
     if (timer.isQueued()) turn.append(new TimerQueued(key, false));
     ElementInstance holder = holderOf(timer, turn);
-    if (step.isManual()) turn.inputs().timerFired(key);
+    if (isManual) turn.inputs().timerFired(key);
     else if (turn.state().timers().isAtLimit(timer)
         || (!isDue && DelayedWork.exists(holder, turn) && !NextCauses.hasLaterCause(holder, turn)))
       return;
-    Timers.trigger(
-        key,
-        hasMissedFewDates(timer, step.seenAtMs(), turn) ? step.seenAtMs() : turn.nowMs(),
-        turn);
+    Timers.trigger(key, hasMissedFewDates(timer, seenAtMs, turn) ? seenAtMs : turn.nowMs(), turn);
   }
 
   /// Whether a cycle fires for each of its dates after a time. Under a hold it must not grow.
