@@ -21,7 +21,7 @@ final class CauseOrder {
   private CauseOrder() {}
 
   /// The causes of the commands that have run one request or event.
-  private record Group(Moment moment, List<Hit> causes) {
+  private record Group(Moment moment, boolean isDelayed, List<Hit> causes) {
     /// A replay repeats suspensions, and the engine then delays the same events by itself.
     boolean endsSuspension() {
       return CauseFields.TYPE.of(causes.getFirst()) == CauseType.RESUMPTION;
@@ -35,19 +35,28 @@ final class CauseOrder {
     var groups = new ArrayList<Group>();
     for (List<Hit> causes : commands) {
       Moment moment = momentOf(causes.getFirst());
-      int at = groups.size();
-      while (moment != null
-          && at > 1
-          && groups.get(at - 1).moment.isAfter(moment)
-          && !groups.get(at - 1).endsSuspension()) at--;
-      if (moment == null) moment = new Moment(timeOf(causes.getFirst()), Long.MIN_VALUE, false);
-      else if (at > 0 && groups.get(at - 1).moment.equals(moment)) {
-        groups.get(at - 1).causes.addAll(causes);
-        continue;
-      }
-      groups.add(at, new Group(moment, new ArrayList<>(causes)));
+      if (moment != null) insert(new Group(moment, true, new ArrayList<>(causes)), groups);
+      else
+        groups.add(
+            new Group(new Moment(timeOf(causes.getFirst()), Long.MIN_VALUE, false), false, causes));
     }
     return groups.stream().map(Group::causes).toList();
+  }
+
+  /// A cause passes only those that were delayed too. A timer that a busy partition has triggered
+  /// late stays behind the requests that have run meanwhile.
+  private static void insert(Group group, List<Group> groups) {
+    int at = groups.size();
+    for (int i = at - 1; i >= 0; i--) {
+      Group other = groups.get(i);
+      if (other.moment.equals(group.moment)) {
+        other.causes.addAll(group.causes);
+        return;
+      }
+      if (i == 0 || other.endsSuspension() || group.moment.isAfter(other.moment)) break;
+      if (other.isDelayed) at = i;
+    }
+    groups.add(at, group);
   }
 
   /// Whether an instance was canceled directly after a delayed cause. A cancellation overtakes the
@@ -69,7 +78,7 @@ final class CauseOrder {
   }
 
   /// `null` unless the cause was delayed.
-  private static @Nullable Moment momentOf(Hit cause) {
+  static @Nullable Moment momentOf(Hit cause) {
     Members details = Members.of(CauseFields.DETAILS.of(cause));
     if (!details.has("occurredDate")) return null;
     return new Moment(

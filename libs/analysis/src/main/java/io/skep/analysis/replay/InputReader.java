@@ -239,7 +239,11 @@ final class InputReader {
         type == CauseType.CALL ? initialVariables() : CausePayload.of(cause).resolve(this::valueOf);
     LongFunction<Command> command = commandOf(type, cause, detailsOf(cause), payload);
     long receiverKey = type.isStart() ? rootKey : number(CauseFields.ELEMENT_INSTANCE_KEY, cause);
-    if (command != null) add(type, timeOf(cause), receiverKey, target, payload, command);
+    long atMs = timeOf(cause);
+    // A timer that was triggered late occurs after the requests that have run meanwhile.
+    if (CauseOrder.momentOf(cause) != null && !inputs.all().isEmpty())
+      atMs = Math.max(atMs, inputs.all().getLast().atMs());
+    if (command != null) add(type, atMs, receiverKey, target, payload, command);
   }
 
   private byte[] valueOf(CausePayload.Stored stored) {
