@@ -15,6 +15,7 @@ import io.skep.domain.engine.process.element.ElementEvent.StepsDequeued;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.ElementInstanceTable;
 import io.skep.domain.engine.process.element.ElementStep;
+import io.skep.domain.engine.process.element.PartKind;
 import io.skep.domain.engine.process.element.limits.Runaways;
 import io.skep.domain.engine.process.message.CorrelationCommand;
 import io.skep.domain.engine.process.message.MessageCommand;
@@ -59,6 +60,12 @@ public final class Delays {
   /// Whether this turn runs a delayed cause of an element's root instance.
   public static boolean isLate(ElementInstance at, Turn turn) {
     return turn.lateMoment() != null && turn.gate().isRunning(rootOf(at, turn));
+  }
+
+  /// Whether a listener's result has waited while an earlier cause began to cancel its element. The
+  /// element then has the job of another listener.
+  public static boolean isStaleListener(ElementInstance at, Turn turn) {
+    return turn.lateMoment() != null && at.part(PartKind.JOB) != 0;
   }
 
   /// Whether an operator or a short heap has stopped an element's root instance.

@@ -16,6 +16,7 @@ import io.skep.domain.engine.process.element.task.NativeUserTask;
 import io.skep.domain.engine.process.job.JobKind;
 import io.skep.domain.engine.process.job.JobResult;
 import io.skep.domain.engine.process.job.Jobs;
+import io.skep.domain.engine.process.queue.Delays;
 import io.skep.domain.engine.process.usertask.UserTaskEvent.Step;
 import io.skep.domain.engine.process.usertask.listener.GlobalListener;
 import io.skep.domain.engine.process.variable.Variables;
@@ -177,7 +178,8 @@ public final class TaskListeners {
 
   /// Applies a listener's result: denies the transition, calls the next listener, or finishes.
   static void goOn(long elementInstanceKey, JobResult result, Turn turn) {
-    if (turn.state().elements().get(elementInstanceKey) == null) return;
+    ElementInstance self = turn.state().elements().get(elementInstanceKey);
+    if (self == null || Delays.isStaleListener(self, turn)) return;
     UserTask task = taskOf(elementInstanceKey, turn);
     if (task == null || task.waiting() == null) return;
     UserTaskTransition step = task.waiting();

@@ -51,7 +51,9 @@ public final class UserTasks {
     }
     if (refusesWhileWaiting(task, turn)) return;
     if (command instanceof CompleteUserTask
-        && (CatchUps.defers(task, turn) || StepGate.defers(task, turn))) return;
+        && (CatchUps.defers(task, turn)
+            || StepGate.defers(task, turn)
+            || refusesWhileItMayBeCanceled(task, turn))) return;
     boolean isDone =
         switch (command) {
           case AssignUserTask assign -> assign(task, assign, turn);
@@ -124,6 +126,20 @@ public final class UserTasks {
     String action = "%s user task with key '%d', which has listeners".formatted(verb, task.key());
     return Pauses.refuse(action + " in", self.definition(), turn)
         || Delays.refuses(self, action, turn);
+  }
+
+  /// An earlier cause may still cancel a task, and would find no task for its listeners.
+  ///
+  /// @return whether the command has been answered
+  private static boolean refusesWhileItMayBeCanceled(UserTask task, Turn turn) {
+    if (turn.gateIfNeeded() == null) return false;
+    ElementInstance self = turn.state().elements().get(task.elementInstanceKey());
+    return self.element() instanceof NativeUserTask element
+        && isHeard(element, JobKind.CANCELING_LISTENER, turn)
+        && Delays.refuses(
+            self,
+            "complete user task with key '%d', which has listeners".formatted(task.key()),
+            turn);
   }
 
   /// Whether an element instance is an active task whose updates wait for listeners.

@@ -422,6 +422,55 @@ class WholeCausesTest {
   }
 
   @Test
+  void shouldRunTheCancelingListenersOfATaskThatAnEarlierCauseEnds() {
+    // given
+    partition.deploy(
+        ModelBuilder.process("order")
+            .start("start")
+            .userTask("check", NO_ONE)
+            .heardBy(JobKind.CANCELING_LISTENER, "withdraw")
+            .interruptedBy("late", Events.after("PT1H")));
+    partition.create("order");
+    long taskKey = partition.element("check").part(PartKind.USER_TASK);
+    setPaused("order", true);
+    partition.pass(Duration.ofHours(2));
+    partition.settle();
+
+    // when
+    Answer answer = partition.process(new CompleteUserTask(taskKey, json("{}"), "")).answer();
+    setPaused("order", false);
+
+    // then
+    assertEquals(ProblemCode.PROCESS_PAUSED, assertInstanceOf(Rejection.class, answer).code());
+    assertEquals(1, partition.activateAny("withdraw").size());
+  }
+
+  @Test
+  void shouldNotTakeALateListenersResultForThatOfTheCancelingListener() {
+    // given
+    partition.deploy(
+        ModelBuilder.process("order")
+            .start("start")
+            .userTask("check", NO_ONE)
+            .heardBy(JobKind.CREATING_LISTENER, "prepare")
+            .heardBy(JobKind.CANCELING_LISTENER, "withdraw")
+            .interruptedBy("late", Events.after("PT1H")));
+    partition.create("order");
+    ActivatedJob job = partition.activate("prepare");
+    setPaused("order", true);
+    partition.pass(Duration.ofHours(2));
+
+    // when
+    partition.complete(job, "{}");
+    setPaused("order", false);
+
+    // then
+    assertEquals(1, partition.elements("check").size());
+    partition.work("withdraw");
+    partition.assertNothingLeft();
+  }
+
+  @Test
   void shouldRefuseVariablesBeyondTheLimitOfWaitingRequests() {
     // given
     partition.limitTo(16);
