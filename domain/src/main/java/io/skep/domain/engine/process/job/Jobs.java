@@ -34,6 +34,7 @@ import io.skep.domain.engine.process.message.CatchUps;
 import io.skep.domain.engine.process.queue.DelayCommand.CatchJobError;
 import io.skep.domain.engine.process.queue.DelayCommand.SetJobVariables;
 import io.skep.domain.engine.process.queue.Delays;
+import io.skep.domain.engine.process.queue.QueuedInterruptions;
 import io.skep.domain.engine.process.queue.StepGate;
 import io.skep.domain.engine.process.usertask.TaskEntry;
 import io.skep.domain.engine.process.usertask.TaskListenerCommand.ContinueTask;
@@ -164,7 +165,7 @@ public final class Jobs {
     JsonObject variables = command.variables();
     JobResult result = command.result() == null ? JobResult.NONE : command.result();
     Job job = findWorkable(key, command.leaseToken(), "complete", turn);
-    if (job == null || StepGate.defers(job, turn)) return;
+    if (job == null || StepGate.defers(job, turn) || isInterrupted(job, turn)) return;
     String problem = problemOf(job.origin(), variables, result, turn);
     if (problem != null) {
       turn.reject(
@@ -184,6 +185,12 @@ public final class Jobs {
       TaskListeners.takeVariables(job.origin().elementInstanceKey(), variables, turn);
     turn.then(next(job.origin(), variables, result));
     turn.answer(new Answer.Done(key));
+  }
+
+  private static boolean isInterrupted(Job job, Turn turn) {
+    JobKind kind = job.origin().kind();
+    return (kind == JobKind.BPMN_ELEMENT || kind == JobKind.AD_HOC_SUB_PROCESS)
+        && QueuedInterruptions.refuse(job.elementInstanceKey(), "end a job", turn);
   }
 
   /// Gives the job's process instance a business id, or rejects the command.
@@ -271,6 +278,7 @@ public final class Jobs {
                   job.origin().place().processInstanceKey()));
       return;
     }
+    if (isInterrupted(job, turn)) return;
     ElementInstance thrower = elementOf(job, turn);
     if (isOfTaskListener && Delays.refuses(thrower, "throw an error", turn)) return;
     String message = cut(command.errorMessage(), turn);

@@ -20,6 +20,7 @@ import io.skep.domain.engine.process.job.JobResult;
 import io.skep.domain.engine.process.message.CatchUps;
 import io.skep.domain.engine.process.queue.Delays;
 import io.skep.domain.engine.process.queue.Pauses;
+import io.skep.domain.engine.process.queue.QueuedInterruptions;
 import io.skep.domain.engine.process.queue.StepGate;
 import io.skep.domain.engine.process.usertask.TaskListenerCommand.ContinueTask;
 import io.skep.domain.engine.process.usertask.UserTaskCommand.*;
@@ -53,6 +54,7 @@ public final class UserTasks {
     if (command instanceof CompleteUserTask
         && (CatchUps.defers(task, turn)
             || StepGate.defers(task, turn)
+            || QueuedInterruptions.refuse(task.elementInstanceKey(), "complete a user task", turn)
             || refusesWhileItMayBeCanceled(task, turn))) return;
     boolean isDone =
         switch (command) {
