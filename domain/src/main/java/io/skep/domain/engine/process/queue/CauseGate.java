@@ -38,7 +38,6 @@ public final class CauseGate {
   private final Turn turn;
   private final ElementInstanceTable elements;
   private final StepDelays delays;
-  private final long keyAtBegin;
 
   /// The steps that wait since this turn, by the keys of their root instances.
   private final Map<Long, Waiting> waiting = new LinkedHashMap<>();
@@ -92,7 +91,6 @@ public final class CauseGate {
     this.turn = turn;
     elements = turn.state().elements();
     delays = new StepDelays(turn);
-    keyAtBegin = turn.lastKey();
   }
 
   /// Whether a step could have to wait in this state.
@@ -192,7 +190,7 @@ public final class CauseGate {
     if (root.delay() == null || independent.contains(at.processInstanceKey())) return false;
     ElementInstance process = elements.get(at.processInstanceKey());
     boolean isCalledNow =
-        process.key() > keyAtBegin
+        delays.isNew(process)
             && process.callerKey() != 0
             && independent.contains(elements.get(process.callerKey()).processInstanceKey());
     if (!isCalledNow && !CalledInstances.isIndependent(process, root, turn)) return true;

@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 public final class Delays {
   /// How much of a call hierarchy is searched for due timers before each cause. A suspended
   /// instance that gets the cause, or has called its receiver, is searched whatever its size.
-  static final int MAX_SEARCHED_ELEMENTS = 1_000;
+  public static final int MAX_SEARCHED_ELEMENTS = 1_000;
 
   private Delays() {}
 

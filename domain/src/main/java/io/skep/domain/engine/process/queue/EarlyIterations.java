@@ -61,9 +61,7 @@ final class EarlyIterations {
 
   /// A conditional event reacts to an early value before the waiting steps have run, or misses it.
   private static boolean hasConditions(ProcessModel model) {
-    return model.elements().stream()
-        .flatMap(element -> Subscriptions.awaitedEvents(element, model).stream())
-        .anyMatch(event -> event.definition() instanceof ConditionDefinition);
+    return Subscriptions.awaitsAny(model, ConditionDefinition.class);
   }
 
   private boolean isPaused(ElementInstance at) {

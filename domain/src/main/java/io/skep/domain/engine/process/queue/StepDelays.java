@@ -66,7 +66,12 @@ final class StepDelays {
         || step instanceof ContinueLoop
         || step instanceof ContinueCatchUp
         || (step instanceof TriggerQueuedTimer(_, boolean isManual, _) && !isManual)
-        || (step instanceof CompleteElement && at.key() > lastKeyBefore);
+        || (step instanceof CompleteElement && isNew(at));
+  }
+
+  /// Whether an element instance was created in this turn.
+  boolean isNew(ElementInstance at) {
+    return at.key() > lastKeyBefore;
   }
 
   /// Whether entering an element does no more than open its subscriptions, or show that its event

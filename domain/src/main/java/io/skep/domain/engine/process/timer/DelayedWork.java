@@ -15,9 +15,6 @@ import org.jspecify.annotations.NullMarked;
 /// request that a pause has held back must not find its deadline passed at the resumption.
 @NullMarked
 final class DelayedWork {
-  /// A larger call hierarchy is taken to have work.
-  private static final int MAX_SEARCHED_ELEMENTS = 1_000;
-
   private DelayedWork() {}
 
   /// Whether a timer of an element instance can end something else. Otherwise it is a plain wait.
@@ -34,8 +31,9 @@ final class DelayedWork {
         || hasWork(holder, turn);
   }
 
+  /// A call hierarchy that is too large to search is taken to have work.
   private static boolean hasWork(ElementInstance holder, Turn turn) {
-    long left = MAX_SEARCHED_ELEMENTS;
+    long left = Delays.MAX_SEARCHED_ELEMENTS;
     for (long key : CalledInstances.of(Delays.rootOf(holder, turn), left, turn)) {
       ElementInstance process = turn.state().elements().get(key);
       left -= process.owner().elements();

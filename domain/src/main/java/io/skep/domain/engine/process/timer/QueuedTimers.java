@@ -9,7 +9,6 @@ import io.skep.domain.engine.process.element.event.AttachedEvent;
 import io.skep.domain.engine.process.element.event.Subscriptions;
 import io.skep.domain.engine.process.element.event.definition.TimerDefinition;
 import io.skep.domain.engine.process.element.model.Element;
-import io.skep.domain.engine.process.element.model.ProcessModel;
 import io.skep.domain.engine.process.element.task.ReceiveTask;
 import io.skep.domain.engine.process.instance.Children;
 import io.skep.domain.engine.process.queue.DelayCommand.TriggerQueuedTimer;
@@ -84,7 +83,7 @@ public final class QueuedTimers {
 
   /// Queues the due timers of an instance, except the cycles that wait for the end of a hold.
   public static void queueOverdue(ElementInstance process, Turn turn) {
-    if (!hasTimerEvent(process.definition().model())) return;
+    if (!Subscriptions.awaitsAny(process.definition().model(), TimerDefinition.class)) return;
     boolean isAtHold = Restraints.isAtHold(process.definition().key(), turn.state());
     var due = new ArrayList<Timer>();
     for (ElementInstance at : Children.withDescendants(process, turn)) {
@@ -97,12 +96,6 @@ public final class QueuedTimers {
     }
     due.sort(Comparator.comparing(timer -> momentAt(timer.start().dueAtMs(), timer)));
     for (Timer timer : due) queue(timer, 0, turn);
-  }
-
-  private static boolean hasTimerEvent(ProcessModel model) {
-    return model.elements().stream()
-        .flatMap(element -> Subscriptions.awaitedEvents(element, model).stream())
-        .anyMatch(event -> event.definition() instanceof TimerDefinition);
   }
 
   /// Queues a timer that a delayed cause has started, if it would be due by now without the delay.

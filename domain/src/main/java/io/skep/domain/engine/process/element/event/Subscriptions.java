@@ -80,6 +80,13 @@ public final class Subscriptions {
     return awaited;
   }
 
+  /// Whether any element of a model waits for an event of a kind.
+  public static boolean awaitsAny(ProcessModel model, Class<? extends EventDefinition> kind) {
+    return model.elements().stream()
+        .flatMap(element -> awaitedEvents(element, model).stream())
+        .anyMatch(event -> kind.isInstance(event.definition()));
+  }
+
   /// What an active element does not wait for although it should: somebody has put the element
   /// there, and it could not be found out what to wait for. There is an incident then.
   public static List<AwaitedEvent> missing(ElementInstance self, ElementInstanceTable elements) {

@@ -10,7 +10,6 @@ import io.skep.domain.engine.process.element.model.Element;
 import io.skep.domain.engine.process.element.model.Listener;
 import io.skep.domain.engine.process.job.JobKind;
 import io.skep.domain.engine.process.job.Jobs;
-import io.skep.domain.engine.process.queue.Delays;
 import io.skep.domain.engine.process.variable.Variables;
 import io.skep.domain.json.JsonObject;
 
@@ -89,7 +88,7 @@ final class ExecutionListeners {
         if (!call(self, JobKind.END_LISTENER, next, turn)) Completions.afterListeners(self, turn);
       }
       case TERMINATING -> {
-        if (!isCancelPending(self) || Delays.isStaleListener(self, turn)) return;
+        if (!isCancelPending(self)) return;
         if (Camunda7Rules.applyTo(self, turn)) Camunda7Variables.set(self, variables, turn);
         else Variables.merge(key, variables, turn);
         if (!call(self, JobKind.CANCEL_LISTENER, next, turn))
