@@ -268,6 +268,7 @@ class AdmissionTest {
       // then: several election timeouts pass without a leader
       for (Node node : empty) node.awaitHold(Reason.CATCHING_UP);
       survivor.awaitHold(Reason.NO_MAJORITY);
+      assertTrue(empty.getFirst().log.join().keepsErased(), "it may have set damaged files aside");
       RecordingReplica.pause(2_000);
       for (Node node : nodes.values()) assertTrue(node.replica.terms.isEmpty(), "one has led");
       empty.forEach(Node::stop);

@@ -206,7 +206,8 @@ public final class RatisPartitionLog implements MemberLog {
 
   @Override
   public boolean keepsErased() {
-    return snapshots.keepsErased();
+    // A replica keeps the files that it has set aside as damaged until it has caught up.
+    return snapshots.keepsErased() || host.marker().isCatchingUp(partition.partitionId());
   }
 
   @Override
