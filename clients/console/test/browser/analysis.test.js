@@ -62,7 +62,7 @@ const skep = useConsole({
   settings: [
     `--skep.broker.recordLog.file=${join(folder, 'records.jsonl')}`,
     '--zeebe.broker.data.backup.store=FILESYSTEM',
-    `--zeebe.broker.data.backup.filesystem.basePath=${mkdtempSync(join(folder, 'backups-'))}`,
+    `--zeebe.broker.data.backup.filesystem.basePath=${join(folder, 'backups')}`,
   ],
 });
 after(() => rmSync(folder, { recursive: true, force: true }));

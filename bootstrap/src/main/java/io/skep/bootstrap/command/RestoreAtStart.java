@@ -212,7 +212,8 @@ public final class RestoreAtStart implements StartGate {
   private Outcome attempt(EmptyStart start) {
     StoreContents contents;
     try {
-      store.requireStore();
+      // By default a missing directory is a new store. The key leap covers one that is unmounted.
+      if (needsBackup || configuration.isSet(RestoreKeys.MODE)) store.requireStore();
       contents = StoreContents.read(store, store.logs(), null);
       if (contents.isEmpty() && !needsBackup && start.kind() != EmptyStart.Kind.PARTLY_RESTORED)
         return new Outcome.StoreIsEmpty();

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.camunda.zeebe.client.ZeebeClient;
 import io.camunda.zeebe.client.api.command.ClientStatusException;
 import io.skep.harness.Await;
-import io.skep.harness.BackupDirectory;
 import io.skep.harness.SkepProcess;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -44,9 +43,7 @@ class BackupIT {
   private static SkepProcess withStore(SkepProcess skep) {
     return skep.with("ZEEBE_BROKER_CLUSTER_PARTITIONSCOUNT", PARTITIONS)
         .with("ZEEBE_BROKER_DATA_BACKUP_STORE", "FILESYSTEM")
-        .with(
-            "ZEEBE_BROKER_DATA_BACKUP_FILESYSTEM_BASEPATH",
-            BackupDirectory.at(directory.resolve("backups")));
+        .with("ZEEBE_BROKER_DATA_BACKUP_FILESYSTEM_BASEPATH", directory.resolve("backups"));
   }
 
   @BeforeAll

@@ -3,7 +3,6 @@ package io.skep.e2e;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.skep.harness.Await;
-import io.skep.harness.BackupDirectory;
 import io.skep.harness.ClusterSpec;
 import io.skep.harness.ProcessCluster;
 import io.skep.harness.SkepProcess;
@@ -51,9 +50,7 @@ final class GrowingCluster implements AutoCloseable {
 
   SkepProcess withStore(SkepProcess skep) {
     return skep.with("ZEEBE_BROKER_DATA_BACKUP_STORE", "FILESYSTEM")
-        .with(
-            "ZEEBE_BROKER_DATA_BACKUP_FILESYSTEM_BASEPATH",
-            BackupDirectory.at(directory.resolve("backups")));
+        .with("ZEEBE_BROKER_DATA_BACKUP_FILESYSTEM_BASEPATH", directory.resolve("backups"));
   }
 
   private Path records(int nodeId) {

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.camunda.zeebe.client.ZeebeClient;
 import io.skep.harness.Await;
-import io.skep.harness.BackupDirectory;
 import io.skep.harness.SkepProcess;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -36,9 +35,7 @@ class KeptHistoryIT {
 
   private SkepProcess withStore(SkepProcess skep) {
     return skep.with("ZEEBE_BROKER_DATA_BACKUP_STORE", "FILESYSTEM")
-        .with(
-            "ZEEBE_BROKER_DATA_BACKUP_FILESYSTEM_BASEPATH",
-            BackupDirectory.at(directory.resolve("backups")));
+        .with("ZEEBE_BROKER_DATA_BACKUP_FILESYSTEM_BASEPATH", directory.resolve("backups"));
   }
 
   private static String search(SkepProcess skep, String entity) throws Exception {

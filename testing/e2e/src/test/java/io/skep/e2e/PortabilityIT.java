@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.harness.Await;
-import io.skep.harness.BackupDirectory;
 import io.skep.harness.SkepProcess;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -79,9 +78,7 @@ class PortabilityIT {
         .with("LC_ALL", "C")
         .with("SKEP_BROKER_RECORDLOG_FILE", records())
         .with("ZEEBE_BROKER_DATA_BACKUP_STORE", "FILESYSTEM")
-        .with(
-            "ZEEBE_BROKER_DATA_BACKUP_FILESYSTEM_BASEPATH",
-            BackupDirectory.at(directory.resolve("backups")));
+        .with("ZEEBE_BROKER_DATA_BACKUP_FILESYSTEM_BASEPATH", directory.resolve("backups"));
   }
 
   private Path records() {

@@ -12,7 +12,6 @@ import io.camunda.zeebe.client.api.response.ActivatedJob;
 import io.camunda.zeebe.model.bpmn.Bpmn;
 import io.camunda.zeebe.model.bpmn.builder.ServiceTaskBuilder;
 import io.skep.harness.Await;
-import io.skep.harness.BackupDirectory;
 import io.skep.harness.ClusterSpec;
 import io.skep.harness.FileText;
 import io.skep.harness.ProcessCluster;
@@ -102,9 +101,7 @@ class SecretsIT {
         .broker(0)
         .with("ZEEBE_LOG_LEVEL", "debug")
         .with("ZEEBE_BROKER_DATA_BACKUP_STORE", "FILESYSTEM")
-        .with(
-            "ZEEBE_BROKER_DATA_BACKUP_FILESYSTEM_BASEPATH",
-            BackupDirectory.at(directory.resolve("backups")))
+        .with("ZEEBE_BROKER_DATA_BACKUP_FILESYSTEM_BASEPATH", directory.resolve("backups"))
         .with(
             "SKEP_BROKER_RECORDLOG_FILE",
             Files.createDirectory(directory.resolve("records")).resolve("all"))

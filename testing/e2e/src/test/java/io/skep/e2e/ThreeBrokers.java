@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.harness.Await;
-import io.skep.harness.BackupDirectory;
 import io.skep.harness.ClusterSpec;
 import io.skep.harness.ProcessCluster;
 import io.skep.harness.SkepProcess;
@@ -58,9 +57,7 @@ final class ThreeBrokers implements AutoCloseable {
 
   private SkepProcess withStore(SkepProcess skep) {
     return skep.with("ZEEBE_BROKER_DATA_BACKUP_STORE", "FILESYSTEM")
-        .with(
-            "ZEEBE_BROKER_DATA_BACKUP_FILESYSTEM_BASEPATH",
-            BackupDirectory.at(directory.resolve("backups")));
+        .with("ZEEBE_BROKER_DATA_BACKUP_FILESYSTEM_BASEPATH", directory.resolve("backups"));
   }
 
   /// Returns when broker 0 leads.

@@ -19,7 +19,6 @@ import io.skep.domain.engine.operation.batch.BatchItem;
 import io.skep.domain.engine.operation.batch.BatchStatus;
 import io.skep.domain.engine.operation.batch.BatchWork;
 import io.skep.harness.Await;
-import io.skep.harness.BackupDirectory;
 import io.skep.harness.ClusterSpec;
 import io.skep.port.out.Reply;
 import java.io.IOException;
@@ -59,7 +58,7 @@ class AuditEntriesTest {
     settings.put("camunda.data.primary-storage.backup.store", "FILESYSTEM");
     settings.put(
         "camunda.data.primary-storage.backup.filesystem.base-path",
-        BackupDirectory.at(directory.resolve("store")).toString());
+        directory.resolve("store").toString());
     cluster = new InJvmCluster(ClusterSpec.in(directory).with(settings)).start();
     client = new Client(cluster.restPort(0), cluster.embedded().gatewayPort(), () -> {});
     things = new Things(client, provider);

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.harness.Await;
-import io.skep.harness.BackupDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,8 +35,7 @@ class AuditedCallsTest {
             "camunda.secrets.stores.file.default.path=" + secrets,
             "skep.personalData.variables=salary",
             "zeebe.broker.data.backup.store=FILESYSTEM",
-            "zeebe.broker.data.backup.filesystem.basePath="
-                + BackupDirectory.at(directory.resolve("backups")));
+            "zeebe.broker.data.backup.filesystem.basePath=" + directory.resolve("backups"));
     String task =
         "<serviceTask id='task'><extensionElements><zeebe:taskDefinition type='pack'/></extensionElements></serviceTask>";
     broker.deploy("root", "<default>", "order", task).json();

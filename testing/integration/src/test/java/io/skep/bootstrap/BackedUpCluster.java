@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.skep.harness.Await;
-import io.skep.harness.BackupDirectory;
 import io.skep.harness.ClusterSpec;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -60,7 +59,7 @@ final class BackedUpCluster implements AutoCloseable {
   }
 
   BackedUpCluster(ClusterSpec spec, Path store) {
-    brokers = new InJvmCluster(spec.with(settings(BackupDirectory.at(store)))).start();
+    brokers = new InJvmCluster(spec.with(settings(store))).start();
   }
 
   static Map<String, String> settings(Path store) {

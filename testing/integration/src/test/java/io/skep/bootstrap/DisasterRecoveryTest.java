@@ -21,7 +21,6 @@ import io.skep.domain.protocol.QueryResult;
 import io.skep.domain.protocol.QueryResult.SurvivorFound;
 import io.skep.domain.protocol.RecoveryCall.SurveySurvivor;
 import io.skep.harness.Await;
-import io.skep.harness.BackupDirectory;
 import io.skep.harness.ClusterSpec;
 import io.skep.port.out.Reply;
 import java.io.IOException;
@@ -104,8 +103,7 @@ class DisasterRecoveryTest {
         "skep.access.users=" + users,
         "zeebe.broker.data.backup.store=FILESYSTEM",
         "zeebe.broker.data.backup.continuous=true",
-        "zeebe.broker.data.backup.filesystem.basePath="
-            + BackupDirectory.at(directory.resolve("backups")),
+        "zeebe.broker.data.backup.filesystem.basePath=" + directory.resolve("backups"),
         "skep.broker.recordLog.file=records.jsonl");
     deploy("order");
     startInstances("order", 6);

@@ -20,7 +20,6 @@ import io.skep.domain.access.PermissionType;
 import io.skep.domain.access.Permit;
 import io.skep.domain.access.ResourceType;
 import io.skep.domain.access.caller.Caller;
-import io.skep.harness.BackupDirectory;
 import io.skep.harness.ClusterSpec;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -377,8 +376,7 @@ class ErasureReceiptTest {
         .with(
             "zeebe.broker.data.directory=" + directory.resolve(name).resolve("data"),
             "zeebe.broker.data.backup.store=FILESYSTEM",
-            "zeebe.broker.data.backup.filesystem.basePath="
-                + BackupDirectory.at(directory.resolve("backups")));
+            "zeebe.broker.data.backup.filesystem.basePath=" + directory.resolve("backups"));
   }
 
   private String restore(String name) {

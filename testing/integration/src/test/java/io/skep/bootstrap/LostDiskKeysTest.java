@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.cluster.Routing;
 import io.skep.harness.ClusterSpec;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
@@ -54,6 +55,22 @@ class LostDiskKeysTest {
 
     // then
     assertTrue(refusal.getMessage().contains("waits for your decision"), refusal::getMessage);
+  }
+
+  @Test
+  void shouldCreateAMissingStoreUnlessAModeIsSet() {
+    // when
+    var refusal =
+        assertThrows(
+            RuntimeException.class,
+            () -> startOnNewDisk("set", "skep.broker.restore.mode=WAIT").close());
+
+    // then
+    assertTrue(refusal.getMessage().contains("does not exist"), refusal::getMessage);
+    try (var first = startOnNewDisk("default")) {
+      first.awaitRanges(1);
+      assertTrue(Files.isDirectory(directory.resolve("store")));
+    }
   }
 
   @Test

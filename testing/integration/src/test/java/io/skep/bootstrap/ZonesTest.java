@@ -10,7 +10,6 @@ import io.skep.bootstrap.command.RestoreCommand;
 import io.skep.bootstrap.command.RestoreOptions;
 import io.skep.cli.Shell;
 import io.skep.harness.Await;
-import io.skep.harness.BackupDirectory;
 import io.skep.harness.ClusterSpec;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -182,7 +181,7 @@ class ZonesTest {
                 .with(
                     "zeebe.broker.data.backup.store=FILESYSTEM",
                     "zeebe.broker.data.backup.filesystem.basePath="
-                        + BackupDirectory.at(directory.resolve("backups"))));
+                        + directory.resolve("backups")));
   }
 
   /// The settings of a zone's only broker. Later zones have higher priorities.

@@ -33,7 +33,7 @@ final class BackupFigures {
   private static String[] continuous(Plan plan, String store) {
     return new String[] {
       "zeebe.broker.data.backup.store=FILESYSTEM",
-      "zeebe.broker.data.backup.filesystem.basePath=" + plan.backupStore("backups-" + store),
+      "zeebe.broker.data.backup.filesystem.basePath=" + plan.work().resolve("backups-" + store),
       "zeebe.broker.data.backup.continuous=true"
     };
   }

@@ -62,7 +62,7 @@ final class Broker implements AutoCloseable {
   Broker withBackups(String store) {
     return with(
         "zeebe.broker.data.backup.store=FILESYSTEM",
-        "zeebe.broker.data.backup.filesystem.basePath=" + plan.backupStore(store));
+        "zeebe.broker.data.backup.filesystem.basePath=" + plan.work().resolve(store));
   }
 
   /// The address of a port, given by its default number.

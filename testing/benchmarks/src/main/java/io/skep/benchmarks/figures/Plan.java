@@ -1,8 +1,5 @@
 package io.skep.benchmarks.figures;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 
 /// Where and for how long to measure.
@@ -16,15 +13,6 @@ record Plan(Path home, Path work, int rounds, int seconds, int warmUp) {
   /// The same plan for the build of an earlier release, which `figures` has prepared.
   Plan ofRelease(String commit) {
     return new Plan(Path.of(System.getenv("RELEASES"), commit), work, rounds, seconds, warmUp);
-  }
-
-  /// Creates the directory of a backup store. A broker without data waits until it exists.
-  Path backupStore(String name) {
-    try {
-      return Files.createDirectories(work.resolve(name));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 
   String skep() {
