@@ -102,8 +102,17 @@ final class Appender extends GrpcLogAppender implements LeadCheck.Asking {
   public AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
       throws RaftLogIOException {
     if (!hasPendingDataRequests()) path.tryToOpen();
+    if (!hasPendingDataRequests() && getHeartbeatWaitTimeMs() <= 0) repeatUnconfirmedEntry();
     if (!path.isInCharge()) return super.newAppendEntriesRequest(callId, heartbeat);
     return getHeartbeatWaitTimeMs() > 0 ? null : super.newAppendEntriesRequest(callId, true);
+  }
+
+  /// After a broken connection, Ratis takes its last entry for sent, and the answers to heartbeats
+  /// confirm no entry. A new leader would wait forever, because it accepts no further entry.
+  private void repeatUnconfirmedEntry() {
+    long last = getRaftLog().getNextIndex() - 1;
+    if (getRaftLog().getLastCommittedIndex() < last && getFollower().getMatchIndex() < last)
+      getFollower().computeNextIndex(next -> Math.min(next, last));
   }
 
   @Override

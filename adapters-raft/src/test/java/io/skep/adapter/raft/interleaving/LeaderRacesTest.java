@@ -11,6 +11,8 @@ import io.skep.adapter.raft.ratis.ElectionTimeouts;
 import io.skep.adapter.raft.storage.RaftNames;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
@@ -127,6 +129,28 @@ class LeaderRacesTest {
 
     // then
     assertFalse(isConfirmed.join());
+  }
+
+  @Test
+  void shouldBeginToLeadAfterTheConfirmationsOfItsFirstEntryWereLost() {
+    // given: the connection to the only follower breaks after that has stored the entry
+    Set<Integer> broken = ConcurrentHashMap.newKeySet();
+    HOOKS.atMessage(
+        message -> {
+          if (message instanceof AppendEntriesReplyProto reply
+              && reply.getResult() == AppendResult.SUCCESS
+              && reply.getMatchIndex() >= 0
+              && broken.add(RaftNames.nodeId(reply.getServerReply().getReplyId())))
+            throw new IllegalStateException("lost");
+        });
+
+    // when
+    timeouts.disable(1);
+    IntStream.range(0, 2).parallel().forEach(cluster::start);
+
+    // then
+    RecordingReplica.await("broker 0 to lead", () -> cluster.broker(0).leads(1));
+    assertEquals(Set.of(1), broken);
   }
 
   @Test
