@@ -3,7 +3,6 @@ package io.skep.e2e;
 import static io.skep.e2e.RestApi.patiently;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -82,7 +81,9 @@ class UpgradeResultsIT {
 
     // then
     String edited = upgraded.remove("edited order");
-    assertNotEquals(expected.remove("edited order"), edited);
+    // Release 0.6 already has the corrections that a new version of the model gets.
+    assertEquals(
+        SkepBuild.in(former).isAtLeastRelease06(), edited.equals(expected.remove("edited order")));
     assertTrue(edited.contains("halfDay=\"PT12H\"") && edited.contains("fee=0"), edited);
     assertEquals(text(expected), text(upgraded));
   }
@@ -93,7 +94,7 @@ class UpgradeResultsIT {
     return text.toString();
   }
 
-  private Map<String, String> run(String name, Path before, Path after) throws IOException {
+  private Map<String, String> run(String name, Path before, Path after) throws Exception {
     String host = "127.0.0.1:" + shop.getAddress().getPort();
     var spec =
         ClusterSpec.in(directory.resolve(name))
@@ -102,7 +103,10 @@ class UpgradeResultsIT {
     try (var cluster = new ProcessCluster(spec)) {
       SkepProcess broker = cluster.broker(0).of(before).start();
       var application =
-          new Application(new RestApi(broker.ports.rest()), "http://%s/%s".formatted(host, name));
+          new Application(
+              new RestApi(broker.ports.rest()),
+              "http://%s/%s".formatted(host, name),
+              !SkepBuild.in(before).isAtLeastRelease06());
       application.deploy(1, "");
       application.startInstances("running");
       broker.kill();
@@ -116,12 +120,17 @@ class UpgradeResultsIT {
   private static final class Application {
     private final RestApi api;
     private final String shop;
+
+    /// Whether it has a decision table that release 0.6 no longer deploys.
+    private final boolean hasMissingCell;
+
     private final Map<String, String> instances = new LinkedHashMap<>();
     private final Map<String, String> results = new LinkedHashMap<>();
 
-    Application(RestApi api, String shop) {
+    Application(RestApi api, String shop, boolean hasMissingCell) {
       this.api = api;
       this.shop = shop;
+      this.hasMissingCell = hasMissingCell;
     }
 
     Map<String, String> resume() throws IOException {
@@ -129,7 +138,8 @@ class UpgradeResultsIT {
       startInstances("new");
       results.put("another file has changed", versions(deploy(2, "")));
       startInstances("redeployed");
-      for (String id : List.of("isUrgent", "route", "limit")) results.put(id, decide(id));
+      for (String id : List.of("isUrgent", "route")) results.put(id, decide(id));
+      if (hasMissingCell) results.put("limit", decide("limit"));
 
       deploy(2, "<!-- edited -->");
       instances.put("edited order", start("order", ORDER));
@@ -152,6 +162,7 @@ class UpgradeResultsIT {
           files.put(name, new String(in.readAllBytes(), UTF_8));
         }
       }
+      if (!hasMissingCell) files.remove("missing-cell.dmn");
       files.merge("order.bpmn", orderEdit, String::concat);
       files.put("note.form", json("{'id':'note','edit':%d,'components':[]}".formatted(formEdit)));
       var form = new StringBuilder();
