@@ -258,6 +258,8 @@ for (const [name, host, settings, expected] of [
         ...settings,
         ...signIn(url),
         ...bucket('failing', url),
+        // By default, a broker without data waits until it can read the store.
+        'skep.broker.restore.mode': 'EMPTY',
         ...TRACES,
         'skep.tracing.endpoint': url,
         // Loopback is called directly, so that the test can use the API.
