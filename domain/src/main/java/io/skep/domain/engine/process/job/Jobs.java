@@ -187,9 +187,11 @@ public final class Jobs {
     turn.answer(new Answer.Done(key));
   }
 
+  /// The listeners of a cancellation outlast further interruptions.
   private static boolean isInterrupted(Job job, Turn turn) {
     JobKind kind = job.origin().kind();
-    return (kind == JobKind.BPMN_ELEMENT || kind == JobKind.AD_HOC_SUB_PROCESS)
+    return kind != JobKind.CANCEL_LISTENER
+        && kind != JobKind.CANCELING_LISTENER
         && QueuedInterruptions.refuse(job.elementInstanceKey(), "end a job", turn);
   }
 

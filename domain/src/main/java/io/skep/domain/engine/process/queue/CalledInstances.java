@@ -7,9 +7,7 @@ import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.ElementInstanceTable;
 import io.skep.domain.engine.process.element.adhoc.AdHocSubProcess;
-import io.skep.domain.engine.process.element.event.AttachedEvent;
 import io.skep.domain.engine.process.element.event.AwaitedEvent;
-import io.skep.domain.engine.process.element.event.Subscription;
 import io.skep.domain.engine.process.element.event.Subscriptions;
 import io.skep.domain.engine.process.element.event.definition.ConditionDefinition;
 import io.skep.domain.engine.process.element.event.definition.EventDefinition;
@@ -20,8 +18,6 @@ import io.skep.domain.engine.process.element.model.Element;
 import io.skep.domain.engine.process.element.model.ProcessModel;
 import io.skep.domain.engine.process.element.multiinstance.MultiInstance;
 import io.skep.domain.engine.process.instance.Children;
-import io.skep.domain.engine.process.queue.DelayCommand.TakeQueuedMessage;
-import io.skep.domain.engine.process.queue.DelayCommand.TriggerQueuedTimer;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -82,16 +78,7 @@ public final class CalledInstances {
 
   /// The depth of the instances that a waiting step can affect.
   static int depthOf(Command step, ElementInstance at, Turn turn) {
-    Subscription<?> awaited = null;
-    if (step instanceof TriggerQueuedTimer(long key, _, _))
-      awaited = turn.state().timers().get(key);
-    if (step instanceof TakeQueuedMessage(long key, _))
-      awaited = turn.state().processSubscriptions().get(key);
-    boolean interrupts =
-        awaited != null
-            && at.definition().model().element(awaited.event()) instanceof AttachedEvent event
-            && event.interrupting();
-    return interrupts || step instanceof InstanceChange
+    return QueuedInterruptions.interrupts(step, turn) || step instanceof InstanceChange
         ? Delay.ALL_DEPTHS
         : turn.state().elements().get(at.processInstanceKey()).callDepth();
   }

@@ -1,16 +1,15 @@
 package io.skep.domain.engine.process.queue;
 
 import io.skep.domain.engine.Command;
+import io.skep.domain.engine.State;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.element.ElementInstance;
-import io.skep.domain.engine.process.element.ElementInstanceTable;
 import io.skep.domain.engine.process.element.event.AttachedEvent;
 import io.skep.domain.engine.process.element.event.Subscription;
 import io.skep.domain.engine.process.queue.DelayCommand.TakeQueuedMessage;
 import io.skep.domain.engine.process.queue.DelayCommand.TriggerQueuedTimer;
 import io.skep.domain.engine.process.signal.SignalCommand.ReceiveQueuedSignal;
-import java.util.HashSet;
-import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /// Refuses the result of a job or a task that a queued event is going to interrupt. Its sender
 /// would otherwise get a success for a result that is dropped.
@@ -25,28 +24,37 @@ public final class QueuedInterruptions {
     if (turn.gateIfNeeded() == null) return false;
     ElementInstance at = turn.state().elements().get(elementInstanceKey);
     if (!Delays.isBehind(at, turn)) return false;
-    Set<Long> interrupting = interruptingSubscriptions(at, turn.state().elements());
-    if (interrupting.isEmpty()) return false;
-    for (QueuedCause cause : Delays.rootOf(at, turn).laterCauses().all())
-      if (interrupting.contains(subscriptionOf(cause.steps().getFirst())))
+    for (QueuedCause cause : Delays.rootOf(at, turn).laterCauses().all()) {
+      Command step = cause.steps().getFirst();
+      if (interrupts(step, turn) && isWithin(at, QueuedSteps.elementOf(step, turn), turn))
         return Delays.refuses(at, action + ", which an earlier event interrupts", turn);
+    }
     return false;
   }
 
-  private static Set<Long> interruptingSubscriptions(
-      ElementInstance start, ElementInstanceTable elements) {
-    var keys = new HashSet<Long>();
-    for (ElementInstance at = start; at != null; at = elements.get(at.aroundKey()))
-      for (int i = 0; i < at.partCount(); i++)
-        if (elements.parts(at.partKind(i)).get(at.partKey(i)) instanceof Subscription<?> awaited
-            && at.definition().model().element(awaited.event()) instanceof AttachedEvent event
-            && event.interrupting()) keys.add(at.partKey(i));
-    return keys;
+  /// Whether a waiting step triggers an interrupting boundary event or event sub-process.
+  static boolean interrupts(Command step, Turn turn) {
+    Subscription<?> awaited = subscriptionOf(step, turn.state());
+    return awaited != null
+        && awaited.place().definition().model().element(awaited.event())
+            instanceof AttachedEvent event
+        && event.interrupting();
   }
 
-  private static long subscriptionOf(Command step) {
-    if (step instanceof TriggerQueuedTimer timer) return timer.timerKey();
-    if (step instanceof TakeQueuedMessage message) return message.subscriptionKey();
-    return step instanceof ReceiveQueuedSignal signal ? signal.subscriptionKey() : 0;
+  private static @Nullable Subscription<?> subscriptionOf(Command step, State state) {
+    if (step instanceof TriggerQueuedTimer timer) return state.timers().get(timer.timerKey());
+    if (step instanceof TakeQueuedMessage message)
+      return state.processSubscriptions().get(message.subscriptionKey());
+    return step instanceof ReceiveQueuedSignal signal
+        ? state.signalSubscriptions().get(signal.subscriptionKey())
+        : null;
+  }
+
+  private static boolean isWithin(
+      ElementInstance inner, @Nullable ElementInstance outer, Turn turn) {
+    if (outer == null) return false;
+    for (var at = inner; at != null; at = turn.state().elements().get(at.aroundKey()))
+      if (at.key() == outer.key()) return true;
+    return false;
   }
 }

@@ -108,6 +108,20 @@ class QueuedInterruptionsTest {
   }
 
   @Test
+  void shouldRefuseAListenersResultBehindADeadline() {
+    start(
+        order()
+            .userTask("check", NO_ONE)
+            .heardBy(JobKind.CREATING_LISTENER, "prepare")
+            .interruptedBy("late", Events.after("PT1H")));
+    ActivatedJob job = partition.activate("prepare");
+
+    passDeadline();
+
+    assertRefused(partition.complete(job, "{}"));
+  }
+
+  @Test
   void shouldAcceptAResultBehindAReminder() {
     // given
     start(order().task("work").task("ship").at("work").accompaniedBy("late", Events.after("PT1H")));
@@ -131,17 +145,19 @@ class QueuedInterruptionsTest {
             .processHeardBy(JobKind.CANCEL_LISTENER, "tell")
             .start("begin")
             .task("work"));
-    start(order().call("call", "part").interruptedBy("late", Events.after("PT1H")).task("next"));
+    start(order().parallel("fork").call("call", "part").at("fork").task("stop").terminate("kill"));
     ActivatedJob job = partition.activate("prepare");
-    passDeadline();
+    ActivatedJob stop = partition.activate("stop");
+    setPaused("order", true);
+    partition.complete(stop, "{}");
 
     // when
-    partition.complete(job, "{}");
+    assertInstanceOf(Answer.Done.class, partition.complete(job, "{}"));
     setPaused("order", false);
 
     // then
-    assertEquals(0, partition.elements("next").size());
-    partition.work("tell", "next");
+    assertEquals(1, partition.elements("call").size());
+    partition.work("tell");
     partition.assertNothingLeft();
   }
 }

@@ -451,17 +451,21 @@ class WholeCausesTest {
     partition.deploy(
         ModelBuilder.process("order")
             .start("start")
+            .parallel("fork")
             .userTask("check", NO_ONE)
             .heardBy(JobKind.CREATING_LISTENER, "prepare")
             .heardBy(JobKind.CANCELING_LISTENER, "withdraw")
-            .interruptedBy("late", Events.after("PT1H")));
+            .at("fork")
+            .task("stop")
+            .terminate("kill"));
     partition.create("order");
     ActivatedJob job = partition.activate("prepare");
+    ActivatedJob stop = partition.activate("stop");
     setPaused("order", true);
-    partition.pass(Duration.ofHours(2));
+    partition.complete(stop, "{}");
 
     // when
-    partition.complete(job, "{}");
+    assertInstanceOf(Answer.Done.class, partition.complete(job, "{}"));
     setPaused("order", false);
 
     // then
