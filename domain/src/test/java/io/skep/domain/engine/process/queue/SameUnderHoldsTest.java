@@ -34,6 +34,9 @@ import org.junit.jupiter.api.Test;
 class SameUnderHoldsTest extends HeldPartition {
   private static final int ITEMS = 260;
 
+  /// Under a smaller hold, not even the first iteration reaches its job.
+  private static final int ROOM_FOR_AN_ITERATION = 4;
+
   private final EngineFixture plain = Partitions.unchecked(1).get(1);
 
   SameUnderHoldsTest() {
@@ -48,7 +51,7 @@ class SameUnderHoldsTest extends HeldPartition {
   private void compare(SplittableRandom random) {
     List<ModelBuilder> models =
         List.of(steps(ModelBuilder.process("called").start("start"), random), loopOf(random));
-    int limit = random.nextInt(2, 40);
+    int limit = Math.max(ROOM_FOR_AN_ITERATION, random.nextInt(2, 40));
     for (EngineFixture each : List.of(plain, partition)) models.forEach(each::deploy);
     hold("loop", limit);
     for (EngineFixture each : List.of(plain, partition)) each.create("loop", "{\"x\":1,\"log\":1}");
