@@ -81,17 +81,20 @@ public final class Delays {
   /// @return whether the command has been answered
   public static boolean refuses(ElementInstance at, String action, Turn turn) {
     if (!isBehind(at, turn)) return false;
-    if (!isStopped(at, turn) && turn.sender().batchKey() == 0) {
-      turn.answer(new Answer.Redirected(turn.state().partitionId()));
-      return true;
-    }
-    turn.reject(
-        new Rejection(
-            Rejection.Reason.INVALID_STATE,
-            "Expected to %s, but earlier steps of process instance '%d' wait for a pause, hold or suspension to end: try again afterward"
-                .formatted(action, at.processInstanceKey()),
-            ProblemCode.PROCESS_PAUSED));
+    refuse(
+        at,
+        "Expected to %s, but earlier steps of process instance '%d' wait for a pause, hold or suspension to end: try again afterward"
+            .formatted(action, at.processInstanceKey()),
+        turn);
     return true;
+  }
+
+  static void refuse(ElementInstance at, String message, Turn turn) {
+    if (!isStopped(at, turn) && turn.sender().batchKey() == 0)
+      turn.answer(new Answer.Redirected(turn.state().partitionId()));
+    else
+      turn.reject(
+          new Rejection(Rejection.Reason.INVALID_STATE, message, ProblemCode.PROCESS_PAUSED));
   }
 
   /// Refuses a client's command if the causes of its instance have reached their limit.

@@ -26,8 +26,14 @@ public final class QueuedInterruptions {
     if (!Delays.isBehind(at, turn)) return false;
     for (QueuedCause cause : Delays.rootOf(at, turn).laterCauses().all()) {
       Command step = cause.steps().getFirst();
-      if (interrupts(step, turn) && isWithin(at, QueuedSteps.elementOf(step, turn), turn))
-        return Delays.refuses(at, action + ", which an earlier event interrupts", turn);
+      if (!interrupts(step, turn) || !isWithin(at, QueuedSteps.elementOf(step, turn), turn))
+        continue;
+      Delays.refuse(
+          at,
+          "Expected to %s, but an earlier event cancels it when the pause, hold or suspension of process instance '%d' ends"
+              .formatted(action, at.processInstanceKey()),
+          turn);
+      return true;
     }
     return false;
   }
