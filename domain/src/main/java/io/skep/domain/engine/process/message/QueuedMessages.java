@@ -43,7 +43,8 @@ public final class QueuedMessages {
       if (local == null && Homes.isHere(subscription.start().correlationKey(), turn))
         moment = momentByKey(message.messageKey(), Delays.rootOf(holder, turn), turn);
       if (moment == null || !moment.isAfter(requireNonNull(turn.lateMoment()))) return false;
-    } else if (!Delays.isBehind(holder, turn) && !mayBeShared(local, holder, turn)) return false;
+    } else if (!Delays.isBehind(holder, turn) && !mayBeShared(local, subscription, turn))
+      return false;
     turn.append(new MessageHeld(subscription.key(), message.queued()));
     queue(subscription, message, moment == null ? Delays.arrival(holder, turn) : moment, turn);
     String correlationKey = subscription.start().correlationKey();
@@ -62,9 +63,14 @@ public final class QueuedMessages {
   }
 
   /// A called instance that continues without its stopped caller must not take a message ahead of
-  /// that caller, for which the same message is queued.
-  private static boolean mayBeShared(@Nullable Message local, ElementInstance holder, Turn turn) {
-    return local != null && local.takers().size() > 1 && Delays.isStopped(holder, turn);
+  /// that caller, for which the same message is queued. A message that is older than the
+  /// subscription belongs to the cause that has opened it.
+  private static boolean mayBeShared(
+      @Nullable Message local, ProcessSubscription subscription, Turn turn) {
+    return local != null
+        && local.key() > subscription.key()
+        && local.takers().size() > 1
+        && Delays.isStopped(turn.state().elements().get(subscription.elementInstanceKey()), turn);
   }
 
   /// A message from before the current cause belongs to that cause, as it would without the delay.

@@ -18,6 +18,7 @@ import io.skep.domain.engine.process.element.model.Element;
 import io.skep.domain.engine.process.element.model.ProcessModel;
 import io.skep.domain.engine.process.element.multiinstance.MultiInstance;
 import io.skep.domain.engine.process.instance.Children;
+import io.skep.domain.engine.process.message.CatchUpCommand.ContinueCatchUp;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -76,9 +77,11 @@ public final class CalledInstances {
         .anyMatch(inner -> inner.endsScope() && inner.node().scope() == element.index());
   }
 
-  /// The depth of the instances that a waiting step can affect.
+  /// The depth of the instances that a waiting step can affect. A catch-up may bring any event.
   static int depthOf(Command step, ElementInstance at, Turn turn) {
-    return QueuedInterruptions.interrupts(step, turn) || step instanceof InstanceChange
+    return QueuedInterruptions.interrupts(step, turn)
+            || step instanceof InstanceChange
+            || step instanceof ContinueCatchUp
         ? Delay.ALL_DEPTHS
         : turn.state().elements().get(at.processInstanceKey()).callDepth();
   }

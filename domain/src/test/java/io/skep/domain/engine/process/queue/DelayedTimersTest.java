@@ -6,8 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.skep.domain.engine.EngineFixture;
 import io.skep.domain.engine.Events;
 import io.skep.domain.engine.ModelBuilder;
+import io.skep.domain.engine.TurnCause;
 import io.skep.domain.engine.admin.setting.SettingCommand.SetProcessPaused;
+import io.skep.domain.engine.process.element.PartKind;
+import io.skep.domain.engine.process.timer.TimerCommand.FireTimer;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -104,6 +109,34 @@ class DelayedTimersTest {
 
     // then
     assertEquals(fees, partition.elements("fee").size());
+  }
+
+  @Test
+  void shouldRecordThatAnOperatorHasFiredAQueuedTimer() {
+    // given
+    startAndPause(
+        ModelBuilder.process("order")
+            .start("start")
+            .parallel("fork")
+            .waitFor("first", Events.after("PT4S"))
+            .at("fork")
+            .waitFor("second", Events.after("PT1H")));
+    pass(5);
+    long second = partition.element("second").part(PartKind.TIMER);
+    var fired = new ArrayList<Long>();
+    partition.onStep(
+        step -> {
+          for (TurnCause cause : step.causes())
+            if (cause instanceof TurnCause.TimerFired(_, long key)) fired.add(key);
+        });
+
+    // when
+    partition.process(new FireTimer(second));
+    assertEquals(List.of(), fired);
+    setPaused(false);
+
+    // then
+    assertEquals(List.of(second), fired);
   }
 
   @Test

@@ -19,6 +19,7 @@ import io.skep.domain.engine.process.job.JobKind;
 import io.skep.domain.engine.process.usertask.UserTaskCommand.CompleteUserTask;
 import io.skep.domain.problem.ProblemCode;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -119,6 +120,57 @@ class QueuedInterruptionsTest {
     passDeadline();
 
     assertRefused(partition.complete(job, "{}"));
+  }
+
+  @Test
+  void shouldAcceptTheResultOfACancelingListenerBehindAFurtherDeadline() {
+    // given
+    start(
+        order()
+            .subProcess("review")
+            .start("begin")
+            .userTask("check", NO_ONE)
+            .heardBy(JobKind.CANCELING_LISTENER, "tell")
+            .interruptedBy("soon", Events.after("PT1M"))
+            .endSubProcess()
+            .interruptedBy("late", Events.after("PT1H"))
+            .task("escalate"));
+    partition.pass(Duration.ofMinutes(2));
+    ActivatedJob job = partition.activate("tell");
+    passDeadline();
+
+    // when
+    assertInstanceOf(Answer.Done.class, partition.complete(job, "{}"));
+    setPaused("order", false);
+
+    // then
+    assertEquals(1, partition.elements("escalate").size());
+  }
+
+  @Test
+  void shouldOfferNoJobOfACalledInstanceThatAQueuedSignalEnds() {
+    // given
+    partition.deploy(ModelBuilder.process("part").start("begin").task("work"));
+    start(
+        order()
+            .parallel("fork")
+            .task("first")
+            .task("second")
+            .at("fork")
+            .subProcess("around")
+            .start("inner")
+            .call("call", "part")
+            .endSubProcess()
+            .interruptedBy("stopped", Events.signal("stop")));
+    ActivatedJob first = partition.activate("first");
+    setPaused("order", true);
+    partition.complete(first, "{}");
+
+    // when
+    partition.broadcast("stop", "{}");
+
+    // then
+    assertEquals(List.of(), partition.activate("work", 1));
   }
 
   @Test
