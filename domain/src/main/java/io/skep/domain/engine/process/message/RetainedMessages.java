@@ -1,12 +1,10 @@
 package io.skep.domain.engine.process.message;
 
 import io.skep.domain.engine.Answer;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.message.MessageEvent.MessageExpired;
 import io.skep.domain.engine.process.message.MessageEvent.MessageRetained;
-import io.skep.domain.engine.process.queue.Holds;
 import io.skep.domain.engine.process.queue.Lags;
 import io.skep.domain.problem.ProblemCode;
 import org.jspecify.annotations.NullMarked;
@@ -24,9 +22,7 @@ final class RetainedMessages {
 
   /// Deletes a message whose time to live has passed, or retains it.
   static void expire(long key, MessageContent content, Turn turn) {
-    // In safe mode, a due timer does not fire, so its instance announces no lag.
-    boolean isSafeMode = Holds.of(turn.state()).isSafeMode() && turn.has(Feature.WHOLE_CAUSES);
-    if (!isSafeMode && !Lags.of(turn.state()).awaitMessage(content.tenantId(), content.name())) {
+    if (!Lags.of(turn.state()).awaitMessage(content.tenantId(), content.name())) {
       turn.append(new MessageExpired(key, content));
       return;
     }

@@ -98,7 +98,8 @@ public final class CauseGate {
     return !state.elements().queued().isEmpty()
         || !state.elements().suspended().isEmpty()
         || state.loads().hasExhausted()
-        || Restraints.exist(state);
+        || Restraints.exist(state)
+        || Lags.mayOutlastSafeMode(state);
   }
 
   /// The moment of the delayed cause that this turn runs, `null` if the turn is on time.

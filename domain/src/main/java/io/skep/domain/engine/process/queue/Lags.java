@@ -1,5 +1,7 @@
 package io.skep.domain.engine.process.queue;
 
+import static java.util.stream.Collectors.toMap;
+
 import io.skep.domain.encoding.RecordForm;
 import io.skep.domain.engine.State;
 import io.skep.domain.engine.Turn;
@@ -8,7 +10,9 @@ import io.skep.domain.engine.kernel.setting.ClusterSetting;
 import io.skep.domain.engine.kernel.setting.SettingChanged;
 import io.skep.domain.engine.process.queue.DelayCommand.AnnounceLags;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// The [Lag]s of all partitions, as one of them knows them. While a lag lasts, the messages and
@@ -58,17 +62,16 @@ public record Lags(List<Lag> all) {
   /// Brings this partition's lags up to date, and announces a change.
   static void review(Turn turn) {
     State state = turn.state();
-    List<Long> definitions = state.elements().queued().lagging();
+    List<Long> definitions = lagging(state);
     Lags known = of(state);
     if (definitions.isEmpty() && known.all.isEmpty()) return;
 
     int here = state.partitionId();
-    var own = new ArrayList<Lag>();
-    for (long key : definitions) {
-      Lag lag = known.find(here, key);
-      own.add(lag == null ? AwaitedNames.of(key, state) : lag);
-    }
     List<Lag> before = known.on(here);
+    Map<Long, Lag> byKey = before.stream().collect(toMap(Lag::definitionKey, lag -> lag));
+    var own = new ArrayList<Lag>();
+    for (long key : definitions)
+      own.add(byKey.containsKey(key) ? byKey.get(key) : AwaitedNames.of(key, state));
     if (!own.equals(before)) KeptSignals.keepOnlyFor(own, turn);
     boolean isLong = Restraints.exist(state);
     boolean isFull = KeptSignals.of(state).isFull();
@@ -76,6 +79,25 @@ public record Lags(List<Lag> all) {
     if (own.equals(before)) return;
     receive(here, own, turn);
     if (!announced(own).equals(announced(before))) announce(turn);
+  }
+
+  /// Safe mode stops timers without visiting their instances. Until those timers have fired, an
+  /// instance of any version may be late.
+  private static List<Long> lagging(State state) {
+    Holds holds = Holds.of(state);
+    boolean hasStoppedTimers =
+        holds.isSafeMode()
+            || (holds.safeModeEndedAtMs() != 0
+                && state.due().nextAtMs((key, kind) -> Restraints.allowsTimer(key, kind, state))
+                    < holds.safeModeEndedAtMs());
+    return hasStoppedTimers
+        ? Arrays.stream(state.elements().instantiated()).sorted().boxed().toList()
+        : state.elements().queued().lagging();
+  }
+
+  /// Whether lags from safe mode may be left, which only a [#review] ends.
+  static boolean mayOutlastSafeMode(State state) {
+    return Holds.of(state).safeModeEndedAtMs() != 0 && !of(state).on(state.partitionId()).isEmpty();
   }
 
   private static List<Lag> announced(List<Lag> own) {

@@ -171,11 +171,14 @@ final class DelayedPair {
     delayed.home.process(command);
   }
 
-  /// Safe mode applies to all partitions of a broker.
+  /// Safe mode begins on the partitions of one broker, which may be all, and ends on all.
   private void onBroker(Command command) {
-    tell(command.toString());
+    boolean isOnlyHome = command instanceof EnterSafeMode && story.size() % 2 == 0;
+    tell(command + (isOnlyHome ? " at home" : ""));
     for (int id = 1; id <= delayed.partitions.count(); id++)
-      delayed.partitions.get(id).process(command);
+      if (!isOnlyHome || delayed.partitions.get(id) == delayed.home)
+        delayed.partitions.get(id).process(command);
+    delayed.carryMail();
   }
 
   private void suspendOrResume() {
@@ -310,7 +313,7 @@ final class DelayedPair {
       Function<ObservedRun, EngineFixture> to, Function<ObservedRun, Command> command) {
     Command own = command.apply(delayed);
     // Like the leader of a partition.
-    if (Holds.of(delayed.home.engine().state()).isSafeMode()
+    if (Holds.of(to.apply(delayed).engine().state()).isSafeMode()
         && own.rules().adds() != Command.Adds.NOTHING) return false;
     Answer answer = to.apply(delayed).process(own).answer();
     tell(own + ": " + answer);

@@ -28,6 +28,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Messages and signals reach an instance that a delay has kept from waiting for them.
 class KeptForDelaysTest {
@@ -115,6 +116,38 @@ class KeptForDelaysTest {
 
     // then
     assertEquals(1, home.elements("next").size());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldDeliverAReplyFromAnotherBrokerBehindATimerThatSafeModeStops(boolean isSignal) {
+    // given
+    key = partitions.correlationKeyOf(3);
+    partitions.deploy(
+        ModelBuilder.process("order")
+            .start("start")
+            .waitFor("first", Events.after("PT4S"))
+            .waitFor("answer", isSignal ? Events.signal("answer") : Events.message("answer", "id"))
+            .task("next"));
+    home.create("order", "{\"id\":\"%s\"}".formatted(key));
+    home.process(new QueueCommand.EnterSafeMode(Long.MAX_VALUE));
+    partitions.settle();
+    pass(Duration.ofSeconds(5));
+
+    // when
+    if (isSignal) partitions.get(3).broadcast("answer", "{}");
+    else partitions.publish("answer", key, "{}", Duration.ZERO);
+    partitions.settle();
+    pass(Duration.ofSeconds(5));
+    home.process(new QueueCommand.EndSafeMode());
+    partitions.settle();
+    pass(Duration.ofSeconds(1));
+    partitions.settle();
+
+    // then
+    assertEquals(1, home.elements("next").size());
+    for (int id = 1; id <= 3; id++)
+      assertEquals(List.of(), Lags.of(partitions.get(id).state()).all());
   }
 
   @Test
