@@ -24,32 +24,32 @@
     <module>ports-in</module>
     <module>libs/crypto</module>
     <module>libs/threads</module>
-    <module>libs/policy</module>
-    <module>libs/analysis</module>
-    <module>partition</module>
-    <module>gateway</module>
+    <module>use-cases/policy</module>
+    <module>use-cases/analysis</module>
+    <module>use-cases/partition</module>
+    <module>use-cases/gateway</module>
     <module>testing/simulation</module>
     <module>libs/http-server</module>
     <module>adapters-grpc</module>
     <module>adapters-sbe</module>
     <module>libs/disk</module>
     <module>libs/state-store</module>
-    <module>adapters-backup</module>
-    <module>adapters-documents</module>
-    <module>adapters-secrets</module>
-    <module>adapters-history</module>
-    <module>adapters-config</module>
+    <module>adapters/backup</module>
+    <module>adapters/documents</module>
+    <module>adapters/secrets</module>
+    <module>adapters/history</module>
+    <module>adapters/config</module>
     <module>adapters-raft</module>
     <module>adapters-http</module>
-    <module>adapters-bpmn</module>
-    <module>adapters-export</module>
-    <module>adapters-access</module>
-    <module>adapters-rest</module>
-    <module>adapters-connectors</module>
+    <module>adapters/bpmn</module>
+    <module>adapters/export</module>
+    <module>adapters/access</module>
+    <module>adapters/rest</module>
+    <module>adapters/connectors</module>
     <module>clients/api</module>
     <module>clients/converter</module>
     <module>clients/mover</module>
-    <module>adapters-tracing</module>
+    <module>adapters/tracing</module>
     <module>clients/cli</module>
     <module>clients/devtools</module>
     <module>clients/console</module>

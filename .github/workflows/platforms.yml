@@ -49,7 +49,7 @@ jobs:
       # The tests of the scripts need the GNU tools of Linux.
       - name: Run the unit tests of the engine and its storage
         if: runner.os != 'Linux'
-        run: mvn -B -ntp test -pl domain,libs/disk,libs/state-store,adapters-documents,adapters-history -am
+        run: mvn -B -ntp test -pl domain,libs/disk,libs/state-store,adapters/documents,adapters/history -am
       - name: Run all unit tests and the tour
         if: runner.os == 'Linux'
         run: bin/test -B -ntp

@@ -42,7 +42,7 @@
               <exportAntProperties>true</exportAntProperties>
               <target>
                 <property name="restDescription" relative="true" basedir="${user.dir}"
-                          location="${project.basedir}/../../adapters-rest/src/main/resources/io/skep/adapter/rest/openapi.yaml"/>
+                          location="${project.basedir}/../../adapters/rest/src/main/resources/io/skep/adapter/rest/openapi.yaml"/>
                 <property name="monitoringDescription" relative="true" basedir="${user.dir}"
                           location="${project.basedir}/src/main/openapi/monitoring.yaml"/>
               </target>

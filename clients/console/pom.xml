@@ -11,7 +11,7 @@
   </parent>
   <artifactId>console</artifactId>
   <name>Skep :: console</name>
-  <description>The page on port 8080: files that adapters-rest serves from /console of the class path</description>
+  <description>The page on port 8080: files that adapters/rest serves from /console of the class path</description>
 
   <build>
     <plugins>

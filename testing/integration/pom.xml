@@ -95,7 +95,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <systemPropertyVariables>
-            <!-- The tests of adapters-access and DirectoryIT hash passwords at the real cost. -->
+            <!-- The tests of adapters/access and DirectoryIT hash passwords at the real cost. -->
             <skep.test.passwordHashIterations>1000</skep.test.passwordHashIterations>
           </systemPropertyVariables>
         </configuration>

@@ -38,11 +38,11 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /// Generates `docs/reference/metrics.md` from a scrape in which every meter of this module is in
-/// use, and from the source code of `adapters-export`. No other module of the server has meters.
+/// use, and from the source code of `adapters/export`. No other module of the server has meters.
 class MetricsReferenceTest {
   private static final Path FILE = Path.of("../docs/reference/metrics.md");
   private static final Path METERS = Path.of("src/main/java");
-  private static final Path EXPORT_METERS = Path.of("../adapters-export/src/main/java");
+  private static final Path EXPORT_METERS = Path.of("../adapters/export/src/main/java");
 
   private static final String INTRODUCTION =
       """

@@ -18,12 +18,19 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LayoutTest {
   private static final Pattern ALLOWED =
       Pattern.compile(
-          "domain|ports-in|ports-out|gateway|partition|adapters-[a-z]+|bootstrap|examples"
-              + "|(clients|libs|testing)/[a-z0-9/-]+");
+          "domain|ports-(in|out)|adapters-(grpc|http|raft|sbe)|bootstrap|examples"
+              + "|(adapters|use-cases|libs|clients)/[a-z0-9-]+|testing/[a-z0-9/-]+");
 
-  /// A new module that is not an adapter goes into `libs/`, `clients/` or `testing/`.
   @Test
-  void shouldKeepOnlyTheServerAndExamplesAtTheTopLevel() throws IOException {
+  void shouldShowEveryGroupOfModulesInTheReadme() throws IOException {
+    String readme = Files.readString(MavenModules.ROOT.resolve("README.md"));
+
+    for (String module : MavenModules.directories())
+      assertTrue(readme.contains("[`%s`](".formatted(module.split("/", -1)[0])), module);
+  }
+
+  @Test
+  void shouldKeepOnlyTheFixedModulesAndExamplesAtTheTopLevel() throws IOException {
     List<String> modules = MavenModules.directories();
 
     assertTrue(modules.contains("domain"));
@@ -31,13 +38,13 @@ class LayoutTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"cli", "tools/cli", "adapters-rest/search"})
+  @ValueSource(strings = {"cli", "tools/cli", "adapters/rest/search", "adapters-kafka"})
   void shouldRejectModuleElsewhere(String module) {
     assertFalse(ALLOWED.matcher(module).matches());
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "clients", "libs", "testing"})
+  @ValueSource(strings = {"", "adapters", "clients", "libs", "testing", "use-cases"})
   void shouldBuildEveryModuleIn(String group) throws IOException {
     var unlisted = new TreeSet<String>();
     try (var directories = Files.newDirectoryStream(MavenModules.ROOT.resolve(group))) {

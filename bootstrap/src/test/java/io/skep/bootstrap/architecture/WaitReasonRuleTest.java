@@ -26,7 +26,7 @@ class WaitReasonRuleTest {
           "clients/console/src",
           "clients/devtools/src/main",
           "clients/test-kit/src/main",
-          "adapters-rest/src/main/java/io/skep/adapter/rest/mcp",
+          "adapters/rest/src/main/java/io/skep/adapter/rest/mcp",
           "bootstrap/src/main/java/io/skep/bootstrap/embedded");
 
   private static final Pattern COMMENT = Pattern.compile("(?m)^\\s*(//|/\\*|\\*).*$");
@@ -73,7 +73,7 @@ class WaitReasonRuleTest {
   @Test
   void shouldDescribeEveryCodeInTheApi() throws IOException {
     String codes = String.join(", ", Stream.of(WaitReason.Code.values()).map(Enum::name).toList());
-    Path api = Path.of("../adapters-rest/src/main/resources/io/skep/adapter/rest/openapi.yaml");
+    Path api = Path.of("../adapters/rest/src/main/resources/io/skep/adapter/rest/openapi.yaml");
 
     assertTrue(Files.readString(api).contains("One of " + codes + "."), codes);
   }

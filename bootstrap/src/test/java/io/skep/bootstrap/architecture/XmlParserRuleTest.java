@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Keeps the parsing of deployed models in `adapters-bpmn`. It reads sources, so that it also
+/// Keeps the parsing of deployed models in `adapters/bpmn`. It reads sources, so that it also
 /// covers the modules that are not in the jar.
 class XmlParserRuleTest {
   private static final Pattern PARSER =
@@ -28,9 +28,9 @@ class XmlParserRuleTest {
   /// The beginnings of the paths that may use an XML parser.
   private static final List<String> ALLOWED =
       List.of(
-          "adapters-bpmn/",
+          "adapters/bpmn/",
           // It reads only the encoding in the declaration, of DMN files too.
-          "adapters-history/src/main/java/io/skep/adapter/history/index/XmlText.java",
+          "adapters/history/src/main/java/io/skep/adapter/history/index/XmlText.java",
           // It rewrites Camunda 7 files, and preserves their formatting.
           "clients/converter/src/main/java/io/skep/converter/xml/",
           // It reads the files of other engines, before they are deployed.
@@ -81,6 +81,6 @@ class XmlParserRuleTest {
       })
   void shouldCatchAParserInAnotherModule(String source) {
     assertTrue(violates("clients/cli/src/main/java/io/skep/cli/ReadsModels.java", source));
-    assertFalse(violates("adapters-bpmn/src/main/java/io/skep/ReadsModels.java", source));
+    assertFalse(violates("adapters/bpmn/src/main/java/io/skep/ReadsModels.java", source));
   }
 }

@@ -179,7 +179,7 @@ final class LimitsPage {
     setting("open requests and REST connections", "skep.gateway.maxCalls", "503");
     fixed(
         "bytes of REST headers, including the token",
-        "adapters-rest",
+        "adapters/rest",
         "RestServer.MAX_HEADER_BYTES",
         "431");
     fixed(
@@ -198,12 +198,12 @@ final class LimitsPage {
     fixed("bytes of a cluster variable", "domain", "ClusterVariables.MAX_BYTES", REFUSED);
     fixed(
         "entries of a cluster variable's metadata",
-        "adapters-rest",
+        "adapters/rest",
         "ClusterVariableRoutes.MAX_METADATA",
         REFUSED);
     fixed(
         "bytes of a secret's file",
-        "adapters-secrets",
+        "adapters/secrets",
         "DirectorySecrets.MAX_BYTES",
         "an incident");
     fixed(
@@ -260,17 +260,17 @@ final class LimitsPage {
     fixed("items of a page", "domain", "Page.MAX_LIMIT", REFUSED);
     fixed(
         "characters of a page",
-        "gateway",
+        "use-cases/gateway",
         "PartitionQueries.MAX_PAGE_CHARS",
         "the page ends early; also at a twelfth of the gateway's heap");
     fixed(
         "items counted for `totalItems`, per partition",
-        "adapters-history",
+        "adapters/history",
         "ResultReader.MOST_COUNTED",
         "`hasMoreTotalItems`");
     fixed(
         "characters of the groups in a statistics result, per partition",
-        "adapters-history",
+        "adapters/history",
         "GroupCounts.MOST_CHARS",
         "an error");
     fixed("buckets in throughput statistics", "ports-in", "TimeStatistics.MAX_BUCKETS", REFUSED);
@@ -279,29 +279,29 @@ final class LimitsPage {
 
   private void models() {
     group("Models and expressions");
-    fixed("nesting depth of XML elements", "adapters-bpmn", "XmlLimits.MAX_DEPTH", REFUSED);
-    fixed("attributes of one XML element", "adapters-bpmn", "XmlLimits.MAX_ATTRIBUTES", REFUSED);
-    fixed("characters of an XML name", "adapters-bpmn", "XmlLimits.MAX_NAME", REFUSED);
+    fixed("nesting depth of XML elements", "adapters/bpmn", "XmlLimits.MAX_DEPTH", REFUSED);
+    fixed("attributes of one XML element", "adapters/bpmn", "XmlLimits.MAX_ATTRIBUTES", REFUSED);
+    fixed("characters of an XML name", "adapters/bpmn", "XmlLimits.MAX_NAME", REFUSED);
     fixed(
         "length of a chain of required decisions",
-        "adapters-bpmn",
+        "adapters/bpmn",
         "Requirements.MAX_DEPTH",
         REFUSED);
     fixed(
         "evaluations that one decision requires",
-        "adapters-bpmn",
+        "adapters/bpmn",
         "Requirements.MAX_EVALUATIONS",
         REFUSED);
     fixed(
         "nesting depth of brackets in an expression",
-        "adapters-bpmn",
+        "adapters/bpmn",
         "FeelGrammar.MAX_BRACKETS",
         REFUSED);
-    fixed("nesting depth of operators", "adapters-bpmn", "FeelGrammar.MAX_DEPTH", REFUSED);
-    fixed("steps of one evaluation", "adapters-bpmn", "Budget.STEPS", INCIDENT);
+    fixed("nesting depth of operators", "adapters/bpmn", "FeelGrammar.MAX_DEPTH", REFUSED);
+    fixed("steps of one evaluation", "adapters/bpmn", "Budget.STEPS", INCIDENT);
     byHeap("MB of values in one evaluation", HeapLimits.UNKNOWN.workMegabytes());
-    fixed("nesting depth of evaluations", "adapters-bpmn", "Budget.DEPTH", INCIDENT);
-    fixed("digits of a number", "adapters-bpmn", "Budget.DIGITS", INCIDENT);
+    fixed("nesting depth of evaluations", "adapters/bpmn", "Budget.DEPTH", INCIDENT);
+    fixed("digits of a number", "adapters/bpmn", "Budget.DIGITS", INCIDENT);
   }
 
   private void instances() {
@@ -387,19 +387,19 @@ final class LimitsPage {
     row("JSON values of a response", "one for each kB of the heap", "the job fails", "");
     fixed(
         "headers of a response",
-        "adapters-connectors",
+        "adapters/connectors",
         "GuardedHttp.MOST_HEADERS",
         "the job fails");
     fixed(
         "bytes of one response header",
-        "adapters-connectors",
+        "adapters/connectors",
         "GuardedHttp.LONGEST_HEADER_BYTES",
         "the job fails");
-    fixed("redirects of a call", "adapters-connectors", "Redirects.MOST", "the job fails");
-    fixed("documents in a body", "adapters-connectors", "RequestBodies.MOST_DOCUMENTS", INCIDENT);
+    fixed("redirects of a call", "adapters/connectors", "Redirects.MOST", "the job fails");
+    fixed("documents in a body", "adapters/connectors", "RequestBodies.MOST_DOCUMENTS", INCIDENT);
     fixed(
         "documents that the expressions of a job create",
-        "adapters-connectors",
+        "adapters/connectors",
         "ConnectorFunctions.MOST_DOCUMENTS",
         INCIDENT);
   }
@@ -411,13 +411,13 @@ final class LimitsPage {
         "requests per second, per context and gateway", "skep.connectors.webhooks.maxRate", "429");
     fixed(
         "characters of a context",
-        "adapters-connectors",
+        "adapters/connectors",
         "WebhookReader.MAX_CONTEXT_LENGTH",
         "a warning");
-    fixed("bytes of a JWK set", "adapters-connectors", "JwkSets.MAX_BYTES", "503");
+    fixed("bytes of a JWK set", "adapters/connectors", "JwkSets.MAX_BYTES", "503");
     fixed(
         "requests that wait for partition 1",
-        "adapters-connectors",
+        "adapters/connectors",
         "CatalogCopy.MOST_WAITING",
         "503");
   }
@@ -449,7 +449,7 @@ final class LimitsPage {
         "400");
     fixed(
         "characters of a password",
-        "gateway",
+        "use-cases/gateway",
         "DirectoryChangesUseCase.MAX_PASSWORD_LENGTH",
         "400");
     fixed("saved views and dashboards of one owner", "domain", "ViewLimits.MAX_OWN_VIEWS", "400");

@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/// Writes turns to a [HistoryFile] a while after they came, by the rules of `adapters-history`. It
+/// Writes turns to a [HistoryFile] a while after they came, by the rules of `adapters/history`. It
 /// takes what it is given for granted: whether that has holes is the partition's matter.
 final class HistoryWriter {
   private static final int GATHER_MS = 400;

@@ -13,7 +13,7 @@ import java.nio.ByteBuffer;
 import java.util.BitSet;
 import java.util.List;
 
-/// A replica's record stream and one exporter, by the rules of `adapters-export`, which has threads
+/// A replica's record stream and one exporter, by the rules of `adapters/export`, which has threads
 /// and files and cannot run here. The partition brings the records and says when to sync; the
 /// exporter runs where the partition is led; its position goes through the log; what a snapshot has
 /// jumped over is fetched from other replicas.

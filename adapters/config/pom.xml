@@ -1,0 +1,84 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.skep</groupId>
+    <artifactId>skep-parent</artifactId>
+    <version>0.7.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>adapters-config</artifactId>
+  <name>Skep :: adapters-config</name>
+  <description>Reads the configuration from files, environment variables and flags, and builds the settings of the other adapters</description>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.skep</groupId>
+      <artifactId>adapters-access</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.skep</groupId>
+      <artifactId>crypto</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.skep</groupId>
+      <artifactId>adapters-backup</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.skep</groupId>
+      <artifactId>adapters-connectors</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.skep</groupId>
+      <artifactId>adapters-export</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.skep</groupId>
+      <artifactId>adapters-grpc</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.skep</groupId>
+      <artifactId>adapters-history</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.skep</groupId>
+      <artifactId>adapters-http</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.skep</groupId>
+      <artifactId>adapters-raft</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.skep</groupId>
+      <artifactId>adapters-rest</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.skep</groupId>
+      <artifactId>adapters-sbe</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.skep</groupId>
+      <artifactId>adapters-tracing</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.snakeyaml</groupId>
+      <artifactId>snakeyaml-engine</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.skep</groupId>
+      <artifactId>domain</artifactId>
+      <type>test-jar</type>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+        <filtering>true</filtering>
+      </resource>
+    </resources>
+  </build>
+</project>
