@@ -285,7 +285,9 @@ public final class CauseGate {
       if (at == null) {
         // A message step is no cause. Behind others, it would keep its message from them.
         at = QueuedSteps.subscriberOf(step, turn);
-        if (at != null && !waiting.containsKey(rootOf(at).key()) && isBehind(at)) at = null;
+        if (at != null
+            && !waiting.containsKey(rootOf(at).key())
+            && (isBehind(at) || (step instanceof CorrelateMessage && isAhead(at)))) at = null;
       }
       if (at != null) {
         Waiting earlier = waiting.get(rootOf(at).key());
@@ -293,6 +295,11 @@ public final class CauseGate {
       } else if (!(step instanceof ElementStep)) shared.add(step);
     }
     if (!shared.isEmpty()) turn.append(new FollowUpsLeft(-1, shared));
+  }
+
+  /// Whether a called instance continues without its stopped callers.
+  private boolean isAhead(ElementInstance at) {
+    return independent.contains(at.processInstanceKey());
   }
 
   private Waiting startWaiting(ElementInstance at, Delay.Status status) {

@@ -129,10 +129,20 @@ public final class Delays {
 
   /// The moment for something that belongs to the cause that an element instance has had last.
   public static Moment first(ElementInstance at, Turn turn) {
-    Delay delay = rootOf(at, turn).delay();
+    ElementInstance root = rootOf(at, turn);
+    Delay delay = root.delay();
     if (delay == null || delay.rest() == null || !delay.rest().isAfter(delay.current()))
       return Moment.FIRST;
-    return rootOf(at, turn).key() == at.processInstanceKey() ? Moment.FIRST : delay.rest();
+    // Once its callers continue, a called instance has their current cause.
+    boolean isAhead =
+        root.key() != at.processInstanceKey() && (delay.isStopped() || root.isSuspended());
+    return isAhead ? delay.rest() : Moment.FIRST;
+  }
+
+  /// Marks an element's root instance as delayed since a moment, unless it is delayed already.
+  public static void begin(ElementInstance at, Moment since, Turn turn) {
+    ElementInstance root = rootOf(at, turn);
+    if (root.delay() == null) change(root.key(), Delay.since(since), turn);
   }
 
   /// Queues a cause of one step.

@@ -58,7 +58,11 @@ public final class QueuedTimers {
     if (timer.isQueued()) return;
     turn.append(new TimerQueued(timer.key(), true));
     var step = new TriggerQueuedTimer(timer.key(), false, seenAtMs);
-    Delays.queue(holderOf(timer, turn), momentOf(timer, turn), step, turn);
+    ElementInstance holder = holderOf(timer, turn);
+    // An instance is not late before the timer exists, whatever its date.
+    if (timer.start().dueAtMs() <= holder.startedAtMs())
+      Delays.begin(holder, new Moment(holder.startedAtMs(), timer.key(), true), turn);
+    Delays.queue(holder, momentOf(timer, turn), step, turn);
   }
 
   private static Moment momentOf(Timer timer, Turn turn) {
