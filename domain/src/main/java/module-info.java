@@ -71,7 +71,7 @@ module io.skep.domain {
   exports io.skep.domain.engine.process.usertask.listener;
   exports io.skep.domain.engine.process.variable;
   exports io.skep.domain.expression;
-  exports io.skep.domain.guard;
+  exports io.skep.domain.requirement;
   exports io.skep.domain.json;
   exports io.skep.domain.limit;
   exports io.skep.domain.problem;

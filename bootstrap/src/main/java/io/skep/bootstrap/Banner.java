@@ -5,7 +5,7 @@ import io.skep.adapter.config.GatewayConfig;
 import io.skep.adapter.config.Version;
 import io.skep.adapter.grpc.GatewayApiSettings;
 import io.skep.adapter.http.MonitoringSettings;
-import io.skep.adapter.rest.RestSettings;
+import io.skep.adapter.rest.http.RestSettings;
 import io.skep.bootstrap.system.BrokerMemory;
 import java.util.ArrayList;
 import java.util.List;

@@ -30,7 +30,7 @@ import io.skep.bootstrap.embedded.RecordsModule;
 import io.skep.bootstrap.system.SystemModule;
 import io.skep.gateway.GatewayUseCasesModule;
 import io.skep.gateway.access.DirectoryCopyModule;
-import io.skep.gateway.admin.BackupsModule;
+import io.skep.gateway.backup.BackupsModule;
 import io.skep.gateway.directory.DirectoryUseCasesModule;
 import io.skep.gateway.document.DocumentUseCasesModule;
 import io.skep.gateway.notification.NotifierModule;

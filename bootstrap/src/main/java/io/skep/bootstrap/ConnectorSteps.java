@@ -2,8 +2,6 @@ package io.skep.bootstrap;
 
 import io.skep.adapter.config.BrokerConfig;
 import io.skep.adapter.config.GatewayConfig;
-import io.skep.adapter.connector.ConnectorCore;
-import io.skep.adapter.connector.ConnectorSettings;
 import io.skep.adapter.connector.OutboundConnectors;
 import io.skep.adapter.connector.core.Cluster;
 import io.skep.adapter.connector.core.Documents;
@@ -13,6 +11,8 @@ import io.skep.adapter.connector.http.MemberPorts;
 import io.skep.adapter.connector.http.Resolver;
 import io.skep.adapter.connector.identity.PodIdentities;
 import io.skep.adapter.connector.job.ConnectorWorker;
+import io.skep.adapter.connector.setting.ConnectorCore;
+import io.skep.adapter.connector.setting.ConnectorSettings;
 import io.skep.adapter.connector.webhook.WebhookConnector;
 import io.skep.domain.cluster.Address;
 import io.skep.domain.cluster.Broker;
@@ -79,14 +79,15 @@ final class ConnectorSteps {
             new JsonFeel(ports.reader(), InstantSource.system()),
             http,
             new Documents(ports.documents(), cluster),
-            ports.secretStore(),
-            PodIdentities.of(settings.identities(), System.getenv(), http, InstantSource.system()));
+            ports.secretStore());
+    var identities =
+        PodIdentities.of(settings.identities(), System.getenv(), http, InstantSource.system());
     boolean servesWebhooks = ConnectorSettings.WEBHOOK_TYPES.stream().anyMatch(settings::serves);
     ports.inbound().use(settings, servesWebhooks ? webhooks(core, ports) : null);
     steps.then("connectorCalls", () -> {}, core.http()::close);
     var worker =
         new ConnectorWorker(
-            OutboundConnectors.of(core, InstantSource.system()),
+            OutboundConnectors.of(core, identities, InstantSource.system()),
             core,
             ports.jobs(),
             ports.topology(),

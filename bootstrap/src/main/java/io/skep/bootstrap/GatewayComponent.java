@@ -22,7 +22,7 @@ import io.skep.bootstrap.system.SystemModule;
 import io.skep.gateway.GatewayStatusModule;
 import io.skep.gateway.GatewayUseCasesModule;
 import io.skep.gateway.access.DirectoryCopyModule;
-import io.skep.gateway.admin.ForwardedBackupsModule;
+import io.skep.gateway.backup.ForwardedBackupsModule;
 import io.skep.gateway.directory.DirectoryUseCasesModule;
 import io.skep.gateway.document.DocumentUseCasesModule;
 import io.skep.gateway.savedview.SavedViewsModule;

@@ -1,7 +1,7 @@
 package io.skep.bootstrap;
 
-import io.skep.adapter.connector.ConnectorSettings;
 import io.skep.adapter.connector.ConnectorWarnings;
+import io.skep.adapter.connector.setting.ConnectorSettings;
 import io.skep.adapter.connector.webhook.WebhookConnector;
 import io.skep.domain.engine.Answer.ResourcesDeployed;
 import io.skep.domain.engine.process.deployment.Resource;

@@ -5,9 +5,9 @@ import io.skep.adapter.raft.membership.AddressBook;
 import io.skep.adapter.raft.membership.ClusterMembership;
 import io.skep.adapter.raft.membership.Extension;
 import io.skep.adapter.raft.membership.GossipNode;
-import io.skep.adapter.raft.membership.GuardWatch;
 import io.skep.adapter.raft.membership.LinkWatch;
 import io.skep.adapter.raft.membership.PeerAddresses;
+import io.skep.adapter.raft.membership.RequirementWatch;
 import io.skep.adapter.raft.membership.SharedPauses;
 import io.skep.adapter.raft.proof.ProofGate;
 import io.skep.adapter.raft.ratis.PeerNames;
@@ -23,7 +23,7 @@ import io.skep.adapter.raft.storage.RunMarker;
 import io.skep.disk.Disk;
 import io.skep.domain.cluster.Address;
 import io.skep.domain.cluster.Broker;
-import io.skep.domain.guard.GuardSettings;
+import io.skep.domain.requirement.RequirementSettings;
 import io.skep.port.in.DiskRoom;
 import io.skep.port.in.TransferLimit;
 import io.skep.port.out.BrokerClient;
@@ -50,11 +50,11 @@ public final class BrokerInternalApi implements InternalApi {
   private final FollowerCalls followers;
 
   /// `null` if this broker neither compares guards nor probes other brokers, as is the next.
-  private final GuardSettings guards;
+  private final RequirementSettings guards;
 
   private final BrokerClient brokers;
 
-  private GuardWatch guardWatch;
+  private RequirementWatch guardWatch;
   private volatile RunningApi running;
   private volatile @Nullable RunMarker run;
   private boolean abandoned;
@@ -70,7 +70,7 @@ public final class BrokerInternalApi implements InternalApi {
       DiskRoom disk,
       TransferLimit transfers,
       BrokerClient brokers,
-      GuardSettings guards) {
+      RequirementSettings guards) {
     this(
         settings,
         membership,
@@ -102,7 +102,7 @@ public final class BrokerInternalApi implements InternalApi {
       TransferLimit transfers,
       Promises promises,
       FollowerCalls followers,
-      GuardSettings guards,
+      RequirementSettings guards,
       BrokerClient brokers) {
     this.brokers = brokers;
     this.guards = guards;
@@ -149,7 +149,8 @@ public final class BrokerInternalApi implements InternalApi {
         var extension = new Extension(gossip::extend, membership.runId());
         membership.watch(new SharedPauses(extension, true));
         guardWatch =
-            GuardWatch.ofBroker(settings, guards, directory, membership, extension::publishGuards);
+            RequirementWatch.ofBroker(
+                settings, guards, directory, membership, extension::publishGuards);
         membership.watch(guardWatch);
         int self = settings.nodeId();
         membership.watch(

@@ -3,12 +3,12 @@ package io.skep.adapter.raft;
 import io.skep.adapter.raft.membership.ClusterMembership;
 import io.skep.adapter.raft.membership.Extension;
 import io.skep.adapter.raft.membership.GossipNode;
-import io.skep.adapter.raft.membership.GuardWatch;
 import io.skep.adapter.raft.membership.LinkWatch;
 import io.skep.adapter.raft.membership.ProfileCodec;
+import io.skep.adapter.raft.membership.RequirementWatch;
 import io.skep.adapter.raft.membership.SharedPauses;
 import io.skep.domain.cluster.reach.BrokenLink;
-import io.skep.domain.guard.GuardSettings;
+import io.skep.domain.requirement.RequirementSettings;
 import io.skep.port.out.BrokerClient;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
@@ -20,7 +20,7 @@ public final class GatewayInternalApi implements InternalApi {
   private final ClusterMembership membership;
 
   /// `null` if this gateway neither compares guards nor probes brokers, as is the next.
-  private final GuardSettings guards;
+  private final RequirementSettings guards;
 
   private final BrokerClient brokers;
 
@@ -34,7 +34,7 @@ public final class GatewayInternalApi implements InternalApi {
   GatewayInternalApi(
       GatewayMemberSettings settings,
       ClusterMembership membership,
-      GuardSettings guards,
+      RequirementSettings guards,
       BrokerClient brokers) {
     this.brokers = brokers;
     this.guards = guards;
@@ -58,7 +58,7 @@ public final class GatewayInternalApi implements InternalApi {
     if (guards != null) {
       var extension = new Extension(gossip::extend);
       membership.watch(new SharedPauses(extension, false));
-      membership.watch(GuardWatch.ofGateway(id, guards, extension::publishGuards));
+      membership.watch(RequirementWatch.ofGateway(id, guards, extension::publishGuards));
       membership.watch(
           new LinkWatch(id, BrokenLink.GATEWAY, brokers, extension, settings.electionTimeout()));
     }

@@ -2,7 +2,7 @@ package io.skep.adapter.raft;
 
 import io.skep.adapter.raft.log.LogExtension;
 import io.skep.adapter.raft.log.LogReplay;
-import io.skep.adapter.raft.membership.GuardFile;
+import io.skep.adapter.raft.membership.RequirementFile;
 import io.skep.adapter.raft.settings.InternalApiSettings;
 import io.skep.adapter.raft.settings.LogCache;
 import io.skep.adapter.raft.storage.BrokerMarker;
@@ -94,7 +94,7 @@ public final class RestoredData {
       ClusterLayout layout = layout(distribution, former);
       try (BrokerMarker marker = BrokerMarker.claim(logs, settings)) {
         marker.markAsRestored(point.fingerprint());
-        new GuardFile(logs).create();
+        new RequirementFile(logs).create();
         marker.keep(layout);
         for (Replicas held : distribution.of(settings.nodeId()))
           bytes += restore(held.partitionId(), marker);

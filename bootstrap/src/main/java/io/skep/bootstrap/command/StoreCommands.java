@@ -8,7 +8,7 @@ import io.skep.adapter.http.BackupPages;
 import io.skep.api.Json;
 import io.skep.cli.cluster.BackupStoreAccess;
 import io.skep.cli.output.Problem;
-import io.skep.gateway.admin.BackupCatalog;
+import io.skep.gateway.backup.BackupCatalog;
 import io.skep.port.in.backup.Backups.BackupException;
 import io.skep.port.out.backup.BackupSource.FetchedErasures;
 import java.io.IOException;

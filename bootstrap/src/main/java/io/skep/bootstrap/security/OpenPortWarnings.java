@@ -4,7 +4,7 @@ import io.skep.adapter.access.AccessSettings;
 import io.skep.adapter.config.BrokerConfig;
 import io.skep.adapter.config.GatewayConfig;
 import io.skep.adapter.grpc.GatewayApiSettings;
-import io.skep.adapter.rest.RestSettings;
+import io.skep.adapter.rest.http.RestSettings;
 import io.skep.crypto.member.MemberSecrets;
 import io.skep.domain.cluster.Address;
 import java.net.InetAddress;

@@ -144,6 +144,8 @@ class ArchitectureTest {
     "library io.camunda.zeebe.model.., domain.ReadsModels",
     "converterKnowsNothingOfTheRest, converter.KnowsAnAdapter",
     "raftHasNoCycles, adapter.raft.log.KnowsItsCaller",
+    "restHasNoCycles, adapter.rest.job.KnowsTheWiring",
+    "connectorsHaveNoCycles, adapter.connector.job.KnowsTheWiring",
     "commandLineHasNoCycles, cli.job.KnowsItsCaller",
     "commandLineKnowsNothingOfTheRest, cli.KnowsAnAdapter",
     "devtoolsKnowOnlyDomainAndCommandLine, devtools.KnowsAnAdapter",

@@ -607,6 +607,8 @@ record Rules(String root) {
     rules.put("converterKnowsNothingOfTheRest", converterKnowsNothingOfTheRest());
     rules.put("partitionHasNoCycles", partitionHasNoCycles());
     rules.put("gatewayHasNoCycles", gatewayHasNoCycles());
+    rules.put("restHasNoCycles", hasNoCycles("adapter.rest"));
+    rules.put("connectorsHaveNoCycles", hasNoCycles("adapter.connector"));
     rules.put("analysisHasNoCycles", hasNoCycles("analysis"));
     rules.putAll(new ModuleRules(root, deterministic()).all());
     rules.put("onlyCodecsNameEnvelopes", EnvelopeRules.onlyCodecsNameEnvelopes(root));

@@ -1,9 +1,9 @@
 package io.skep.port.in;
 
 import io.skep.domain.cluster.admission.ReplicaHold;
-import io.skep.domain.guard.GuardStatus;
 import io.skep.domain.protocol.ErasureReport;
 import io.skep.domain.protocol.QueryResult.HistoryStatus;
+import io.skep.domain.requirement.RequirementStatus;
 import io.skep.port.in.document.DocumentReport;
 import io.skep.port.out.UncleanExits;
 import java.util.List;
@@ -113,7 +113,7 @@ public interface NodeStatus {
   record Check(String name, boolean isUp, String detail) {
     /// Returns the check `guards` if there is a problem. It is down only on a node that is not
     /// accepted, because restarting this node would not correct another one.
-    public static List<Check> ofGuards(GuardStatus guards) {
+    public static List<Check> ofGuards(RequirementStatus guards) {
       return guards.problem().isEmpty()
           ? List.of()
           : List.of(new Check("guards", guards.isAccepted(), guards.problem()));

@@ -5,7 +5,7 @@ import io.skep.domain.cluster.Topology;
 import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.cluster.reach.Reachability;
 import io.skep.domain.engine.Engine;
-import io.skep.domain.guard.GuardStatus;
+import io.skep.domain.requirement.RequirementStatus;
 import java.util.function.Consumer;
 
 /// Who is in the cluster and who leads what.
@@ -36,8 +36,8 @@ public interface Membership {
 
   /// Whether this node has the guards that the cluster requires, and which nodes lack some. A
   /// gateway that is not accepted has an empty [#topology]. Does not block.
-  default GuardStatus guards() {
-    return GuardStatus.OK;
+  default RequirementStatus guards() {
+    return RequirementStatus.OK;
   }
 
   /// Which links between members are broken, as of at most a second ago. Does not block.

@@ -16,7 +16,7 @@ import io.skep.domain.cluster.layout.Founding;
 import io.skep.domain.cluster.layout.LayoutProgress;
 import io.skep.domain.cluster.reach.Reachability;
 import io.skep.domain.engine.Engine;
-import io.skep.domain.guard.GuardStatus;
+import io.skep.domain.requirement.RequirementStatus;
 import io.skep.port.out.Membership;
 import io.skep.port.out.ProviderPauses;
 import java.util.ArrayList;
@@ -75,7 +75,7 @@ public final class ClusterMembership implements Membership, PeerAddresses {
   private volatile Topology topology = Topology.unknown();
 
   /// `null` before the start, and on a broker that keeps its data in memory.
-  private volatile GuardWatch guards;
+  private volatile RequirementWatch guards;
 
   /// `null` in the same cases.
   private volatile LinkWatch links;
@@ -174,7 +174,7 @@ public final class ClusterMembership implements Membership, PeerAddresses {
 
   /// Compares this member's guards with the cluster's from now on. To be called before gossip
   /// starts.
-  public void watch(GuardWatch watch) {
+  public void watch(RequirementWatch watch) {
     synchronized (this) {
       guards = watch;
       hidesBrokers = self == null;
@@ -205,9 +205,9 @@ public final class ClusterMembership implements Membership, PeerAddresses {
   }
 
   @Override
-  public GuardStatus guards() {
-    GuardWatch watch = guards;
-    return watch == null ? GuardStatus.OK : watch.status();
+  public RequirementStatus guards() {
+    RequirementWatch watch = guards;
+    return watch == null ? RequirementStatus.OK : watch.status();
   }
 
   /// Whether this broker's guards allow it to open partitions. To be asked once it has heard from

@@ -34,7 +34,7 @@ public final class Extension {
     this.runId = runId;
   }
 
-  /// Publishes changed guards, as [GuardCodec] has encoded them.
+  /// Publishes changed guards, as [RequirementCodec] has encoded them.
   public synchronized void publishGuards(byte[] encoded) {
     guards = encoded;
     publish();
@@ -74,7 +74,7 @@ public final class Extension {
   /// Reads the pauses from another member's extension, which is not empty.
   static List<Notice> pauses(byte[] extension) throws MalformedException {
     var in = new Reader(extension);
-    GuardCodec.report(in);
+    RequirementCodec.report(in);
     if (!in.isAtEnd()) in.part("a report of links");
     if (in.isAtEnd()) return List.of();
     Reader list = in.part("a list of pauses");
@@ -94,7 +94,7 @@ public final class Extension {
   /// @return 0 for a gateway, or if the member's release has none
   static long runId(byte[] extension) throws MalformedException {
     var in = new Reader(extension);
-    GuardCodec.report(in);
+    RequirementCodec.report(in);
     if (!in.isAtEnd()) in.part("a report of links");
     if (!in.isAtEnd()) in.part("a list of pauses");
     return in.isAtEnd() ? 0 : in.i64("a run ID");
@@ -105,7 +105,7 @@ public final class Extension {
   /// @return [LinkReport#NONE] if the member's release has none
   static LinkReport links(byte[] extension) throws MalformedException {
     var in = new Reader(extension);
-    GuardCodec.report(in);
+    RequirementCodec.report(in);
     if (in.isAtEnd()) return LinkReport.NONE;
     Reader report = in.part("a report of links");
     return new LinkReport(nodeIds(report), nodeIds(report));

@@ -11,8 +11,8 @@ import io.skep.domain.cluster.Address;
 import io.skep.domain.cluster.gossip.Member;
 import io.skep.domain.cluster.gossip.MemberStatus;
 import io.skep.domain.cluster.reach.LinkReport;
-import io.skep.domain.guard.GuardReport;
-import io.skep.domain.guard.NodeGuards;
+import io.skep.domain.requirement.NodeRequirements;
+import io.skep.domain.requirement.RequirementReport;
 import io.skep.port.out.ProviderPauses.Pause;
 import java.time.Instant;
 import java.util.Arrays;
@@ -21,8 +21,9 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 class SharedPausesTest {
-  private static final GuardReport GUARDS =
-      new GuardReport(new NodeGuards(List.of(), List.of(), true), true, false, List.of());
+  private static final RequirementReport GUARDS =
+      new RequirementReport(
+          new NodeRequirements(List.of(), List.of(), true), true, false, List.of());
   private static final Pause MINUTE = new Pause(60_000, "429");
 
   private long nowMs;
@@ -37,7 +38,7 @@ class SharedPausesTest {
     Node(String id, long clockAheadMs) {
       this.id = id;
       var extension = new Extension(bytes -> record = bytes);
-      extension.publishGuards(GuardCodec.encode(GUARDS));
+      extension.publishGuards(RequirementCodec.encode(GUARDS));
       pauses =
           new SharedPauses(
               extension, isBroker(), () -> Instant.ofEpochMilli(nowMs + clockAheadMs), () -> nowMs);
@@ -116,12 +117,12 @@ class SharedPausesTest {
 
   @Test
   void shouldStayCompatibleWithEarlierReleases() throws Exception {
-    assertEquals(List.of(), Extension.pauses(GuardCodec.encode(GUARDS)));
+    assertEquals(List.of(), Extension.pauses(RequirementCodec.encode(GUARDS)));
     assertEquals(List.of(), Extension.pauses(gateway.record));
 
     gateway.pauses.announce(7, MINUTE);
 
-    assertEquals(GUARDS, GuardCodec.report(gateway.record));
+    assertEquals(GUARDS, RequirementCodec.report(gateway.record));
     assertEquals(LinkReport.NONE, Extension.links(gateway.record));
   }
 

@@ -13,7 +13,7 @@ import io.skep.domain.directory.IdentityType;
 import io.skep.domain.directory.Memberships.Owner;
 import io.skep.domain.engine.Tenants;
 import io.skep.domain.engine.kernel.audit.Act;
-import io.skep.domain.guard.GuardStatus;
+import io.skep.domain.requirement.RequirementStatus;
 import io.skep.port.in.Access;
 import io.skep.port.in.TenantScope;
 import io.skep.port.in.access.GatewayAudit;
@@ -47,7 +47,7 @@ public final class ConfiguredAccess implements Access {
 
   private final AccessSettings settings;
   private final DirectoryCopy copy;
-  private final Supplier<GuardStatus> guards;
+  private final Supplier<RequirementStatus> guards;
   private final TenantRates rates;
   private final Users users;
   private final GatewayAudit audit;
@@ -80,7 +80,7 @@ public final class ConfiguredAccess implements Access {
       Clock clock,
       HashQueue hashes,
       GatewayAudit audit) {
-    this(settings, copy, clock, hashes, audit, () -> GuardStatus.OK, TenantRates.UNLIMITED);
+    this(settings, copy, clock, hashes, audit, () -> RequirementStatus.OK, TenantRates.UNLIMITED);
   }
 
   private ConfiguredAccess(
@@ -89,7 +89,7 @@ public final class ConfiguredAccess implements Access {
       Clock clock,
       HashQueue hashes,
       GatewayAudit audit,
-      Supplier<GuardStatus> guards,
+      Supplier<RequirementStatus> guards,
       TenantRates rates) {
     this.rates = rates;
     this.guards = guards;
@@ -200,7 +200,7 @@ public final class ConfiguredAccess implements Access {
 
   /// A node admits no caller until the cluster has accepted its guards.
   private boolean isUnavailable(Listener listener) {
-    GuardStatus status = guards.get();
+    RequirementStatus status = guards.get();
     if (!status.isAccepted())
       listener.undecided(
           status.problem().isEmpty()

@@ -8,7 +8,6 @@ import io.skep.adapter.config.keys.BrokerKeys;
 import io.skep.adapter.config.keys.ConnectorKeys;
 import io.skep.adapter.config.keys.DocumentKeys;
 import io.skep.adapter.config.keys.GatewayKeys;
-import io.skep.adapter.config.keys.GuardKeys;
 import io.skep.adapter.config.keys.HistoryKeys;
 import io.skep.adapter.config.keys.ListenerKeys;
 import io.skep.adapter.config.keys.MemberKeys;
@@ -18,6 +17,7 @@ import io.skep.adapter.config.keys.NotificationKeys;
 import io.skep.adapter.config.keys.PartitioningKeys;
 import io.skep.adapter.config.keys.ProcessTestKeys;
 import io.skep.adapter.config.keys.RecordKeys;
+import io.skep.adapter.config.keys.RequirementKeys;
 import io.skep.adapter.config.keys.RestKeys;
 import io.skep.adapter.config.keys.SecretKeys;
 import io.skep.adapter.config.keys.SecurityKeys;
@@ -26,20 +26,20 @@ import io.skep.adapter.config.keys.ZoneKeys;
 import io.skep.adapter.config.keys.access.AccessKeys;
 import io.skep.adapter.config.keys.access.SignInKeys;
 import io.skep.adapter.config.value.Hosts;
-import io.skep.adapter.connector.ConnectorSettings;
+import io.skep.adapter.connector.setting.ConnectorSettings;
 import io.skep.adapter.export.ExportSettings;
 import io.skep.adapter.grpc.GatewayApiSettings;
 import io.skep.adapter.history.HistorySettings;
 import io.skep.adapter.http.MonitoringSettings;
 import io.skep.adapter.raft.DataPlace;
 import io.skep.adapter.raft.settings.InternalApiSettings;
-import io.skep.adapter.rest.RestSettings;
+import io.skep.adapter.rest.http.RestSettings;
 import io.skep.adapter.sbe.CommandApiSettings;
 import io.skep.adapter.tracing.TracingSettings;
 import io.skep.crypto.tls.Credentials;
 import io.skep.domain.cluster.Address;
 import io.skep.domain.cluster.layout.StepLimits;
-import io.skep.domain.guard.GuardSettings;
+import io.skep.domain.requirement.RequirementSettings;
 import io.skep.port.in.DiskSettings;
 import io.skep.port.in.GatewaySettings;
 import io.skep.port.in.LimitSettings;
@@ -69,7 +69,7 @@ public record BrokerConfig(
     SecretSettings secrets,
     ConnectorSettings connectors,
     AccessSettings access,
-    GuardSettings guards,
+    RequirementSettings guards,
     SignInSettings signIn,
     CommandApiSettings commandApi,
     InternalApiSettings internalApi,
@@ -135,7 +135,8 @@ public record BrokerConfig(
           SecretKeys.settings(configuration),
           ConnectorKeys.settings(configuration, gatewayApi.maxMessageBytes()),
           access,
-          GuardKeys.settings(configuration, access, configuration.of(BrokerKeys.GATEWAY_ENABLE)),
+          RequirementKeys.settings(
+              configuration, access, configuration.of(BrokerKeys.GATEWAY_ENABLE)),
           SignInKeys.settings(configuration),
           commandApi,
           internalApi(commandApi),

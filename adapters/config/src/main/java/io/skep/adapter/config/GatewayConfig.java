@@ -7,29 +7,29 @@ import io.skep.adapter.config.keys.ConnectorKeys;
 import io.skep.adapter.config.keys.DocumentKeys;
 import io.skep.adapter.config.keys.ExposureKeys;
 import io.skep.adapter.config.keys.GatewayKeys;
-import io.skep.adapter.config.keys.GuardKeys;
 import io.skep.adapter.config.keys.HttpTlsKeys;
 import io.skep.adapter.config.keys.MemberKeys;
 import io.skep.adapter.config.keys.ProcessTestKeys;
 import io.skep.adapter.config.keys.RateLimitKeys;
+import io.skep.adapter.config.keys.RequirementKeys;
 import io.skep.adapter.config.keys.RestKeys;
 import io.skep.adapter.config.keys.SecretKeys;
 import io.skep.adapter.config.keys.SecurityKeys;
 import io.skep.adapter.config.keys.TracingKeys;
 import io.skep.adapter.config.keys.access.AccessKeys;
 import io.skep.adapter.config.keys.access.SignInKeys;
-import io.skep.adapter.connector.ConnectorSettings;
+import io.skep.adapter.connector.setting.ConnectorSettings;
 import io.skep.adapter.grpc.CallLimits;
 import io.skep.adapter.grpc.GatewayApiSettings;
 import io.skep.adapter.http.MonitoringSettings;
 import io.skep.adapter.http.MonitoringSettings.Property;
 import io.skep.adapter.raft.GatewayMemberSettings;
-import io.skep.adapter.rest.RestSettings;
+import io.skep.adapter.rest.http.RestSettings;
 import io.skep.adapter.sbe.CommandApiSettings;
 import io.skep.adapter.tracing.TracingSettings;
 import io.skep.crypto.member.MemberSecrets;
 import io.skep.crypto.tls.Credentials;
-import io.skep.domain.guard.GuardSettings;
+import io.skep.domain.requirement.RequirementSettings;
 import io.skep.port.in.CommandSizeLimit;
 import io.skep.port.in.GatewaySettings;
 import io.skep.port.in.GatewaySettings.LongPolling;
@@ -52,7 +52,7 @@ public record GatewayConfig(
     ConnectorSettings connectors,
     TracingSettings tracing,
     AccessSettings access,
-    GuardSettings guards,
+    RequirementSettings guards,
     SignInSettings signIn,
     CommandApiSettings commandApi,
     GatewayMemberSettings member,
@@ -85,7 +85,7 @@ public record GatewayConfig(
         connectors,
         connectors == null ? null : TracingKeys.gatewaySettings(configuration),
         access,
-        GuardKeys.settings(configuration, access, true),
+        RequirementKeys.settings(configuration, access, true),
         SignInKeys.settings(configuration),
         // It only calls: where it would listen does not matter.
         CommandApiSettings.of(

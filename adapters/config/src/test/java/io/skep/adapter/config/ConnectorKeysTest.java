@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.adapter.config.keys.ConnectorKeys;
 import io.skep.adapter.connector.http.HttpSettings;
-import io.skep.adapter.connector.identity.IdentitySettings;
-import io.skep.adapter.connector.identity.IdentitySettings.Grant;
+import io.skep.adapter.connector.setting.IdentitySettings;
+import io.skep.adapter.connector.setting.IdentitySettings.Grant;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;

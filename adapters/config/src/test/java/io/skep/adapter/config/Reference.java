@@ -7,7 +7,6 @@ import io.skep.adapter.config.keys.ConnectorKeys;
 import io.skep.adapter.config.keys.DocumentKeys;
 import io.skep.adapter.config.keys.ExposureKeys;
 import io.skep.adapter.config.keys.GatewayKeys;
-import io.skep.adapter.config.keys.GuardKeys;
 import io.skep.adapter.config.keys.HistoryKeys;
 import io.skep.adapter.config.keys.HttpTlsKeys;
 import io.skep.adapter.config.keys.ListenerKeys;
@@ -19,6 +18,7 @@ import io.skep.adapter.config.keys.PartitioningKeys;
 import io.skep.adapter.config.keys.PersonalDataKeys;
 import io.skep.adapter.config.keys.ProcessTestKeys;
 import io.skep.adapter.config.keys.RecordKeys;
+import io.skep.adapter.config.keys.RequirementKeys;
 import io.skep.adapter.config.keys.RestKeys;
 import io.skep.adapter.config.keys.RestoreKeys;
 import io.skep.adapter.config.keys.SecretKeys;
@@ -193,7 +193,7 @@ final class Reference {
             "Authentication between nodes",
             "For brokers and gateways. See [Security](../secure/security.md#authentication-between-nodes).\n",
             MemberKeys.ALL),
-        keys("Guards", "For brokers and gateways. See [Guards](guards.md).\n", GuardKeys.ALL),
+        keys("Guards", "For brokers and gateways. See [Guards](guards.md).\n", RequirementKeys.ALL),
         keys("Endpoints of the Monitoring API", "For brokers and gateways.\n", ExposureKeys.ALL),
         keys(
             "TLS of the HTTP ports",

@@ -4,6 +4,9 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
+import io.skep.adapter.connector.setting.AddedAgentTypes;
+import io.skep.adapter.connector.setting.ConnectorSettings;
+import io.skep.adapter.connector.setting.OptionalConnector;
 import io.skep.domain.engine.Answer.ResourcesDeployed;
 import io.skep.domain.engine.process.deployment.DeployedProcess;
 import io.skep.domain.engine.process.deployment.Resource;

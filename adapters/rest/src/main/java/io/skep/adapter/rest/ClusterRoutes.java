@@ -4,6 +4,7 @@ import static io.skep.adapter.rest.http.Handler.now;
 
 import io.skep.adapter.rest.http.PhysicalTenant;
 import io.skep.adapter.rest.http.Request;
+import io.skep.adapter.rest.http.RestSettings;
 import io.skep.adapter.rest.http.RouteTable;
 import io.skep.domain.cluster.Broker;
 import io.skep.domain.cluster.ClusterStatus;

@@ -1,6 +1,6 @@
 package io.skep.adapter.rest;
 
-import io.skep.adapter.rest.command.Problems;
+import io.skep.adapter.rest.http.Problems;
 import io.skep.adapter.rest.http.RouteTable;
 import io.skep.domain.protocol.QueryResult.HistoryStatus;
 import io.skep.domain.search.HistoryGap;

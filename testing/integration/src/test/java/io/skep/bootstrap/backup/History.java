@@ -4,7 +4,7 @@ import static io.skep.gateway.backup.RestoreRequest.LATEST;
 
 import io.skep.adapter.backup.MemoryFiles.Killed;
 import io.skep.bootstrap.backup.ModelCluster.Upload;
-import io.skep.gateway.admin.BackupCatalog;
+import io.skep.gateway.backup.BackupCatalog;
 import io.skep.gateway.backup.RestoreRequest;
 import io.skep.port.in.backup.BackupPlan;
 import java.io.IOException;

@@ -12,7 +12,7 @@ import io.skep.domain.engine.Answer.ClusterIdentified;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.admin.backup.BackupCommand.MarkBackup;
 import io.skep.domain.engine.admin.backup.ClusterIdentity;
-import io.skep.gateway.admin.BackupUseCases;
+import io.skep.gateway.backup.BackupUseCases;
 import io.skep.port.in.backup.BackupPlan;
 import io.skep.port.in.backup.Backups;
 import io.skep.port.out.FakeBrokers;

@@ -1,2 +1,2 @@
-/// Cluster-wide operations for operators: topology, backups, layout changes, clock and purge.
+/// Cluster-wide operations for operators: topology, layout changes, clock and purge.
 package io.skep.gateway.admin;

@@ -1,4 +1,4 @@
-/// Analyzes the backup store: which clusters it holds, which times can be restored, and how.
+/// Takes, schedules and checks backups, and plans a restore from what the store holds.
 @NullMarked
 package io.skep.gateway.backup;
 

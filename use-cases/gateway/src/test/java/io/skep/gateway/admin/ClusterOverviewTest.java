@@ -14,6 +14,7 @@ import io.skep.domain.protocol.ExporterProgress;
 import io.skep.domain.protocol.QueryResult.BackupsRead;
 import io.skep.domain.protocol.QueryResult.BrokerReport;
 import io.skep.domain.protocol.ReplicaReport;
+import io.skep.gateway.backup.ForwardedBackups;
 import io.skep.gateway.commands.TopologyWatch;
 import io.skep.port.in.admin.ClusterOverview.BackupsView;
 import io.skep.port.in.admin.ClusterOverview.Overview;

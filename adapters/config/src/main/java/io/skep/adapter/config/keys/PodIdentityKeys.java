@@ -6,8 +6,8 @@ import static io.skep.adapter.config.value.ValueType.texts;
 import io.skep.adapter.config.Configuration;
 import io.skep.adapter.config.Key;
 import io.skep.adapter.config.value.ValueType;
-import io.skep.adapter.connector.identity.IdentitySettings;
-import io.skep.adapter.connector.identity.IdentitySettings.Grant;
+import io.skep.adapter.connector.setting.IdentitySettings;
+import io.skep.adapter.connector.setting.IdentitySettings.Grant;
 import java.util.List;
 
 /// Keys that let the AI agent use the cloud identity of the gateway's pod.

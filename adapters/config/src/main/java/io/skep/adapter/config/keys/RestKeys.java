@@ -10,7 +10,7 @@ import io.skep.adapter.config.value.Blanks;
 import io.skep.adapter.config.value.Origins;
 import io.skep.adapter.config.value.ValueType;
 import io.skep.adapter.grpc.GatewayApiSettings;
-import io.skep.adapter.rest.RestSettings;
+import io.skep.adapter.rest.http.RestSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;

@@ -33,7 +33,7 @@ public final class EnvironmentSource {
   public static List<Setting> read(Map<String, String> variables, List<Catalogue> catalogues) {
     var settings = new ArrayList<Setting>();
     WordBreaks breaks = null;
-    var guards = new GuardNames(catalogues);
+    var guards = new RequirementNames(catalogues);
     // In order, so that a problem is told the same way each time.
     for (var variable : new TreeMap<>(variables).entrySet()) {
       String name = variable.getKey();

@@ -3,7 +3,6 @@ package io.skep.adapter.connector.agent;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import io.skep.adapter.connector.ConnectorCore;
 import io.skep.adapter.connector.agent.Message.Assistant;
 import io.skep.adapter.connector.agent.Message.ToolCall;
 import io.skep.adapter.connector.agent.Message.User;
@@ -11,9 +10,11 @@ import io.skep.adapter.connector.core.ConnectorException;
 import io.skep.adapter.connector.core.InputException;
 import io.skep.adapter.connector.core.SecretText;
 import io.skep.adapter.connector.core.Trees;
+import io.skep.adapter.connector.identity.PodIdentities;
 import io.skep.adapter.connector.job.Input;
 import io.skep.adapter.connector.job.InputDocuments;
 import io.skep.adapter.connector.job.Work;
+import io.skep.adapter.connector.setting.ConnectorCore;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,11 +50,16 @@ final class Agent {
   /// Reads the settings.
   ///
   /// @throws InputException if one is wrong
-  Agent(ConnectorCore core, InstantSource time, Work work, Toolbox toolbox) {
+  Agent(
+      ConnectorCore core,
+      PodIdentities identities,
+      InstantSource time,
+      Work work,
+      Toolbox toolbox) {
     this.work = work;
     this.toolbox = toolbox;
     secretWords = new SecretWords(core.secrets(), work.tenantId());
-    provider = new Provider(core, time, work, !toolbox.isEmpty());
+    provider = new Provider(core, identities, time, work, !toolbox.isEmpty());
     data = work.input().context("data");
     format = ResponseFormat.of(data.context("response"));
     attachments = new Attachments(new InputDocuments(core, work));

@@ -2,14 +2,15 @@ package io.skep.adapter.connector.agent;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.skep.adapter.connector.ConnectorCore;
-import io.skep.adapter.connector.ConnectorSettings;
 import io.skep.adapter.connector.core.InputException;
 import io.skep.adapter.connector.core.Trees;
+import io.skep.adapter.connector.identity.PodIdentities;
 import io.skep.adapter.connector.job.AdHocStep;
 import io.skep.adapter.connector.job.Input;
 import io.skep.adapter.connector.job.Outbound;
 import io.skep.adapter.connector.job.Work;
+import io.skep.adapter.connector.setting.ConnectorCore;
+import io.skep.adapter.connector.setting.ConnectorSettings;
 import io.skep.domain.engine.process.job.JobKind;
 import java.time.InstantSource;
 import java.util.List;
@@ -26,11 +27,13 @@ final class AgentSubProcess implements Outbound {
 
   private final String type;
   private final ConnectorCore core;
+  private final PodIdentities identities;
   private final InstantSource time;
 
-  AgentSubProcess(String type, ConnectorCore core, InstantSource time) {
+  AgentSubProcess(String type, ConnectorCore core, PodIdentities identities, InstantSource time) {
     this.type = type;
     this.core = core;
+    this.identities = identities;
     this.time = time;
   }
 
@@ -54,7 +57,7 @@ final class AgentSubProcess implements Outbound {
     Input state = Agent.unresolved(work);
     checkElement(work, state);
     work.room().claim(work.job().variables().text().length);
-    var agent = new Agent(core, time, work, Toolbox.of(state, ELEMENTS));
+    var agent = new Agent(core, identities, time, work, Toolbox.of(state, ELEMENTS));
     var memory = new Memory(core, time, work);
     Input data = work.input().context("data");
     boolean interrupts =

@@ -2,13 +2,14 @@ package io.skep.adapter.connector.agent;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.skep.adapter.connector.ConnectorCore;
-import io.skep.adapter.connector.ConnectorSettings;
 import io.skep.adapter.connector.agent.Message.ToolCall;
 import io.skep.adapter.connector.core.InputException;
+import io.skep.adapter.connector.identity.PodIdentities;
 import io.skep.adapter.connector.job.Input;
 import io.skep.adapter.connector.job.Outbound;
 import io.skep.adapter.connector.job.Work;
+import io.skep.adapter.connector.setting.ConnectorCore;
+import io.skep.adapter.connector.setting.ConnectorSettings;
 import io.skep.domain.engine.process.job.JobKind;
 import java.time.InstantSource;
 import java.util.List;
@@ -18,12 +19,14 @@ import java.util.List;
 final class AgentTask implements Outbound {
   private final String type;
   private final ConnectorCore core;
+  private final PodIdentities identities;
   private final InstantSource time;
   private final DeployedTools deployed;
 
-  AgentTask(String type, ConnectorCore core, InstantSource time) {
+  AgentTask(String type, ConnectorCore core, PodIdentities identities, InstantSource time) {
     this.type = type;
     this.core = core;
+    this.identities = identities;
     this.time = time;
     deployed = new DeployedTools(core);
   }
@@ -53,7 +56,7 @@ final class AgentTask implements Outbound {
     var memory = new Memory(core, time, work);
     String containerId = work.input().context("data").context("tools").text("containerElementId");
     Toolbox tools = containerId.isEmpty() ? Toolbox.EMPTY : deployed.of(work.job(), containerId);
-    var agent = new Agent(core, time, work, tools);
+    var agent = new Agent(core, identities, time, work, tools);
     boolean isDeclared = work.input().has("data");
     Input state = (isDeclared ? Agent.unresolved(work) : work.input()).context("data");
     var results = new CollectedResults(state.context("tools"));

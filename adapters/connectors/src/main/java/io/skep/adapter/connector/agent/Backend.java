@@ -3,7 +3,6 @@ package io.skep.adapter.connector.agent;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.skep.adapter.connector.ServiceUrls;
 import io.skep.adapter.connector.core.InputException;
 import io.skep.adapter.connector.core.Redaction;
 import io.skep.adapter.connector.core.Trees;
@@ -15,6 +14,7 @@ import io.skep.adapter.connector.job.Input;
 import io.skep.adapter.connector.job.KnownInputs;
 import io.skep.adapter.connector.job.ServiceCall;
 import io.skep.adapter.connector.job.Work;
+import io.skep.adapter.connector.setting.ServiceUrls;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URLEncoder;

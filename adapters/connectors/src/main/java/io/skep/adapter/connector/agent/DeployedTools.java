@@ -1,12 +1,12 @@
 package io.skep.adapter.connector.agent;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.skep.adapter.connector.ConnectorCore;
 import io.skep.adapter.connector.core.Cluster;
 import io.skep.adapter.connector.core.ConnectorException;
 import io.skep.adapter.connector.core.InputException;
 import io.skep.adapter.connector.core.Trees;
 import io.skep.adapter.connector.job.Input;
+import io.skep.adapter.connector.setting.ConnectorCore;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.process.element.adhoc.AdHocSubProcess;
 import io.skep.domain.engine.process.job.ActivatedJob;

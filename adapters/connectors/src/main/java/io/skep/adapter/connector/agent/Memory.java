@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.skep.adapter.connector.ConnectorCore;
 import io.skep.adapter.connector.agent.Message.Assistant;
 import io.skep.adapter.connector.core.ConnectorException;
 import io.skep.adapter.connector.core.Documents;
@@ -13,6 +12,7 @@ import io.skep.adapter.connector.core.Trees;
 import io.skep.adapter.connector.job.Input;
 import io.skep.adapter.connector.job.InputDocuments;
 import io.skep.adapter.connector.job.Work;
+import io.skep.adapter.connector.setting.ConnectorCore;
 import io.skep.domain.engine.admin.document.DocumentMetadata;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.limit.LimitExceededException;

@@ -2,7 +2,6 @@ package io.skep.adapter.connector.agent;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.skep.adapter.connector.ConnectorCore;
 import io.skep.adapter.connector.agent.Backend.Host;
 import io.skep.adapter.connector.agent.Message.Assistant;
 import io.skep.adapter.connector.agent.Message.Original;
@@ -11,10 +10,12 @@ import io.skep.adapter.connector.core.InputException;
 import io.skep.adapter.connector.core.Trees;
 import io.skep.adapter.connector.http.GuardedHttp;
 import io.skep.adapter.connector.identity.Credential;
+import io.skep.adapter.connector.identity.PodIdentities;
 import io.skep.adapter.connector.identity.PodIdentity.Permit;
 import io.skep.adapter.connector.job.Input;
 import io.skep.adapter.connector.job.ServiceCall;
 import io.skep.adapter.connector.job.Work;
+import io.skep.adapter.connector.setting.ConnectorCore;
 import io.skep.domain.engine.ModelRules;
 import java.net.URI;
 import java.time.Duration;
@@ -41,7 +42,12 @@ final class Provider {
   /// Reads the settings.
   ///
   /// @throws InputException if the provider is not supported, or one of its inputs is wrong
-  Provider(ConnectorCore core, InstantSource time, Work work, boolean hasTools) {
+  Provider(
+      ConnectorCore core,
+      PodIdentities identities,
+      InstantSource time,
+      Work work,
+      boolean hasTools) {
     this.time = time;
     this.work = work;
     http = core.http();
@@ -63,7 +69,7 @@ final class Provider {
           case CONVERSE -> new BedrockConverse(name, model.caches());
         };
     uri = backend.uri(api, name, core.settings().urls());
-    permit = backend.permit(core.identities(), work, uri);
+    permit = backend.permit(identities, work, uri);
     timeout = settings.context("timeouts").duration("timeout", TIMEOUT);
     parameters = model.body();
     account = String.join("\n", uri.toString(), name, backend.credential());

@@ -1,8 +1,6 @@
 package io.skep.adapter.connector.email;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.skep.adapter.connector.ConnectorCore;
-import io.skep.adapter.connector.ConnectorSettings;
 import io.skep.adapter.connector.core.ConnectorException;
 import io.skep.adapter.connector.core.InputException;
 import io.skep.adapter.connector.core.Trees;
@@ -15,6 +13,8 @@ import io.skep.adapter.connector.job.Outbound;
 import io.skep.adapter.connector.job.Work;
 import io.skep.adapter.connector.rest.OAuthClient;
 import io.skep.adapter.connector.rest.Tokens;
+import io.skep.adapter.connector.setting.ConnectorCore;
+import io.skep.adapter.connector.setting.ConnectorSettings;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Session;
 import jakarta.mail.internet.MimeMessage;

@@ -2,13 +2,13 @@ package io.skep.adapter.connector.graphql;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.skep.adapter.connector.ConnectorSettings;
 import io.skep.adapter.connector.core.Documents;
 import io.skep.adapter.connector.core.Trees;
 import io.skep.adapter.connector.job.Input;
 import io.skep.adapter.connector.job.Outbound;
 import io.skep.adapter.connector.job.Work;
 import io.skep.adapter.connector.rest.RestConnector;
+import io.skep.adapter.connector.setting.ConnectorSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;

@@ -6,6 +6,7 @@ import io.skep.adapter.connector.identity.Platform.Answer;
 import io.skep.adapter.connector.job.Input;
 import io.skep.adapter.connector.job.KnownInputs;
 import io.skep.adapter.connector.job.Work;
+import io.skep.adapter.connector.setting.IdentitySettings;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Map;

@@ -1,6 +1,7 @@
 package io.skep.adapter.connector.identity;
 
 import io.skep.adapter.connector.http.GuardedHttp;
+import io.skep.adapter.connector.setting.IdentitySettings;
 import java.time.InstantSource;
 import java.util.Map;
 

@@ -1,6 +1,6 @@
 package io.skep.adapter.connector.job;
 
-import io.skep.adapter.connector.ConnectorCore;
+import io.skep.adapter.connector.setting.ConnectorCore;
 import io.skep.port.in.JobActivation;
 import io.skep.port.in.TopologyQuery;
 import io.skep.port.in.query.ClusterOrigin;

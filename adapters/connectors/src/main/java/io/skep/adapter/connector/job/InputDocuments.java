@@ -3,13 +3,13 @@ package io.skep.adapter.connector.job;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.skep.adapter.connector.ConnectorCore;
 import io.skep.adapter.connector.core.ConnectorException;
 import io.skep.adapter.connector.core.Documents;
 import io.skep.adapter.connector.core.InputException;
 import io.skep.adapter.connector.http.Call;
 import io.skep.adapter.connector.http.GuardedHttp;
 import io.skep.adapter.connector.http.HttpSettings;
+import io.skep.adapter.connector.setting.ConnectorCore;
 import io.skep.port.in.document.DocumentException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.skep.adapter.connector.job;
 
-import io.skep.adapter.connector.AddedAgentTypes;
 import io.skep.adapter.connector.core.Cluster;
+import io.skep.adapter.connector.setting.AddedAgentTypes;
 import io.skep.domain.engine.process.job.ActivatedJob;
 import io.skep.domain.engine.process.job.JobCommand.ActivateJobs;
 import io.skep.port.in.JobActivation;

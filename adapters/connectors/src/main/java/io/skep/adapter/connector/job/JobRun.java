@@ -1,6 +1,5 @@
 package io.skep.adapter.connector.job;
 
-import io.skep.adapter.connector.ConnectorCore;
 import io.skep.adapter.connector.core.Cluster;
 import io.skep.adapter.connector.core.ConnectorException;
 import io.skep.adapter.connector.core.ConnectorFunctions;
@@ -9,6 +8,7 @@ import io.skep.adapter.connector.core.Redaction;
 import io.skep.adapter.connector.core.SecretText;
 import io.skep.adapter.connector.core.StoppedException;
 import io.skep.adapter.connector.http.CallSpans;
+import io.skep.adapter.connector.setting.ConnectorCore;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.ModelRules;
 import io.skep.domain.engine.Rejection;

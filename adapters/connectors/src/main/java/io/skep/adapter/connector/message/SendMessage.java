@@ -2,7 +2,6 @@ package io.skep.adapter.connector.message;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.skep.adapter.connector.ConnectorSettings;
 import io.skep.adapter.connector.core.Cluster;
 import io.skep.adapter.connector.core.ConnectorException;
 import io.skep.adapter.connector.core.InputException;
@@ -12,6 +11,7 @@ import io.skep.adapter.connector.job.Input;
 import io.skep.adapter.connector.job.Outbound;
 import io.skep.adapter.connector.job.Verdict;
 import io.skep.adapter.connector.job.Work;
+import io.skep.adapter.connector.setting.ConnectorSettings;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Rejection;

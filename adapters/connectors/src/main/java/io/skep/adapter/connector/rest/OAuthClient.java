@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.skep.adapter.connector.ConnectorCore;
 import io.skep.adapter.connector.core.ConnectorException;
 import io.skep.adapter.connector.core.InputException;
 import io.skep.adapter.connector.core.TokenRequests;
@@ -17,6 +16,7 @@ import io.skep.adapter.connector.job.FailureRule.FormerWait;
 import io.skep.adapter.connector.job.Verdict;
 import io.skep.adapter.connector.job.Work;
 import io.skep.adapter.connector.rest.Tokens.Token;
+import io.skep.adapter.connector.setting.ConnectorCore;
 import java.net.URI;
 import java.time.Duration;
 import java.time.InstantSource;

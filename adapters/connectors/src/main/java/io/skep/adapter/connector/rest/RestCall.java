@@ -1,7 +1,6 @@
 package io.skep.adapter.connector.rest;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.skep.adapter.connector.ConnectorCore;
 import io.skep.adapter.connector.http.Call;
 import io.skep.adapter.connector.http.GuardedHttp;
 import io.skep.adapter.connector.http.RetryAfter;
@@ -11,6 +10,7 @@ import io.skep.adapter.connector.job.FailureRule.FormerWait;
 import io.skep.adapter.connector.job.Input;
 import io.skep.adapter.connector.job.Verdict;
 import io.skep.adapter.connector.job.Work;
+import io.skep.adapter.connector.setting.ConnectorCore;
 import java.net.URI;
 import java.time.Duration;
 import java.time.InstantSource;

@@ -2,11 +2,11 @@ package io.skep.adapter.connector.rest;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.skep.adapter.connector.ConnectorCore;
-import io.skep.adapter.connector.ConnectorSettings;
 import io.skep.adapter.connector.core.ConnectorException;
 import io.skep.adapter.connector.job.Outbound;
 import io.skep.adapter.connector.job.Work;
+import io.skep.adapter.connector.setting.ConnectorCore;
+import io.skep.adapter.connector.setting.ConnectorSettings;
 import io.skep.port.in.document.DocumentException;
 import java.time.InstantSource;
 import java.util.List;

@@ -2,8 +2,6 @@ package io.skep.adapter.connector.sendgrid;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.skep.adapter.connector.ConnectorCore;
-import io.skep.adapter.connector.ConnectorSettings;
 import io.skep.adapter.connector.core.InputException;
 import io.skep.adapter.connector.core.Trees;
 import io.skep.adapter.connector.job.Input;
@@ -13,6 +11,8 @@ import io.skep.adapter.connector.job.Outbound;
 import io.skep.adapter.connector.job.ServiceCall;
 import io.skep.adapter.connector.job.Verdict;
 import io.skep.adapter.connector.job.Work;
+import io.skep.adapter.connector.setting.ConnectorCore;
+import io.skep.adapter.connector.setting.ConnectorSettings;
 import java.net.URI;
 import java.time.InstantSource;
 import java.util.Base64;

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.skep.adapter.connector.ConnectorCore;
 import io.skep.adapter.connector.core.ConnectorException;
 import io.skep.adapter.connector.core.Trees;
 import io.skep.adapter.connector.http.GuardedHttp;
@@ -13,6 +12,7 @@ import io.skep.adapter.connector.job.LoadedDocument;
 import io.skep.adapter.connector.job.ServiceCall;
 import io.skep.adapter.connector.job.Verdict;
 import io.skep.adapter.connector.job.Work;
+import io.skep.adapter.connector.setting.ConnectorCore;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URLEncoder;

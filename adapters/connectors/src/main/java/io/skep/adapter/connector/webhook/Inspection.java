@@ -1,9 +1,9 @@
 package io.skep.adapter.connector.webhook;
 
-import io.skep.adapter.connector.ConnectorCore;
 import io.skep.adapter.connector.core.InputException;
 import io.skep.adapter.connector.http.GuardedHttp;
 import io.skep.adapter.connector.http.HttpSettings;
+import io.skep.adapter.connector.setting.ConnectorCore;
 import io.skep.domain.access.PermissionType;
 import io.skep.domain.access.Reach;
 import io.skep.domain.access.ResourceType;

@@ -2,10 +2,10 @@ package io.skep.adapter.connector.webhook;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.skep.adapter.connector.ConnectorCore;
 import io.skep.adapter.connector.core.ConnectorException;
 import io.skep.adapter.connector.core.ConnectorFunctions;
 import io.skep.adapter.connector.core.Trees;
+import io.skep.adapter.connector.setting.ConnectorCore;
 import io.skep.adapter.connector.webhook.Webhook.Formula;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;

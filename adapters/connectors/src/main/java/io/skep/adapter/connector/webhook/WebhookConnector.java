@@ -1,7 +1,8 @@
 package io.skep.adapter.connector.webhook;
 
-import io.skep.adapter.connector.ConnectorCore;
-import io.skep.domain.guard.GuardStatus;
+import io.skep.adapter.connector.setting.ConnectorCore;
+import io.skep.adapter.connector.setting.WebhookSettings;
+import io.skep.domain.requirement.RequirementStatus;
 import io.skep.http.Service;
 import io.skep.port.in.CommandGateway;
 import io.skep.port.in.TenantScope;
@@ -29,7 +30,7 @@ public final class WebhookConnector implements Webhooks {
       ConnectorCore core,
       CommandGateway commands,
       TopologyQuery topology,
-      Supplier<GuardStatus> guards,
+      Supplier<RequirementStatus> guards,
       WebhookMetrics metrics,
       Scheduler scheduler,
       Clock clock) {

@@ -2,10 +2,10 @@ package io.skep.adapter.connector.webhook;
 
 import static io.skep.adapter.connector.webhook.ElementProperties.wrong;
 
-import io.skep.adapter.connector.ConnectorSettings;
 import io.skep.adapter.connector.core.InputException;
 import io.skep.adapter.connector.core.JsonFeel;
 import io.skep.adapter.connector.core.ResultMapping;
+import io.skep.adapter.connector.setting.ConnectorSettings;
 import io.skep.adapter.connector.webhook.Webhook.Formula;
 import io.skep.domain.engine.ModelRules;
 import io.skep.domain.engine.process.deployment.InboundVersion;

@@ -1,13 +1,14 @@
 package io.skep.adapter.connector.webhook;
 
-import io.skep.adapter.connector.ConnectorCore;
+import io.skep.adapter.connector.setting.ConnectorCore;
+import io.skep.adapter.connector.setting.WebhookSettings;
 import io.skep.adapter.connector.webhook.CatalogCopy.Current;
 import io.skep.adapter.connector.webhook.Delivery.Offer;
 import io.skep.domain.engine.process.deployment.InboundVersion;
-import io.skep.domain.guard.GuardStatus;
 import io.skep.domain.limit.Footprint;
 import io.skep.domain.limit.JsonLimits;
 import io.skep.domain.limit.LimitExceededException;
+import io.skep.domain.requirement.RequirementStatus;
 import io.skep.http.Admission;
 import io.skep.http.BodyLimit;
 import io.skep.http.Client;
@@ -41,7 +42,7 @@ final class WebhookService implements Service {
   private final ConnectorCore core;
   private final WebhookSettings settings;
   private final Registry registry;
-  private final Supplier<GuardStatus> guards;
+  private final Supplier<RequirementStatus> guards;
   private final Tokens tokens;
   private final WebhookMetrics metrics;
   private final Clock clock;
@@ -54,7 +55,7 @@ final class WebhookService implements Service {
   WebhookService(
       ConnectorCore core,
       Registry registry,
-      Supplier<GuardStatus> guards,
+      Supplier<RequirementStatus> guards,
       Tokens tokens,
       WebhookMetrics metrics,
       Clock clock,

@@ -1,7 +1,7 @@
 package io.skep.adapter.connector.email;
 
-import static io.skep.adapter.connector.ConnectorSettings.EMAIL;
 import static io.skep.adapter.connector.job.WorkerRig.json;
+import static io.skep.adapter.connector.setting.ConnectorSettings.EMAIL;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -11,9 +11,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.skep.adapter.connector.OptionalConnector;
 import io.skep.adapter.connector.core.Trees;
 import io.skep.adapter.connector.job.WorkerRig;
+import io.skep.adapter.connector.setting.OptionalConnector;
 import io.skep.domain.Certificates;
 import io.skep.domain.Seeds;
 import io.skep.domain.engine.ModelRules;

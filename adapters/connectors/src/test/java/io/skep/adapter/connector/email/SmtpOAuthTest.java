@@ -1,18 +1,18 @@
 package io.skep.adapter.connector.email;
 
-import static io.skep.adapter.connector.ConnectorSettings.EMAIL;
 import static io.skep.adapter.connector.http.MockServer.response;
 import static io.skep.adapter.connector.job.WorkerRig.json;
+import static io.skep.adapter.connector.setting.ConnectorSettings.EMAIL;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.skep.adapter.connector.OptionalConnector;
 import io.skep.adapter.connector.core.Trees;
 import io.skep.adapter.connector.http.MockServer;
 import io.skep.adapter.connector.job.WorkerRig;
+import io.skep.adapter.connector.setting.OptionalConnector;
 import io.skep.domain.engine.process.job.JobCommand;
 import io.skep.domain.engine.process.job.JobCommand.CompleteJob;
 import io.skep.domain.engine.process.job.JobCommand.FailJob;

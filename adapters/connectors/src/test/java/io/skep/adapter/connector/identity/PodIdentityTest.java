@@ -9,13 +9,14 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.skep.adapter.connector.ConnectorSettings;
-import io.skep.adapter.connector.OptionalConnector;
 import io.skep.adapter.connector.core.Trees;
 import io.skep.adapter.connector.http.MockServer;
 import io.skep.adapter.connector.http.MockServer.Request;
 import io.skep.adapter.connector.http.MockServer.Response;
 import io.skep.adapter.connector.job.WorkerRig;
+import io.skep.adapter.connector.setting.ConnectorSettings;
+import io.skep.adapter.connector.setting.IdentitySettings;
+import io.skep.adapter.connector.setting.OptionalConnector;
 import io.skep.domain.engine.Tenants;
 import io.skep.domain.engine.process.job.ActivatedJob;
 import io.skep.domain.engine.process.job.JobCommand;

@@ -1,10 +1,10 @@
 package io.skep.adapter.connector.job;
 
-import static io.skep.adapter.connector.ConnectorSettings.AI_AGENT_SUB_PROCESS;
-import static io.skep.adapter.connector.ConnectorSettings.AI_AGENT_SUB_PROCESS_2;
-import static io.skep.adapter.connector.ConnectorSettings.AI_AGENT_TASK;
-import static io.skep.adapter.connector.ConnectorSettings.AI_AGENT_TASK_2;
 import static io.skep.adapter.connector.job.WorkerRig.take;
+import static io.skep.adapter.connector.setting.ConnectorSettings.AI_AGENT_SUB_PROCESS;
+import static io.skep.adapter.connector.setting.ConnectorSettings.AI_AGENT_SUB_PROCESS_2;
+import static io.skep.adapter.connector.setting.ConnectorSettings.AI_AGENT_TASK;
+import static io.skep.adapter.connector.setting.ConnectorSettings.AI_AGENT_TASK_2;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
@@ -12,9 +12,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.adapter.bpmn.ResourceReader_Factory;
-import io.skep.adapter.connector.AddedAgentTypes;
 import io.skep.adapter.connector.ConnectorWarnings;
-import io.skep.adapter.connector.OptionalConnector;
+import io.skep.adapter.connector.setting.AddedAgentTypes;
+import io.skep.adapter.connector.setting.OptionalConnector;
 import io.skep.domain.engine.Answer.ResourcesDeployed;
 import io.skep.domain.engine.ModelRules;
 import io.skep.domain.engine.process.deployment.DeployedProcess;

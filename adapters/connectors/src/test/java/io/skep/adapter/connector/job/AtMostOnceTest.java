@@ -1,8 +1,8 @@
 package io.skep.adapter.connector.job;
 
-import static io.skep.adapter.connector.ConnectorSettings.REST;
 import static io.skep.adapter.connector.http.MockServer.response;
 import static io.skep.adapter.connector.job.WorkerRig.json;
+import static io.skep.adapter.connector.setting.ConnectorSettings.REST;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;

@@ -4,9 +4,9 @@ import static io.skep.adapter.connector.job.WorkerRig.json;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import io.skep.adapter.connector.ConnectorSettings;
-import io.skep.adapter.connector.OptionalConnector;
 import io.skep.adapter.connector.http.MockServer;
+import io.skep.adapter.connector.setting.ConnectorSettings;
+import io.skep.adapter.connector.setting.OptionalConnector;
 import io.skep.domain.engine.kernel.trace.TraceContext;
 import io.skep.port.out.CallSpan;
 import java.net.URI;

@@ -1,11 +1,11 @@
 package io.skep.adapter.connector.job;
 
-import static io.skep.adapter.connector.ConnectorSettings.REST;
-import static io.skep.adapter.connector.ConnectorSettings.SEND_MESSAGE;
 import static io.skep.adapter.connector.http.MockServer.response;
 import static io.skep.adapter.connector.job.WorkerRig.json;
 import static io.skep.adapter.connector.job.WorkerRig.mapping;
 import static io.skep.adapter.connector.job.WorkerRig.take;
+import static io.skep.adapter.connector.setting.ConnectorSettings.REST;
+import static io.skep.adapter.connector.setting.ConnectorSettings.SEND_MESSAGE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

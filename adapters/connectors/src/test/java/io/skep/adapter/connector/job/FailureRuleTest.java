@@ -1,19 +1,19 @@
 package io.skep.adapter.connector.job;
 
-import static io.skep.adapter.connector.ConnectorSettings.AI_AGENT_TASK;
-import static io.skep.adapter.connector.ConnectorSettings.REST;
-import static io.skep.adapter.connector.ConnectorSettings.SLACK;
 import static io.skep.adapter.connector.http.MockServer.response;
 import static io.skep.adapter.connector.job.WorkerRig.json;
 import static io.skep.adapter.connector.job.WorkerRig.take;
+import static io.skep.adapter.connector.setting.ConnectorSettings.AI_AGENT_TASK;
+import static io.skep.adapter.connector.setting.ConnectorSettings.REST;
+import static io.skep.adapter.connector.setting.ConnectorSettings.SLACK;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.skep.adapter.connector.OptionalConnector;
 import io.skep.adapter.connector.core.Trees;
 import io.skep.adapter.connector.http.MockServer;
+import io.skep.adapter.connector.setting.OptionalConnector;
 import io.skep.domain.engine.ModelRules;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.Tenants;

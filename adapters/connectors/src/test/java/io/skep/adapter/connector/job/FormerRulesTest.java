@@ -1,10 +1,10 @@
 package io.skep.adapter.connector.job;
 
-import static io.skep.adapter.connector.ConnectorSettings.GRAPHQL;
-import static io.skep.adapter.connector.ConnectorSettings.REST;
-import static io.skep.adapter.connector.ConnectorSettings.SLACK;
 import static io.skep.adapter.connector.http.MockServer.response;
 import static io.skep.adapter.connector.job.WorkerRig.json;
+import static io.skep.adapter.connector.setting.ConnectorSettings.GRAPHQL;
+import static io.skep.adapter.connector.setting.ConnectorSettings.REST;
+import static io.skep.adapter.connector.setting.ConnectorSettings.SLACK;
 import static io.skep.domain.engine.ModelRules.RELEASE_0_4;
 import static io.skep.domain.engine.ModelRules.RELEASE_0_5;
 import static io.skep.domain.engine.ModelRules.RELEASE_0_6;
@@ -12,9 +12,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.skep.adapter.connector.OptionalConnector;
 import io.skep.adapter.connector.core.Trees;
 import io.skep.adapter.connector.http.MockServer;
+import io.skep.adapter.connector.setting.OptionalConnector;
 import io.skep.domain.engine.ModelRules;
 import io.skep.domain.engine.process.job.JobCommand;
 import io.skep.domain.engine.process.job.JobCommand.CompleteJob;

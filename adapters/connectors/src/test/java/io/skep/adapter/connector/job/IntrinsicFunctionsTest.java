@@ -1,10 +1,10 @@
 package io.skep.adapter.connector.job;
 
-import static io.skep.adapter.connector.ConnectorSettings.REST;
-import static io.skep.adapter.connector.ConnectorSettings.SEND_MESSAGE;
 import static io.skep.adapter.connector.http.MockServer.response;
 import static io.skep.adapter.connector.job.WorkerRig.json;
 import static io.skep.adapter.connector.job.WorkerRig.mapping;
+import static io.skep.adapter.connector.setting.ConnectorSettings.REST;
+import static io.skep.adapter.connector.setting.ConnectorSettings.SEND_MESSAGE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -12,9 +12,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.nimbusds.jose.crypto.RSASSAVerifier;
 import com.nimbusds.jwt.SignedJWT;
-import io.skep.adapter.connector.OptionalConnector;
 import io.skep.adapter.connector.core.Trees;
 import io.skep.adapter.connector.http.MockServer;
+import io.skep.adapter.connector.setting.OptionalConnector;
 import io.skep.domain.Seeds;
 import io.skep.domain.engine.Tenants;
 import io.skep.domain.engine.process.job.JobCommand;

@@ -1,19 +1,19 @@
 package io.skep.adapter.connector.job;
 
-import static io.skep.adapter.connector.ConnectorSettings.AI_AGENT_SUB_PROCESS;
-import static io.skep.adapter.connector.ConnectorSettings.AI_AGENT_SUB_PROCESS_2;
-import static io.skep.adapter.connector.ConnectorSettings.AI_AGENT_TASK;
-import static io.skep.adapter.connector.ConnectorSettings.AI_AGENT_TASK_2;
-import static io.skep.adapter.connector.ConnectorSettings.EMAIL;
-import static io.skep.adapter.connector.ConnectorSettings.GRAPHQL;
-import static io.skep.adapter.connector.ConnectorSettings.MCP_CLIENT;
-import static io.skep.adapter.connector.ConnectorSettings.MCP_CLIENT_0;
-import static io.skep.adapter.connector.ConnectorSettings.REST;
-import static io.skep.adapter.connector.ConnectorSettings.SENDGRID;
-import static io.skep.adapter.connector.ConnectorSettings.SEND_MESSAGE;
-import static io.skep.adapter.connector.ConnectorSettings.SLACK;
 import static io.skep.adapter.connector.http.MockServer.response;
 import static io.skep.adapter.connector.job.WorkerRig.json;
+import static io.skep.adapter.connector.setting.ConnectorSettings.AI_AGENT_SUB_PROCESS;
+import static io.skep.adapter.connector.setting.ConnectorSettings.AI_AGENT_SUB_PROCESS_2;
+import static io.skep.adapter.connector.setting.ConnectorSettings.AI_AGENT_TASK;
+import static io.skep.adapter.connector.setting.ConnectorSettings.AI_AGENT_TASK_2;
+import static io.skep.adapter.connector.setting.ConnectorSettings.EMAIL;
+import static io.skep.adapter.connector.setting.ConnectorSettings.GRAPHQL;
+import static io.skep.adapter.connector.setting.ConnectorSettings.MCP_CLIENT;
+import static io.skep.adapter.connector.setting.ConnectorSettings.MCP_CLIENT_0;
+import static io.skep.adapter.connector.setting.ConnectorSettings.REST;
+import static io.skep.adapter.connector.setting.ConnectorSettings.SENDGRID;
+import static io.skep.adapter.connector.setting.ConnectorSettings.SEND_MESSAGE;
+import static io.skep.adapter.connector.setting.ConnectorSettings.SLACK;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -21,9 +21,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.skep.adapter.connector.OptionalConnector;
 import io.skep.adapter.connector.OutboundConnectors;
 import io.skep.adapter.connector.http.MockServer;
+import io.skep.adapter.connector.setting.OptionalConnector;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.ModelRules;
 import io.skep.domain.engine.Rejection;
@@ -337,7 +337,7 @@ class ProviderAnswersTest {
   @Test
   void shouldHaveARowForEveryConnector() {
     assertEquals(
-        OutboundConnectors.of(rig.core(), InstantSource.system()).stream()
+        OutboundConnectors.of(rig.core(), null, InstantSource.system()).stream()
             .map(Outbound::type)
             .collect(Collectors.toSet()),
         rows().stream().map(Row::type).collect(Collectors.toSet()));

@@ -1,9 +1,9 @@
 package io.skep.adapter.connector.job;
 
-import static io.skep.adapter.connector.ConnectorSettings.REST;
 import static io.skep.adapter.connector.http.MockServer.response;
 import static io.skep.adapter.connector.job.WorkerRig.json;
 import static io.skep.adapter.connector.job.WorkerRig.take;
+import static io.skep.adapter.connector.setting.ConnectorSettings.REST;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;

@@ -6,11 +6,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.skep.adapter.connector.ConnectorSettings;
 import io.skep.adapter.connector.core.ConnectorException;
 import io.skep.adapter.connector.core.InputException;
 import io.skep.adapter.connector.core.Redaction;
 import io.skep.adapter.connector.http.MockServer;
+import io.skep.adapter.connector.setting.ConnectorSettings;
 import io.skep.domain.json.JsonObject;
 import java.net.URI;
 import java.time.InstantSource;

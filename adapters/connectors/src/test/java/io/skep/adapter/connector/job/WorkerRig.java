@@ -8,11 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.adapter.bpmn.description.DescriptionScan;
 import io.skep.adapter.bpmn.feel.Feel;
 import io.skep.adapter.bpmn.feel.syntax.FeelSyntaxException;
-import io.skep.adapter.connector.ConnectorCore;
-import io.skep.adapter.connector.ConnectorSettings;
-import io.skep.adapter.connector.OptionalConnector;
 import io.skep.adapter.connector.OutboundConnectors;
-import io.skep.adapter.connector.ServiceUrls;
 import io.skep.adapter.connector.core.Cluster;
 import io.skep.adapter.connector.core.Documents;
 import io.skep.adapter.connector.core.JsonFeel;
@@ -23,10 +19,14 @@ import io.skep.adapter.connector.http.GuardedHttp;
 import io.skep.adapter.connector.http.HttpSettings;
 import io.skep.adapter.connector.http.MemberPorts;
 import io.skep.adapter.connector.http.Resolver;
-import io.skep.adapter.connector.identity.IdentitySettings;
-import io.skep.adapter.connector.identity.IdentitySettings.Grant;
 import io.skep.adapter.connector.identity.PodIdentities;
-import io.skep.adapter.connector.webhook.WebhookSettings;
+import io.skep.adapter.connector.setting.ConnectorCore;
+import io.skep.adapter.connector.setting.ConnectorSettings;
+import io.skep.adapter.connector.setting.IdentitySettings;
+import io.skep.adapter.connector.setting.IdentitySettings.Grant;
+import io.skep.adapter.connector.setting.OptionalConnector;
+import io.skep.adapter.connector.setting.ServiceUrls;
+import io.skep.adapter.connector.setting.WebhookSettings;
 import io.skep.domain.access.caller.Caller;
 import io.skep.domain.cluster.Topology;
 import io.skep.domain.engine.Answer;
@@ -234,11 +234,11 @@ public final class WorkerRig implements AutoCloseable {
             new JsonFeel(probe, time),
             client,
             new Documents(store, cluster),
-            secrets,
-            PodIdentities.of(identities, environment, client, time));
+            secrets);
     worker =
         new ConnectorWorker(
-            OutboundConnectors.of(core, time),
+            OutboundConnectors.of(
+                core, PodIdentities.of(identities, environment, client, time), time),
             core,
             (command, _, _, receiver) -> {
               polls(command.type()).add(new Poll(command, receiver));

@@ -1,8 +1,8 @@
 package io.skep.adapter.connector.message;
 
-import static io.skep.adapter.connector.ConnectorSettings.SEND_MESSAGE;
 import static io.skep.adapter.connector.job.WorkerRig.json;
 import static io.skep.adapter.connector.job.WorkerRig.mapping;
+import static io.skep.adapter.connector.setting.ConnectorSettings.SEND_MESSAGE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

@@ -1,8 +1,8 @@
 package io.skep.adapter.connector.rest;
 
-import static io.skep.adapter.connector.ConnectorSettings.REST;
 import static io.skep.adapter.connector.http.MockServer.response;
 import static io.skep.adapter.connector.job.WorkerRig.json;
+import static io.skep.adapter.connector.setting.ConnectorSettings.REST;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;

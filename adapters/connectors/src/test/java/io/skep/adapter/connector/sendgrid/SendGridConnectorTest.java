@@ -1,8 +1,8 @@
 package io.skep.adapter.connector.sendgrid;
 
-import static io.skep.adapter.connector.ConnectorSettings.SENDGRID;
 import static io.skep.adapter.connector.http.MockServer.response;
 import static io.skep.adapter.connector.job.WorkerRig.json;
+import static io.skep.adapter.connector.setting.ConnectorSettings.SENDGRID;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -10,10 +10,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.skep.adapter.connector.OptionalConnector;
 import io.skep.adapter.connector.core.Trees;
 import io.skep.adapter.connector.http.MockServer;
 import io.skep.adapter.connector.job.WorkerRig;
+import io.skep.adapter.connector.setting.OptionalConnector;
 import io.skep.domain.engine.Tenants;
 import io.skep.domain.engine.process.job.JobCommand;
 import io.skep.domain.engine.process.job.JobCommand.CompleteJob;

@@ -1,18 +1,18 @@
 package io.skep.adapter.connector.slack;
 
-import static io.skep.adapter.connector.ConnectorSettings.SLACK;
 import static io.skep.adapter.connector.http.MockServer.response;
 import static io.skep.adapter.connector.job.WorkerRig.json;
+import static io.skep.adapter.connector.setting.ConnectorSettings.SLACK;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.skep.adapter.connector.OptionalConnector;
 import io.skep.adapter.connector.core.Trees;
 import io.skep.adapter.connector.http.MockServer;
 import io.skep.adapter.connector.job.WorkerRig;
+import io.skep.adapter.connector.setting.OptionalConnector;
 import io.skep.domain.engine.process.job.JobCommand;
 import io.skep.domain.engine.process.job.JobCommand.CompleteJob;
 import io.skep.domain.engine.process.job.JobCommand.FailJob;

@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.skep.adapter.connector.ConnectorSettings;
 import io.skep.adapter.connector.core.Trees;
+import io.skep.adapter.connector.setting.ConnectorSettings;
 import io.skep.domain.Seeds;
 import io.skep.domain.engine.process.element.model.ConnectorElement.Trigger;
 import io.skep.http.Problem;

@@ -3,8 +3,8 @@ package io.skep.adapter.connector.webhook;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.skep.adapter.bpmn.ResourceReader_Factory;
-import io.skep.adapter.connector.ConnectorSettings;
 import io.skep.adapter.connector.core.JsonFeel;
+import io.skep.adapter.connector.setting.ConnectorSettings;
 import io.skep.domain.engine.ModelRules;
 import io.skep.domain.engine.process.element.model.ConnectorElement;
 import io.skep.domain.engine.process.element.model.ConnectorElement.Property;

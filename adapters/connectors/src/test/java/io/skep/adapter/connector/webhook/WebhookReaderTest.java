@@ -7,12 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.skep.adapter.connector.ConnectorCore;
-import io.skep.adapter.connector.ConnectorSettings;
 import io.skep.adapter.connector.core.InputException;
 import io.skep.adapter.connector.core.JsonFeel;
 import io.skep.adapter.connector.core.RulesProbe;
 import io.skep.adapter.connector.core.Trees;
+import io.skep.adapter.connector.setting.ConnectorCore;
+import io.skep.adapter.connector.setting.ConnectorSettings;
 import io.skep.domain.engine.ModelRules;
 import io.skep.domain.engine.process.deployment.InboundVersion;
 import io.skep.domain.engine.process.element.model.ConnectorElement;
@@ -125,7 +125,7 @@ class WebhookReaderTest {
                 new Property("resultExpression", "={}")));
     var settings =
         new ConnectorSettings(List.of(), 1, 1_000, null, null, Set.of(), null, false, null);
-    var core = new ConnectorCore(settings, null, feel, null, null, SecretStore.NONE, null);
+    var core = new ConnectorCore(settings, null, feel, null, null, SecretStore.NONE);
     var version = new InboundVersion(1, 0, "t", "p", 1, true, List.of(), List.of());
 
     // when

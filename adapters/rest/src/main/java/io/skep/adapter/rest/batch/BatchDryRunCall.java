@@ -2,8 +2,8 @@ package io.skep.adapter.rest.batch;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.skep.adapter.rest.command.MigrationJobs;
 import io.skep.adapter.rest.http.Request;
+import io.skep.adapter.rest.instance.MigrationJobs;
 import io.skep.adapter.rest.search.ChangeFilter;
 import io.skep.domain.engine.operation.batch.BatchWork;
 import io.skep.http.JsonWriter;

@@ -3,12 +3,12 @@ package io.skep.adapter.rest.batch;
 import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.skep.adapter.rest.command.JobRoutes;
-import io.skep.adapter.rest.command.MigrationJobs;
-import io.skep.adapter.rest.command.NoteRoutes;
-import io.skep.adapter.rest.command.TimerRoutes;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
+import io.skep.adapter.rest.instance.MigrationJobs;
+import io.skep.adapter.rest.instance.NoteRoutes;
+import io.skep.adapter.rest.instance.TimerRoutes;
+import io.skep.adapter.rest.job.JobRoutes;
 import io.skep.adapter.rest.search.ChangeFilter;
 import io.skep.adapter.rest.search.ChangeFilterReader;
 import io.skep.adapter.rest.search.ReadCall;

@@ -1,9 +1,9 @@
 package io.skep.adapter.rest.camunda7;
 
-import io.skep.adapter.rest.RestSettings;
 import io.skep.adapter.rest.http.Handler;
 import io.skep.adapter.rest.http.OneCommandHandler;
 import io.skep.adapter.rest.http.Request;
+import io.skep.adapter.rest.http.RestSettings;
 import io.skep.adapter.rest.http.RouteTable;
 import io.skep.domain.limit.LimitExceededException;
 import io.skep.http.Client;

@@ -1,7 +1,7 @@
 package io.skep.adapter.rest.camunda7;
 
 import dagger.Lazy;
-import io.skep.adapter.rest.RestSettings;
+import io.skep.adapter.rest.http.RestSettings;
 import io.skep.adapter.rest.http.RouteTable;
 import jakarta.inject.Inject;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.skep.adapter.rest.camunda7;
 
 import static java.util.Objects.requireNonNull;
 
-import io.skep.adapter.rest.command.Problems;
 import io.skep.adapter.rest.http.JsonBody;
+import io.skep.adapter.rest.http.Problems;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.search.ReadCall;
 import io.skep.domain.engine.Rejection;

@@ -1,6 +1,6 @@
 package io.skep.adapter.rest.camunda7;
 
-import io.skep.adapter.rest.RestSettings;
+import io.skep.adapter.rest.http.RestSettings;
 import io.skep.adapter.rest.http.RouteTable;
 import io.skep.http.JsonWriter;
 import io.skep.http.Response;

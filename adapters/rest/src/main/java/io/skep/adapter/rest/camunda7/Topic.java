@@ -1,8 +1,8 @@
 package io.skep.adapter.rest.camunda7;
 
-import io.skep.adapter.rest.command.Tenants;
 import io.skep.adapter.rest.http.JsonBody;
 import io.skep.adapter.rest.http.Request;
+import io.skep.adapter.rest.http.Tenants;
 import io.skep.api.camunda7.TypeVariables;
 import io.skep.domain.engine.kernel.permission.OnlyProcesses;
 import io.skep.domain.engine.process.job.JobCommand.ActivateJobs;

@@ -1,6 +1,6 @@
 package io.skep.adapter.rest.camunda7;
 
-import io.skep.adapter.rest.command.Problems;
+import io.skep.adapter.rest.http.Problems;
 import io.skep.domain.engine.process.job.ActivatedJob;
 import io.skep.domain.engine.process.job.JobCommand.ActivateJobs;
 import io.skep.domain.engine.process.job.JobCommand.YieldJobs;

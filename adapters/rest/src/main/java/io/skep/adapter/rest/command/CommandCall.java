@@ -2,7 +2,9 @@ package io.skep.adapter.rest.command;
 
 import io.skep.adapter.rest.http.Handler;
 import io.skep.adapter.rest.http.OneCommandHandler;
+import io.skep.adapter.rest.http.Problems;
 import io.skep.adapter.rest.http.Request;
+import io.skep.adapter.rest.http.Tenants;
 import io.skep.adapter.rest.search.ReadCall;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Answer.Done;
@@ -24,7 +26,7 @@ import java.util.function.ToLongFunction;
 /// Handles requests that run one command.
 ///
 /// @param <A> what the command is answered with
-final class CommandCall<A extends Answer> implements OneCommandHandler {
+public final class CommandCall<A extends Answer> implements OneCommandHandler {
   private static final long CONFIGURED_TIMEOUT = 0;
 
   private final CommandGateway commands;
@@ -48,7 +50,7 @@ final class CommandCall<A extends Answer> implements OneCommandHandler {
 
   /// @param read makes the command out of the request; may throw. What it does not read of the body
   ///   is refused.
-  static <A extends Answer> Handler of(
+  public static <A extends Answer> Handler of(
       CommandGateway commands,
       Function<Request, Command> read,
       Class<A> answerType,
@@ -59,7 +61,7 @@ final class CommandCall<A extends Answer> implements OneCommandHandler {
   /// The same for a call that says how long it may take.
   ///
   /// @param timeoutMs 0 and less for the configured time
-  static <A extends Answer> Handler of(
+  public static <A extends Answer> Handler of(
       CommandGateway commands,
       Function<Request, Command> read,
       ToLongFunction<Request> timeoutMs,
@@ -74,7 +76,7 @@ final class CommandCall<A extends Answer> implements OneCommandHandler {
   }
 
   /// The same for a response that needs more than the command's answer.
-  static <A extends Answer> Handler later(
+  public static <A extends Answer> Handler later(
       CommandGateway commands,
       Function<Request, Command> read,
       Class<A> answerType,
@@ -90,7 +92,7 @@ final class CommandCall<A extends Answer> implements OneCommandHandler {
   }
 
   /// For what is answered with nothing but that it is done.
-  static Handler done(CommandGateway commands, Function<Request, Command> read) {
+  public static Handler done(CommandGateway commands, Function<Request, Command> read) {
     return of(commands, read, Done.class, _ -> Response.done());
   }
 
@@ -106,7 +108,7 @@ final class CommandCall<A extends Answer> implements OneCommandHandler {
   }
 
   /// Adds the request's trace, and its caller's scope and name, to a command.
-  static Command inCallersName(Command command, Request request, CommandGateway commands) {
+  public static Command inCallersName(Command command, Request request, CommandGateway commands) {
     Command traced = commands.takesTraces() ? request.traced(command) : command;
     Command restricted = Tenants.restrict(traced, request);
     return request.isByHand()

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.skep.adapter.rest.http.JsonBody;
 import io.skep.adapter.rest.http.Request;
+import io.skep.adapter.rest.http.Tenants;
 import io.skep.domain.access.Reach;
 import io.skep.domain.access.caller.Role;
 import io.skep.domain.engine.kernel.permission.CommandPermits;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Reads the values that a change expects. The result of a comparison reveals a value, so a caller
 /// may compare only what it may read.
-final class Expectations {
+public final class Expectations {
   private static final String VALUE = "expectedValue";
 
   private Expectations() {}
@@ -25,7 +26,7 @@ final class Expectations {
   /// From `expectedVariables` and `expectedAbsent`; `null` if they name no variable.
   ///
   /// @throws Problem if a value is expected of a variable that is masked for the caller
-  static @Nullable Expectation ofVariables(Request request) {
+  public static @Nullable Expectation ofVariables(Request request) {
     JsonBody body = request.body();
     // A script that lacks its expected values must not lose the comparison.
     for (String name : List.of("expectedVariables", "expectedAbsent"))
@@ -59,7 +60,7 @@ final class Expectations {
   /// `expectedValue` as JSON text, which may be `null`; empty if the request does not have it.
   ///
   /// @throws Problem if the caller may not read the cluster variable
-  static String ofClusterVariable(Request request, String name) {
+  public static String ofClusterVariable(Request request, String name) {
     if (!request.body().names().contains(VALUE)) return "";
     if (!request.caller().may(Role.LOOK)
         && !request.caller().grants().reach(CommandPermits.READ_CLUSTER_VARIABLE).has(name)) {

@@ -5,11 +5,11 @@ import io.skep.domain.engine.Command;
 import io.skep.domain.engine.admin.envelope.Envelopes;
 
 /// Reads operation references, the numbers by which clients mark their requests.
-final class OperationReferences {
+public final class OperationReferences {
   private OperationReferences() {}
 
   /// The command with the field `operationReference`, if there is one.
-  static Command of(JsonBody body, Command command) {
+  public static Command of(JsonBody body, Command command) {
     return Envelopes.referenced(command, body.number("operationReference", 0));
   }
 }

@@ -1,4 +1,4 @@
-/// Routes that run commands: from JSON to commands, and from answers to JSON.
+/// What the routes that run commands share: the call, operation references and expected values.
 @NullMarked
 package io.skep.adapter.rest.command;
 

@@ -3,9 +3,9 @@ package io.skep.adapter.rest.console;
 import static io.skep.adapter.rest.http.Handler.now;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.skep.adapter.rest.RestSettings;
 import io.skep.adapter.rest.dev.FolderRoutes;
 import io.skep.adapter.rest.http.Request;
+import io.skep.adapter.rest.http.RestSettings;
 import io.skep.adapter.rest.http.RouteTable;
 import io.skep.http.JsonWriter;
 import io.skep.http.Problem;

@@ -1,8 +1,8 @@
 package io.skep.adapter.rest.console;
 
-import io.skep.adapter.rest.command.Tenants;
 import io.skep.adapter.rest.http.JsonBody;
 import io.skep.adapter.rest.http.Request;
+import io.skep.adapter.rest.http.Tenants;
 import io.skep.domain.engine.admin.savedview.SavedView;
 import io.skep.domain.engine.admin.savedview.SavedViewTable;
 import io.skep.domain.engine.admin.savedview.ViewContent;

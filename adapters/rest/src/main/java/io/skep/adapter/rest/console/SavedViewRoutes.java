@@ -1,8 +1,8 @@
 package io.skep.adapter.rest.console;
 
-import io.skep.adapter.rest.command.Problems;
 import io.skep.adapter.rest.http.Handler;
 import io.skep.adapter.rest.http.JsonBody;
+import io.skep.adapter.rest.http.Problems;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
 import io.skep.domain.engine.Rejection;

@@ -1,4 +1,4 @@
-/// Routes that read deployed definitions and their webhooks.
+/// Routes that deploy, read, evaluate and delete definitions.
 @NullMarked
 package io.skep.adapter.rest.definition;
 

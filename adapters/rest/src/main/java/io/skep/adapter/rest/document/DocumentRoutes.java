@@ -1,9 +1,9 @@
 package io.skep.adapter.rest.document;
 
-import io.skep.adapter.rest.RestSettings;
 import io.skep.adapter.rest.http.Attachments;
 import io.skep.adapter.rest.http.Handler;
 import io.skep.adapter.rest.http.Request;
+import io.skep.adapter.rest.http.RestSettings;
 import io.skep.adapter.rest.http.RouteTable;
 import io.skep.adapter.rest.http.UploadHandler;
 import io.skep.adapter.rest.search.ReadCall;

@@ -1,9 +1,9 @@
 package io.skep.adapter.rest.draft;
 
-import io.skep.adapter.rest.command.Tenants;
 import io.skep.adapter.rest.http.JsonBody;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
+import io.skep.adapter.rest.http.Tenants;
 import io.skep.adapter.rest.instance.ReplayRoutes;
 import io.skep.adapter.rest.search.ReadCall;
 import io.skep.http.JsonWriter;

@@ -1,7 +1,7 @@
 package io.skep.adapter.rest.instance;
 
-import io.skep.adapter.rest.command.Problems;
 import io.skep.adapter.rest.http.JsonBody;
+import io.skep.adapter.rest.http.Problems;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
 import io.skep.adapter.rest.search.ChangeFilter;

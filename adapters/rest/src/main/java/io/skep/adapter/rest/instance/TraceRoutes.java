@@ -1,7 +1,7 @@
 package io.skep.adapter.rest.instance;
 
-import io.skep.adapter.rest.RestSettings;
 import io.skep.adapter.rest.http.Request;
+import io.skep.adapter.rest.http.RestSettings;
 import io.skep.adapter.rest.http.RouteTable;
 import io.skep.adapter.rest.search.ReadCall;
 import io.skep.domain.view.Entity;

@@ -1,4 +1,4 @@
-/// Routes for the details, traces and restarts of instances, and for message diagnosis.
+/// Routes that start, change, transfer and explain instances.
 @NullMarked
 package io.skep.adapter.rest.instance;
 

@@ -2,10 +2,10 @@ package io.skep.adapter.rest.mcp;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dagger.Lazy;
-import io.skep.adapter.rest.RestSettings;
 import io.skep.adapter.rest.http.InnerCalls;
 import io.skep.adapter.rest.http.ProtectedResources;
 import io.skep.adapter.rest.http.Request;
+import io.skep.adapter.rest.http.RestSettings;
 import io.skep.adapter.rest.http.RouteTable;
 import io.skep.adapter.rest.search.ReadCall;
 import io.skep.http.Client;

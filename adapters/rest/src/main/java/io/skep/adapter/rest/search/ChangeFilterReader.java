@@ -1,8 +1,8 @@
 package io.skep.adapter.rest.search;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.skep.adapter.rest.RestSettings;
 import io.skep.adapter.rest.http.Request;
+import io.skep.adapter.rest.http.RestSettings;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.IncidentFields;
 import io.skep.domain.view.ProcessInstanceFields;

@@ -1,8 +1,8 @@
 package io.skep.adapter.rest.statistics;
 
-import io.skep.adapter.rest.command.Tenants;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
+import io.skep.adapter.rest.http.Tenants;
 import io.skep.adapter.rest.search.ReadCall;
 import io.skep.http.IsoTime;
 import io.skep.http.JsonWriter;

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.skep.adapter.rest.RestSettings;
 import io.skep.adapter.rest.http.JsonBody;
 import io.skep.adapter.rest.http.LateClient;
 import io.skep.adapter.rest.http.Request;
+import io.skep.adapter.rest.http.RestSettings;
 import io.skep.adapter.rest.http.RouteTable;
 import io.skep.domain.access.caller.Caller;
 import io.skep.http.Problem;

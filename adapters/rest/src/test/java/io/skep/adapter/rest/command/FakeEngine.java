@@ -1,8 +1,16 @@
 package io.skep.adapter.rest.command;
 
-import io.skep.adapter.rest.RestSettings;
+import io.skep.adapter.rest.definition.DecisionRoutes;
+import io.skep.adapter.rest.definition.DeploymentRoutes;
+import io.skep.adapter.rest.http.RestSettings;
 import io.skep.adapter.rest.http.RouteTable;
 import io.skep.adapter.rest.http.TestClient;
+import io.skep.adapter.rest.instance.ElementRoutes;
+import io.skep.adapter.rest.instance.InstanceRoutes;
+import io.skep.adapter.rest.job.JobRoutes;
+import io.skep.adapter.rest.message.MessageRoutes;
+import io.skep.adapter.rest.setting.GlobalListenerRoutes;
+import io.skep.adapter.rest.task.UserTaskRoutes;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.operation.batch.BatchType;
@@ -24,18 +32,18 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /// Takes commands and answers as the test wants it.
-final class FakeEngine implements CommandGateway, JobActivation {
-  final List<Command> commands = new ArrayList<>();
-  final RouteTable table = new RouteTable();
+public final class FakeEngine implements CommandGateway, JobActivation {
+  public final List<Command> commands = new ArrayList<>();
+  public final RouteTable table = new RouteTable();
 
-  Reply reply = new Answered(new Answer.Done(7));
+  public Reply reply = new Answered(new Answer.Done(7));
   long timeoutMs;
-  ActivateJobs activation;
+  public ActivateJobs activation;
   long requestTimeoutMs;
-  Receiver worker;
-  boolean cancelled;
+  public Receiver worker;
+  public boolean cancelled;
 
-  FakeEngine() {
+  public FakeEngine() {
     var settings =
         new RestSettings(
             true,
@@ -78,12 +86,12 @@ final class FakeEngine implements CommandGateway, JobActivation {
   }
 
   /// Sends a request and gives status and body of the answer.
-  String call(String call, String body) {
+  public String call(String call, String body) {
     return TestClient.send(table, call, body).answer();
   }
 
   /// The one command that was sent.
-  Command command() {
+  public Command command() {
     if (commands.size() != 1) throw new AssertionError("Expected one command, but got " + commands);
     return commands.removeFirst();
   }

@@ -3,6 +3,7 @@ package io.skep.adapter.rest.command;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.adapter.rest.http.Problems;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.problem.ProblemCode;
 import io.skep.http.Problem;

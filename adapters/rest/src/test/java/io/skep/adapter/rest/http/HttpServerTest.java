@@ -9,7 +9,6 @@ import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
-import io.skep.adapter.rest.command.Problems;
 import io.skep.http.BodyLimit;
 import io.skep.http.BrowserGuard;
 import io.skep.http.Client;

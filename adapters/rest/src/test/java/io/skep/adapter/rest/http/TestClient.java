@@ -2,7 +2,6 @@ package io.skep.adapter.rest.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.skep.adapter.rest.command.Problems;
 import io.skep.http.Admission;
 import io.skep.http.BrowserGuard;
 import io.skep.http.Client;

@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.skep.adapter.rest.command.Problems;
 import io.skep.adapter.rest.http.Dispatcher;
 import io.skep.adapter.rest.http.IdempotentRequests;
+import io.skep.adapter.rest.http.Problems;
 import io.skep.adapter.rest.http.RouteTable;
 import io.skep.domain.Seeds;
 import io.skep.domain.access.caller.Caller;

@@ -1,0 +1,5 @@
+package io.skep.bootstrap.architecture.violation.adapter.rest;
+
+public class Wiring {
+  io.skep.bootstrap.architecture.violation.adapter.rest.job.KnowsTheWiring job;
+}
