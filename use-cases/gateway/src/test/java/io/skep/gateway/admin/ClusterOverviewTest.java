@@ -14,7 +14,7 @@ import io.skep.domain.protocol.ExporterProgress;
 import io.skep.domain.protocol.QueryResult.BackupsRead;
 import io.skep.domain.protocol.QueryResult.BrokerReport;
 import io.skep.domain.protocol.ReplicaReport;
-import io.skep.gateway.backup.ForwardedBackups;
+import io.skep.gateway.backup.ForwardingBackups;
 import io.skep.gateway.commands.TopologyWatch;
 import io.skep.port.in.admin.ClusterOverview.BackupsView;
 import io.skep.port.in.admin.ClusterOverview.Overview;
@@ -43,7 +43,7 @@ class ClusterOverviewTest {
       new ClusterOverviewUseCase(
           membership,
           brokers,
-          new ForwardedBackups((_, _, _, listener) -> listings.add(listener), membership),
+          ForwardingBackups.of((_, _, _, listener) -> listings.add(listener), membership),
           time,
           time,
           new TopologyWatch(membership, time));
