@@ -209,11 +209,13 @@ public final class Delays {
       key = callerKey == 0 ? 0 : elements.get(callerKey).processInstanceKey();
     }
     boolean isSafeMode = Holds.of(turn.state()).isSafeMode();
-    if (!isSafeMode && elements.suspended().isEmpty()) return;
+    boolean hasLeftTimers = Restraints.hasTimersOfSafeMode(turn.state());
+    if (!hasLeftTimers && elements.suspended().isEmpty()) return;
     keys.addAll(CalledInstances.of(elements.get(keys.getLast()), MAX_SEARCHED_ELEMENTS, turn));
     for (long key : keys)
       if (isSafeMode || elements.suspended().has(key))
         QueuedTimers.queueOverdue(elements.get(key), turn);
+      else if (hasLeftTimers) QueuedTimers.queueLeftBySafeMode(elements.get(key), turn);
   }
 
   /// Lets a modification run ahead of the waiting steps if it ends an element that has one. Such a

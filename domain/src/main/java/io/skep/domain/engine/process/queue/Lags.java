@@ -81,16 +81,9 @@ public record Lags(List<Lag> all) {
     if (!announced(own).equals(announced(before))) announce(turn);
   }
 
-  /// Safe mode stops timers without visiting their instances. Until those timers have fired, an
-  /// instance of any version may be late.
+  /// Safe mode stops timers without visiting their instances, so any of those may be late.
   private static List<Long> lagging(State state) {
-    Holds holds = Holds.of(state);
-    boolean hasStoppedTimers =
-        holds.isSafeMode()
-            || (holds.safeModeEndedAtMs() != 0
-                && state.due().nextAtMs((key, kind) -> Restraints.allowsTimer(key, kind, state))
-                    < holds.safeModeEndedAtMs());
-    return hasStoppedTimers
+    return Restraints.hasTimersOfSafeMode(state)
         ? Arrays.stream(state.elements().instantiated()).sorted().boxed().toList()
         : state.elements().queued().lagging();
   }

@@ -52,6 +52,15 @@ public final class Restraints {
     return kind == TimerKind.SINGLE || !isAtHold(definitionKey, state);
   }
 
+  /// Whether safe mode stops the timers, or has left some that have not fired yet.
+  static boolean hasTimersOfSafeMode(State state) {
+    Holds holds = Holds.of(state);
+    long endedAtMs = holds.safeModeEndedAtMs();
+    return holds.isSafeMode()
+        || (endedAtMs != 0
+            && state.due().nextAtMs((key, kind) -> allowsTimer(key, kind, state)) < endedAtMs);
+  }
+
   /// Whether the process of a version is at the limit of its hold.
   public static boolean isAtHold(long definitionKey, State state) {
     ProcessLoad load = state.loads().of(definitionKey);

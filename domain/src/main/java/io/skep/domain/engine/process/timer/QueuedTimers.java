@@ -21,6 +21,7 @@ import io.skep.domain.engine.process.queue.QueuedCause;
 import io.skep.domain.engine.process.queue.Restraints;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 
 /// Gives the timers of delayed and paused instances their places among the causes, by their dates.
@@ -87,6 +88,15 @@ public final class QueuedTimers {
 
   /// Queues the due timers of an instance, except the cycles that wait for the end of a hold.
   public static void queueOverdue(ElementInstance process, Turn turn) {
+    queueOverdue(process, _ -> true, turn);
+  }
+
+  /// Queues those of them that became due in safe mode, which has ended.
+  public static void queueLeftBySafeMode(ElementInstance process, Turn turn) {
+    queueOverdue(process, timer -> wasDueInSafeMode(timer, turn), turn);
+  }
+
+  private static void queueOverdue(ElementInstance process, Predicate<Timer> selected, Turn turn) {
     if (!Subscriptions.awaitsAny(process.definition().model(), TimerDefinition.class)) return;
     boolean isAtHold = Restraints.isAtHold(process.definition().key(), turn.state());
     var due = new ArrayList<Timer>();
@@ -94,6 +104,7 @@ public final class QueuedTimers {
       for (long key : at.parts(PartKind.TIMER)) {
         Timer timer = turn.state().timers().get(key);
         if (timer.start().dueAtMs() <= turn.nowMs()
+            && selected.test(timer)
             && !turn.state().timers().isStopped(timer)
             && !(timer.repeats() && isAtHold)) due.add(timer);
       }
