@@ -51,6 +51,7 @@ record Process(Steps steps, NodeStatus status, Supplier<Banner> banner, Runnable
           "monitoringApi", () -> broker.monitoring().start(), () -> broker.monitoring().stop());
     steps
         .then("tracing", () -> {}, broker.spans()::stop)
+        .then("upgradeCheck", () -> broker.internalApi().refuseOlderPeers(), () -> {})
         .then("history", () -> broker.history().start(), () -> broker.history().stop())
         .then("recordLog", () -> broker.records().start(), () -> broker.records().stop())
         .then("internalApi", () -> broker.internalApi().start(), () -> broker.internalApi().stop())
@@ -118,6 +119,7 @@ record Process(Steps steps, NodeStatus status, Supplier<Banner> banner, Runnable
                 () -> gateway.monitoring().start(),
                 () -> gateway.monitoring().stop())
             .then("tracing", () -> {}, gateway.spans()::stop)
+            .then("upgradeCheck", gateway.internalApi()::refuseOlderPeers, () -> {})
             .then(
                 "internalApi",
                 () -> gateway.internalApi().start(),

@@ -16,7 +16,6 @@ import io.skep.domain.cluster.layout.Founding;
 import io.skep.domain.cluster.layout.PartitionLayout;
 import io.skep.domain.cluster.layout.Recovery;
 import io.skep.domain.cluster.layout.Zones;
-import io.skep.domain.engine.Engine;
 import io.skep.port.out.LogException;
 import java.util.HashMap;
 import java.util.List;
@@ -195,10 +194,7 @@ final class Admission {
 
   private void tell() {
     DataClaim claim = marker.claim();
-    // A leader of an older release sends an idle partition only to a broker that is admitted.
-    if (marker.isAdmitted()
-        && membership.commonLogicVersion(Engine.LOGIC_VERSION) < Engine.LOGIC_VERSION)
-      claim = new DataClaim(claim.id(), true, claim.seen());
+
     if (!claim.equals(membership.claim())) membership.claim(claim);
   }
 

@@ -9,6 +9,7 @@ import io.skep.adapter.raft.membership.LinkWatch;
 import io.skep.adapter.raft.membership.PeerAddresses;
 import io.skep.adapter.raft.membership.RequirementWatch;
 import io.skep.adapter.raft.membership.SharedPauses;
+import io.skep.adapter.raft.membership.UpgradeCheck;
 import io.skep.adapter.raft.proof.ProofGate;
 import io.skep.adapter.raft.ratis.PeerNames;
 import io.skep.adapter.raft.ratis.Promises;
@@ -34,6 +35,7 @@ import jakarta.inject.Singleton;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -121,6 +123,20 @@ public final class BrokerInternalApi implements InternalApi {
   }
 
   @Override
+  public void refuseOlderPeers() {
+    var brokers = new ArrayList<>(settings.contactPoints());
+    brokers.addAll(addressBook().read().values());
+    brokers.removeIf(settings.advertised()::equals);
+    UpgradeCheck.refuseOlderPeers(
+        settings.clusterName(), brokers, settings.credentials(), settings.secrets());
+  }
+
+  private AddressBook addressBook() {
+    return new AddressBook(
+        settings.dataDirectory().resolve("raft"), settings.advertised(), settings.contactPoints());
+  }
+
+  @Override
   public synchronized void start() {
     if (running != null) return;
     Path directory = settings.dataDirectory().resolve("raft");
@@ -130,7 +146,7 @@ public final class BrokerInternalApi implements InternalApi {
     var admission = new Admission(settings, marker, membership, peers, startGate);
     try {
       PeerNames.add(settings.clusterName(), addresses, settings.secrets());
-      var book = new AddressBook(directory, settings.advertised(), settings.contactPoints());
+      AddressBook book = addressBook();
       var known = book.read();
       // Records this start's address and contact points, even if no other broker ever moves.
       if (!known.isEmpty()) book.write(known);

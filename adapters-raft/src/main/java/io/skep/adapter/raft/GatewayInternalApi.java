@@ -7,6 +7,7 @@ import io.skep.adapter.raft.membership.LinkWatch;
 import io.skep.adapter.raft.membership.ProfileCodec;
 import io.skep.adapter.raft.membership.RequirementWatch;
 import io.skep.adapter.raft.membership.SharedPauses;
+import io.skep.adapter.raft.membership.UpgradeCheck;
 import io.skep.domain.cluster.reach.BrokenLink;
 import io.skep.domain.requirement.RequirementSettings;
 import io.skep.port.out.BrokerClient;
@@ -40,6 +41,15 @@ public final class GatewayInternalApi implements InternalApi {
     this.guards = guards;
     this.settings = settings;
     this.membership = membership;
+  }
+
+  @Override
+  public void refuseOlderPeers() {
+    UpgradeCheck.refuseOlderPeers(
+        settings.clusterName(),
+        settings.contactPoints(),
+        settings.credentials(),
+        settings.secrets());
   }
 
   @Override

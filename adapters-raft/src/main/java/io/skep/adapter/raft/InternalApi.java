@@ -14,6 +14,12 @@ public interface InternalApi {
   ///   configuration key
   void start();
 
+  /// Fails if a running node is too old to share a cluster with this one. Changes no file. To be
+  /// called before [#start].
+  ///
+  /// @throws IllegalStateException with both ways to upgrade
+  default void refuseOlderPeers() {}
+
   /// Makes a broker with an empty data directory ask a gate before it takes part in a cluster. To
   /// be called before [#start].
   default void startThrough(StartGate gate) {}

@@ -387,11 +387,6 @@ public final class ClusterMembership implements Membership, PeerAddresses {
     }
   }
 
-  /// The newest behaviour of the engine that another broker knows, 0 if it has not said it.
-  public int logicVersionOf(int nodeId) {
-    return logicVersions.getOrDefault(nodeId, 0);
-  }
-
   @Override
   public int commonLogicVersion(int ofSilent) {
     int common = Engine.LOGIC_VERSION;

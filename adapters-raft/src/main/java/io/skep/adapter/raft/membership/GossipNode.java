@@ -53,6 +53,7 @@ public final class GossipNode {
   private final ClusterMembership membership;
   private final GossipLinks links;
   private final AtomicInteger waiting = new AtomicInteger();
+  private final OlderPeers olderPeers = new OlderPeers();
   private final Map<String, MemberStatus> statuses = new HashMap<>();
   private Gossip gossip;
   private byte[] profileBeforeStart;
@@ -137,7 +138,8 @@ public final class GossipNode {
     run(
         nowMs -> {
           waiting.decrementAndGet();
-          return gossip == null ? List.of() : gossip.receive(nowMs, envelope);
+          Envelope allowed = gossip == null ? null : olderPeers.filter(envelope);
+          return allowed == null ? List.of() : gossip.receive(nowMs, allowed);
         });
     return true;
   }

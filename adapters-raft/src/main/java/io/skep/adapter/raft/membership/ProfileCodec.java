@@ -71,6 +71,15 @@ public final class ProfileCodec {
         .bytes();
   }
 
+  /// The version of Skep that a broker or a gateway runs.
+  ///
+  /// @throws MalformedException if it cannot be read
+  static String version(byte[] bytes) throws MalformedException {
+    var in = new Reader(bytes);
+    in.u8("a kind of member");
+    return in.text("a version");
+  }
+
   /// What a broker says of changes of the cluster.
   ///
   /// @throws MalformedException if it cannot be read
@@ -100,8 +109,7 @@ public final class ProfileCodec {
   private static int logicVersion(Reader in) throws MalformedException {
     if (profile(in) == null || in.isAtEnd()) return 0;
     claim(in);
-    // The first versions say nothing of it.
-    return in.isAtEnd() ? 1 : in.u8("a logic version");
+    return in.u8("a logic version");
   }
 
   /// @return `null` if it is not a broker's

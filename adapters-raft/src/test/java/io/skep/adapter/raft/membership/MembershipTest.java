@@ -1,6 +1,7 @@
 package io.skep.adapter.raft.membership;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -60,6 +61,10 @@ class MembershipTest {
     private final InternalApiSettings settings;
 
     Node(int nodeId, List<Address> contactPoints) {
+      this(nodeId, contactPoints, "test");
+    }
+
+    Node(int nodeId, List<Address> contactPoints, String version) {
       this.nodeId = nodeId;
       settings =
           new InternalApiSettings(
@@ -73,7 +78,7 @@ class MembershipTest {
               0,
               new Address("127.0.0.1", 0),
               new Address("127.0.0.1", 30_000 + nodeId),
-              "test",
+              version,
               directory.resolve("broker-" + nodeId),
               false,
               contactPoints,
@@ -98,6 +103,7 @@ class MembershipTest {
               new FakeTransferLimit(),
               new Promises(Disk.REAL::syncDirectory),
               FollowerCalls.NONE);
+      api.refuseOlderPeers();
       api.start();
       open.add(api);
     }
@@ -128,6 +134,45 @@ class MembershipTest {
     api.start();
     open.add(api);
     return membership;
+  }
+
+  @Test
+  void shouldNotStartBesideAnOlderBrokerNorChangeAFile() {
+    // given
+    var old = new Node(0, List.of(), "0.5.0");
+
+    // when
+    var refusal =
+        assertThrows(IllegalStateException.class, () -> new Node(1, List.of(old.address())));
+
+    // then
+    assertTrue(refusal.getMessage().contains("'broker/0' with Skep 0.5.0"), refusal.getMessage());
+    assertFalse(Files.exists(directory.resolve("broker-1")));
+    assertEquals(List.of(0), ids(old.membership.topology()));
+  }
+
+  @Test
+  void shouldStartOnceTheOlderBrokerHasStopped() {
+    var old = new Node(0, List.of(), "0.5.0");
+    Address address = old.address();
+    old.api.stop();
+
+    awaitBrokers(new Node(1, List.of(address)).membership, 1);
+  }
+
+  @Test
+  void shouldKeepOutAnOlderBrokerThatReturns() {
+    // given
+    var first = new Node(0, List.of(), "0.6.0");
+
+    // when
+    var old = new Node(1, List.of(first.address()), "0.5.0");
+    var later = new Node(2, List.of(first.address()));
+
+    // then
+    awaitBrokers(later.membership, 0, 2);
+    awaitBrokers(first.membership, 0, 2);
+    assertEquals(List.of(1), ids(old.membership.topology()));
   }
 
   private static List<Integer> ids(Topology topology) {

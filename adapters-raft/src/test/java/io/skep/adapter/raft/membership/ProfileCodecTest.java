@@ -6,7 +6,6 @@ import io.skep.domain.cluster.Address;
 import io.skep.domain.cluster.BrokerProfile;
 import io.skep.domain.cluster.admission.DataClaim;
 import io.skep.domain.engine.Engine;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -26,19 +25,5 @@ class ProfileCodecTest {
     // then
     assertEquals(Engine.LOGIC_VERSION, ProfileCodec.logicVersion(said));
     assertEquals(CLAIM, ProfileCodec.claim(said));
-  }
-
-  @Test
-  void shouldTakeBrokersThatSayNothingOfItForTheFirstVersion() throws Exception {
-    // given
-    byte[] said = ProfileCodec.encode(BROKER, CLAIM);
-
-    // when
-    byte[] former = Arrays.copyOf(said, said.length - 1);
-
-    // then
-    assertEquals(1, ProfileCodec.logicVersion(former));
-    assertEquals(0, ProfileCodec.logicVersion(ProfileCodec.encode(BROKER)));
-    assertEquals(0, ProfileCodec.logicVersion(ProfileCodec.gateway("8.6.0")));
   }
 }

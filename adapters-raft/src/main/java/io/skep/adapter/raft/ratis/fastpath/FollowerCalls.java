@@ -24,13 +24,11 @@ public interface FollowerCalls {
   /// Neither blocks nor waits. What is sent to a broker arrives in its order, or not at all.
   void send(int nodeId, int partitionId, AppendEntries entries, Reply.Listener listener);
 
-  /// By the connections that brokers have to each other. Those of logic version 1 do not know the
-  /// command.
+  /// By the connections that brokers have to each other.
   static FollowerCalls over(BrokerClient brokers, ClusterMembership membership) {
     return (nodeId, partitionId, entries, listener) -> {
       Broker broker = membership.topology().broker(nodeId);
-      if (broker == null || membership.logicVersionOf(nodeId) < 2)
-        NONE.send(nodeId, partitionId, entries, listener);
+      if (broker == null) NONE.send(nodeId, partitionId, entries, listener);
       else brokers.send(broker, partitionId, entries, TIMEOUT_MS, listener);
     };
   }
