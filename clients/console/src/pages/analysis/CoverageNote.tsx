@@ -13,8 +13,6 @@ function reason({ cause, from }: HistoryLoss, { to }: HistoryLoss) {
       return `Instances that ran ${from ? `between ${when(from)} and` : 'before'} ${when(to)} were deleted.`;
     case 'GAP':
       return 'The history has a gap in this period.';
-    case 'UNKNOWN':
-      return 'A broker of an earlier release cannot report whether instances are missing.';
   }
 }
 

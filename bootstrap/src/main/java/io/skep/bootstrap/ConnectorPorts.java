@@ -7,7 +7,6 @@ import io.skep.port.in.CommandGateway;
 import io.skep.port.in.JobActivation;
 import io.skep.port.in.TopologyQuery;
 import io.skep.port.in.document.DocumentStore;
-import io.skep.port.in.query.ClusterOrigin;
 import io.skep.port.out.Clock;
 import io.skep.port.out.ConnectorMetrics;
 import io.skep.port.out.Membership;
@@ -25,8 +24,6 @@ interface ConnectorPorts {
   DocumentStore documents();
 
   TopologyQuery topology();
-
-  ClusterOrigin origin();
 
   Membership membership();
 

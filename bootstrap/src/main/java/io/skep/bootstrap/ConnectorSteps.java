@@ -91,7 +91,6 @@ final class ConnectorSteps {
             core,
             ports.jobs(),
             ports.topology(),
-            ports.origin(),
             ports.scheduler(),
             ports.connectorMetrics(),
             ports.spans(),

@@ -14,7 +14,6 @@ import io.skep.bootstrap.training.ClassPreloader;
 import io.skep.bootstrap.training.WarmUp;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.process.deployment.DeploymentCommand.DeployResources;
 import io.skep.domain.engine.process.deployment.Resource;
@@ -120,8 +119,8 @@ public final class EmbeddedBroker implements AutoCloseable {
     var resources = new ArrayList<Resource>();
     files.forEach((name, content) -> resources.add(new Resource(name, content)));
     var command = new DeployResources(resources, TENANT);
-    boolean hasReleases = broker.gateway().supports(Feature.RELEASES);
-    var answer = (Answer.ResourcesDeployed) run(hasReleases ? command.withNotices() : command);
+
+    var answer = (Answer.ResourcesDeployed) run(command.withNotices());
     for (ReleaseNotice notice : answer.notices())
       if (notice.kind() != ReleaseNotice.Kind.ROLLOUT_ENDED)
         throw new IllegalStateException(notice.message());

@@ -12,7 +12,6 @@ import io.skep.http.RequestHead;
 import io.skep.http.Service;
 import io.skep.port.in.DeploymentWarnings;
 import io.skep.port.in.TenantScope;
-import io.skep.port.in.query.ClusterOrigin;
 import io.skep.port.in.query.Webhooks;
 import io.skep.port.in.query.Workers;
 import jakarta.inject.Inject;
@@ -30,16 +29,13 @@ import org.jspecify.annotations.Nullable;
 final class InboundConnectors implements Service, Webhooks, DeploymentWarnings {
   private final Provider<ProcessReader> reader;
   private final Provider<Workers> workers;
-  private final Provider<ClusterOrigin> origin;
   private volatile @Nullable ConnectorSettings settings;
   private volatile @Nullable WebhookConnector webhooks;
 
   @Inject
-  InboundConnectors(
-      Provider<ProcessReader> reader, Provider<Workers> workers, Provider<ClusterOrigin> origin) {
+  InboundConnectors(Provider<ProcessReader> reader, Provider<Workers> workers) {
     this.reader = reader;
     this.workers = workers;
-    this.origin = origin;
   }
 
   /// @param webhooks `null` if they are left to another runtime
@@ -68,8 +64,7 @@ final class InboundConnectors implements Service, Webhooks, DeploymentWarnings {
 
   @Override
   public CompletionStage<List<Warning>> of(List<Resource> files, ResourcesDeployed deployed) {
-    return new ConnectorWarnings(
-            settings, reader.get(), workers.get(), origin.get(), this::webhooksOf)
+    return new ConnectorWarnings(settings, reader.get(), workers.get(), this::webhooksOf)
         .of(files, deployed);
   }
 

@@ -55,9 +55,7 @@ import io.skep.domain.engine.Answer.InstanceCompleted;
 import io.skep.domain.engine.Answer.InstanceCreated;
 import io.skep.domain.engine.Answer.ResourcesDeployed;
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.admin.envelope.Envelopes;
-import io.skep.domain.engine.process.deployment.DeploymentCommand.DeployResources;
 import io.skep.domain.engine.process.incident.IncidentCommand.ResolveIncident;
 import io.skep.domain.engine.process.instance.InstanceCommand.CancelProcessInstance;
 import io.skep.domain.engine.process.job.JobChanges;
@@ -140,7 +138,7 @@ final class GatewayService extends GatewayImplBase {
     UnaryCall.run(
         loggingWarnings(),
         client,
-        () -> withNotices(Requests.deploy(request)),
+        () -> Requests.deploy(request).withNotices(),
         CONFIGURED_TIMEOUT,
         ResourcesDeployed.class,
         Responses::deployed);
@@ -153,7 +151,7 @@ final class GatewayService extends GatewayImplBase {
     UnaryCall.run(
         loggingWarnings(),
         client,
-        () -> withNotices(Requests.deploy(request)),
+        () -> Requests.deploy(request).withNotices(),
         CONFIGURED_TIMEOUT,
         ResourcesDeployed.class,
         Responses::processesDeployed);
@@ -428,10 +426,6 @@ final class GatewayService extends GatewayImplBase {
   /// For what is answered with nothing but that it is done.
   <R> void run(StreamObserver<R> client, Supplier<Command> command, R response) {
     UnaryCall.run(commands, client, command, CONFIGURED_TIMEOUT, Done.class, _ -> response);
-  }
-
-  private DeployResources withNotices(DeployResources command) {
-    return commands.supports(Feature.RELEASES) ? command.withNotices() : command;
   }
 
   /// The protocol has no field for the warnings of a deployment, so its answer does not wait for

@@ -14,6 +14,7 @@ import io.skep.adapter.sbe.schema.ProofDecoder;
 import io.skep.adapter.sbe.schema.RefusalReason;
 import io.skep.adapter.sbe.schema.RefusedDecoder;
 import io.skep.adapter.sbe.schema.RequestDecoder;
+import io.skep.domain.cluster.PreviousRelease;
 import io.skep.port.out.LogCodec.MalformedCommandException;
 import io.skep.port.out.Reply;
 import io.skep.port.out.Reply.Answered;
@@ -25,6 +26,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class FrameReader {
   /// Up to here a request or reply must be there for its id to be known.
   static final int BYTES_TO_ID = Message.HEADER_BYTES + Long.BYTES;
+
+  private static final int SCHEMA_OF_PREVIOUS_RELEASE = 8;
 
   private FrameReader() {}
 
@@ -40,7 +43,6 @@ final class FrameReader {
     return switch (message.templateId()) {
       case RequestDecoder.TEMPLATE_ID -> {
         var from = message.as(new RequestDecoder());
-        // Absent in what older members send.
         long timeoutMs = Math.max(0, from.timeoutMs());
         yield new Frame.Request(
             from.requestId(), from.partitionId(), timeoutMs, message.bytes(from::wrapCommand));
@@ -66,10 +68,17 @@ final class FrameReader {
       }
       case HelloDecoder.TEMPLATE_ID -> {
         var from = message.as(new HelloDecoder());
-        yield new Frame.Hello(
-            from.protocolVersion(),
-            message.text(from::wrapClusterName),
-            message.text(from::wrapMemberName));
+        var hello =
+            new Frame.Hello(
+                from.protocolVersion(),
+                message.text(from::wrapClusterName),
+                message.text(from::wrapMemberName));
+        // An older gateway would hand out the references to secrets as values.
+        yield message.version() >= SCHEMA_OF_PREVIOUS_RELEASE
+            ? hello
+            : new Frame.Garbage(
+                "Expected Skep %s or later, but '%s' is older: upgrade it"
+                    .formatted(PreviousRelease.NAME, hello.memberName()));
       }
       case ProofDecoder.TEMPLATE_ID -> {
         var from = message.as(new ProofDecoder());

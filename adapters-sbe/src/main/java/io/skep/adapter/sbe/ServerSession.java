@@ -6,9 +6,7 @@ import io.netty.channel.EventLoop;
 import io.skep.adapter.sbe.codec.CommandCodec;
 import io.skep.adapter.sbe.codec.Message.Origin;
 import io.skep.adapter.sbe.schema.GoodbyeReason;
-import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.process.job.JobCommand.HandOutJobs;
-import io.skep.domain.engine.process.job.secret.SecretCommand.WithholdJobs;
 import io.skep.domain.protocol.PartitionRequest;
 import io.skep.port.in.PartitionCommands;
 import io.skep.port.out.BrokerClient.JobsAvailable;
@@ -31,9 +29,6 @@ final class ServerSession implements FrameChannel.End, JobsAvailable {
   private FrameChannel channel;
   private ProofExchange proof;
   private Handshake handshake;
-
-  /// The peer's schema version; 0 before its first request.
-  private int version;
 
   private int inFlight;
   private boolean draining;
@@ -111,7 +106,7 @@ final class ServerSession implements FrameChannel.End, JobsAvailable {
       reply.refuse(Reason.MALFORMED, e.getMessage());
       return;
     }
-    if (version == 0) version = FormerAnswers.versionOf(request.command());
+
     try {
       PartitionRequest fits = fit(command);
       byte[] encoded = fits == command ? request.command() : CommandCodec.encode(fits);
@@ -121,12 +116,6 @@ final class ServerSession implements FrameChannel.End, JobsAvailable {
       reply.refuse(
           Reason.INTERNAL, "Expected the command to be accepted, but an error occurred: " + e);
     }
-  }
-
-  /// If this fails the jobs come back when their time is over.
-  private void withhold(WithholdJobs command) {
-    int partitionId = Routing.ofKey(command.jobs().getFirst().jobKey());
-    partitions.submit(partitionId, command, CommandCodec.encode(command), this, _ -> {});
   }
 
   /// A gateway may take larger messages than this broker sends. Jobs that do not fit into the
@@ -184,8 +173,7 @@ final class ServerSession implements FrameChannel.End, JobsAvailable {
 
     @Override
     public void onReply(Reply reply) {
-      WithholdJobs unfillable = FormerAnswers.unfillableBy(version, reply);
-      if (unfillable != null) withhold(unfillable);
+
       this.reply = reply;
       if (!closed) outgoing.offer(this);
     }
@@ -209,7 +197,7 @@ final class ServerSession implements FrameChannel.End, JobsAvailable {
     public void writeTo(FrameWriter writer) {
       inFlight--;
       try {
-        writer.reply(requestId, FormerAnswers.readableBy(version, reply));
+        writer.reply(requestId, reply);
       } catch (RuntimeException e) {
         LOG.error("Could not encode {}", reply, e);
         writer.reply(

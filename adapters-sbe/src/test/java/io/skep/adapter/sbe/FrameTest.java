@@ -89,19 +89,12 @@ class FrameTest {
   }
 
   @Test
-  void shouldReadRequestsOfMembersThatDoNotSayHowLongTheyWait() {
-    // given
-    byte[] message =
-        HexFormat.of().parseHex("0c0004005a0a0200050000000000000003000000020000000809");
+  void shouldTakeNoGreetingOfAnOlderSchema() {
+    byte[] hello = HexFormat.of().parseHex("020001005a0a050001000100000063010000006d");
 
-    // when
-    var request = assertInstanceOf(Frame.Request.class, FrameReader.read(message, message.length));
+    var refusal = assertInstanceOf(Frame.Garbage.class, FrameReader.read(hello, hello.length));
 
-    // then
-    assertEquals(5, request.requestId());
-    assertEquals(3, request.partitionId());
-    assertEquals(0, request.timeoutMs());
-    assertEquals("0809", HexFormat.of().formatHex(request.command()));
+    assertEquals("Expected Skep 0.6 or later, but 'm' is older: upgrade it", refusal.why());
   }
 
   /// A later version of the schema says so in each header, and may change nothing else here.

@@ -182,8 +182,8 @@ public sealed interface Answer extends PartitionResponse
   /// that answers. Gateways do that; clients never get it.
   record Redirected(int partitionId) implements Answer {}
 
-  /// Nothing was done now, because of the command's number: it was used before, it is too old, or
-  /// some brokers do not support numbers. Gateways handle this; clients never get it.
+  /// Nothing was done now, because of the command's number: it was used before, or it is too old.
+  /// Gateways handle this; clients never get it.
   record NumberRefused() implements Answer {}
 
   /// Who would take a signal on one partition, by BPMN process id.

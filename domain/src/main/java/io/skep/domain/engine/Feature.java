@@ -95,9 +95,6 @@ public enum Feature {
   /// Variables cannot be set on a user task of a suspended instance.
   SUSPENDED_TASK_VARIABLES(3),
 
-  /// A batch operation can suspend or resume instances, and can have an operation reference.
-  BATCH_SUSPENSIONS_AND_REFERENCES(3),
-
   /// Records name the batch operation that caused them.
   BATCH_KEY_IN_RECORDS(3),
 
@@ -163,13 +160,7 @@ public enum Feature {
   /// An inclusive join that waits for a parallel join fires after it, even if it is checked first.
   READY_JOINS_FIRST(4),
 
-  /// A migration or modification can be tried without changing anything.
-  DRY_RUNS(4),
-
   // Logic version 4: history, backups and documents.
-
-  /// Documents are part of the state.
-  DOCUMENTS(4),
 
   /// Element instances and batch operations keep the time of their start, and process instances the
   /// user who created them.
@@ -210,21 +201,7 @@ public enum Feature {
   /// Expressions and instances have the limits of [HeapLimits].
   LIMITS_BY_HEAP(5),
 
-  // Logic version 6.
-
-  /// Users, groups, roles, mapping rules, tenants and authorizations are part of the state.
-  DIRECTORY(6),
-
-  /// Commands, requests for jobs and signals may be limited by the permissions of their senders.
-  PERMISSIONS(6),
-
-  /// Commands specify their audit entries, and gateways record refused attempts.
-  AUDIT_LOG(6),
-
   // Logic version 7.
-
-  /// Jobs may be leased, and their priorities may be changed, also by a batch.
-  JOB_LEASES(7),
 
   /// Messages and subscriptions have business ids, running instances can be given one, and ids may
   /// have to be unique.
@@ -243,44 +220,17 @@ public enum Feature {
   /// and metadata, and a client's expression may have a scope.
   SECRETS(7),
 
-  /// Commands and refused attempts may name the MCP tool that sent them.
-  AUDITED_TOOLS(7),
-
-  /// Another engine's buffered message can be imported, with the processes that have received it.
-  IMPORTED_MESSAGES(8),
-
   // Logic version 8: retries and timers.
 
   /// Failed jobs wait according to the retry policy of their task or type, or are retried manually.
   RETRY_POLICIES(8),
-
-  /// A timer can be given another date or be triggered, and start timers can be paused.
-  TIMER_CONTROL(8),
 
   // Logic version 8: limits and pauses.
 
   /// Job types may be limited and paused, and the jobs of processes paused.
   JOB_LIMITS(8),
 
-  // Logic version 8: export, import and restart of instances.
-
-  /// Running instances can be imported.
-  IMPORTS(8),
-
-  // Logic version 8: traces.
-
-  /// Instances can be traced, and commands and messages may come with the trace of their call.
-  TRACES(8),
-
-  // Logic version 8: personal data.
-
-  /// An erasure deletes documents, and causes the files written before it to be dropped.
-  ERASURES(8),
-
   // Logic version 9.
-
-  /// The time of a partition can be set back.
-  TIME_RESET(9),
 
   /// An import takes one incident for the events that an element lacks, keeps an incident that
   /// defers no event, and refuses `afterEndings` of an element that is not active yet.
@@ -290,11 +240,6 @@ public enum Feature {
 
   /// One message distributes any cluster setting, and the head of the state has tagged sections.
   CLUSTER_SETTINGS(10),
-
-  // Logic version 11: leader changes.
-
-  /// Gateways number their commands, and a partition runs each number once.
-  NUMBERED_COMMANDS(11),
 
   // Logic version 11: messages and signals.
 
@@ -312,16 +257,6 @@ public enum Feature {
   /// After a resumption, and when an element starts waiting, buffered messages and due timers occur
   /// in time order, before jobs are activated or completed.
   CATCH_UP(11),
-
-  // Logic version 11: idempotency keys.
-
-  /// A command with an idempotency key runs once, and a repeat gets the first response.
-  IDEMPOTENCY_KEYS(11),
-
-  // Logic version 11: restarts.
-
-  /// A restart is one command: it happens once, and begins at the start event.
-  RESTARTS(11),
 
   // Logic version 11: jobs.
 
@@ -368,14 +303,6 @@ public enum Feature {
   /// The tenant `<all>` can be created, and a tenant that has processes cannot be deleted.
   TENANT_RULES(12),
 
-  /// An erasure removes messages, and its batch operations cannot be canceled.
-  ERASURE_BY_VALUE(12),
-
-  // Logic version 13: scaling.
-
-  /// A committed layout may have several running steps.
-  CONCURRENT_SCALING_STEPS(13),
-
   // Logic version 13: identity data.
   /// The directory is stored in pages, and its limit follows the heap.
   PAGED_DIRECTORY(13),
@@ -383,16 +310,6 @@ public enum Feature {
   // Logic version 13: slots.
   /// Correlation keys and business IDs can move to other partitions with their slots.
   MOVABLE_SLOTS(13),
-
-  // Logic version 13: history.
-
-  /// Ended instances move into closed segments of the history.
-  HISTORY_SEGMENTS(13),
-
-  // Logic version 14: zones.
-
-  /// A committed layout may have zones.
-  ZONES(14),
 
   // Logic version 14: slots.
 
@@ -410,10 +327,6 @@ public enum Feature {
   /// Deleting an instance of a removed partition erases the copy of its stored response.
   RESPONSES_OF_REMOVED_PARTITIONS(14),
 
-  // Logic version 14: disasters.
-  /// The partitions reconcile their messages, definitions and settings after a forced recovery.
-  FORCED_RECOVERY(14),
-
   // Logic version 15: disasters.
   /// After a forced recovery, the home of a unique business ID counts its holders again.
   RECOUNTED_BUSINESS_IDS(15),
@@ -430,9 +343,6 @@ public enum Feature {
 
   /// Partition 1 keeps the ID that the cluster's backups carry.
   CLUSTER_IDENTITY(17),
-
-  /// A leader runs a request for jobs that a gateway has chosen by key.
-  JOBS_BY_KEY(17),
 
   /// The history packs ended instances and stores a large value once, which earlier releases cannot
   /// read.
@@ -457,22 +367,6 @@ public enum Feature {
   /// Under Camunda 7's rules, the output parameters of elements that a modification terminates do
   /// not overwrite the variables that it passes.
   PASSED_VARIABLES_WIN(17),
-
-  /// The resolution of an incident can evaluate the element's input mappings again.
-  RETRY_WITH_CURRENT_INPUTS(17),
-  /// A batch operation can set a variable for each of its incidents.
-  BATCH_VARIABLE_UPDATES(17),
-
-  /// A change of variables or of a cluster variable can name the values that it expects.
-  EXPECTED_VALUES(17),
-
-  /// Instances, incidents and tasks take notes, and a cancellation takes a reason.
-  NOTES(17),
-  /// An erasure removes stored responses that contain a value or name an erased item.
-  ERASED_RESPONSES(17),
-
-  /// Partition 1 stores the saved views and dashboards of the console.
-  SAVED_VIEWS(17),
 
   /// A process version can be deleted while its instances run, also those on partition 1.
   DRAINING_VERSIONS(17),
@@ -521,9 +415,6 @@ public enum Feature {
   /// A step fails if one of its events or answers has a value that cannot be stored or sent.
   STORABLE_VALUES(18),
 
-  /// A message that is too large for a log entry reaches its partition in pieces.
-  MESSAGES_IN_PIECES(18),
-
   /// A file that lacks a part which the model libraries need is rejected, instead of causing a
   /// fault.
   INCOMPLETE_FILES_REJECTED(18),
@@ -559,9 +450,6 @@ public enum Feature {
   /// The variable's name can be the path to a member.
   ATOMIC_REPAIRS(18),
 
-  /// A batch operation can have a description.
-  DESCRIBED_BATCHES(18),
-
   /// A BPMN file with several processes is stored and sent once.
   FILES_STORED_ONCE(18),
 
@@ -579,9 +467,6 @@ public enum Feature {
   /// A rollout is rejected if its condition can never be `true`.
   CHECKED_ROLLOUT_CONDITIONS(18),
 
-  /// An ended instance takes notes.
-  NOTES_AFTER_THE_END(18),
-
   /// An import installs the notes of an instance.
   IMPORTED_NOTES(18),
 
@@ -589,32 +474,17 @@ public enum Feature {
   /// that masks can follow input mappings.
   MAPPED_SOURCES(18),
 
-  /// A user postpones a task for themselves, without changing its follow-up date.
-  PERSONAL_POSTPONEMENTS(18),
-
   /// A tenant in the directory can have a UUID as its ID.
   UUID_TENANTS(18),
 
   /// A process with an invalid or misplaced target time is rejected.
   TARGET_TIMES(18),
 
-  /// Partition 1 starts notifying processes, and stores up to when their events are delivered.
-  NOTIFICATIONS(18),
-
-  /// Backups in S3 refer to one object for a file that they have in common.
-  SHARED_BACKUP_FILES(18),
-
-  /// A cluster that runs from a copy of another's data directories takes an ID of its own.
-  SEPARATED_COPIES(18),
-
   /// Under Camunda 7's rules, an error event catches the error of a task listener's job.
   TASK_LISTENER_ERRORS(18),
 
   /// The follow-ups of another partition's signal carry its key, for the causes of its receivers.
   SIGNAL_KEYS_IN_FOLLOW_UPS(18),
-
-  /// A correlation can leave out start events, so that a delivery starts each process only once.
-  CORRELATIONS_WITHOUT_STARTS(18),
 
   // Logic version 19: all features of release 0.7.
 

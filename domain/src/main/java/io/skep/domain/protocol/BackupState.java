@@ -18,13 +18,6 @@ public record BackupState(
     List<Long> shippedLogs,
     List<Cluster> clusters) {
 
-  /// The same without what members of release 0.4 and older cannot read.
-  public BackupState withoutClusters() {
-    List<Range> plain =
-        ranges.stream().map(r -> new Range(r.fromMs(), r.toMs(), r.first(), r.last(), "")).toList();
-    return new BackupState(marked, completed, plain, gaps, shippedLogs, List.of());
-  }
-
   /// A cluster that has backups in the store.
   ///
   /// @param parentId of the cluster that it was restored from, empty if none is known

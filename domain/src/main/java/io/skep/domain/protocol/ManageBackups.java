@@ -8,12 +8,11 @@ import io.skep.domain.encoding.Numbered;
 /// [io.skep.domain.protocol.QueryResult.BackupsRead].
 ///
 /// @param backupId 0 if the wish needs none
-/// @param readsClusters whether the answer may name clusters, which release 0.4 cannot read
+/// @param readsClusters always `true`, because a broker of 0.6 leaves the clusters out otherwise
 public record ManageBackups(Wish wish, long backupId, boolean readsClusters)
     implements PartitionRequest {
-  /// As release 0.4 sends it.
   public ManageBackups(Wish wish, long backupId) {
-    this(wish, backupId, false);
+    this(wish, backupId, true);
   }
 
   /// The requested backup operation.

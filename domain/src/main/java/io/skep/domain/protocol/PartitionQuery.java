@@ -76,22 +76,8 @@ public sealed interface PartitionQuery extends PartitionRequest {
     }
   }
 
-  /// Asks for the directory, with every change that was acknowledged before. Answered with
-  /// [QueryResult.DirectoryFetched], and only by a leader whom a quorum confirms. A broker that is
-  /// too old for it refuses it as malformed; its cluster has no directory then. It is rejected if
-  /// the directory does not fit into one message.
-  ///
-  /// @param knownVersion of the asker's copy, see [io.skep.domain.directory.Directory#version]
-  record FetchDirectory(long knownVersion) implements PartitionQuery {
-    @Override
-    public int partitionId() {
-      return DirectoryCommand.PARTITION;
-    }
-  }
-
   /// Asks what a copy of the directory lacks. Answered with [QueryResult.DirectoryUpdated], and
-  /// only by a leader whom a quorum confirms. A broker that is too old for it refuses it as
-  /// malformed, and can be sent a [FetchDirectory].
+  /// only by a leader whom a quorum confirms.
   ///
   /// @param loadedUpTo see [io.skep.domain.directory.DirectoryUpdate#loadedUpTo]
   record FetchDirectoryUpdate(long knownVersion, @Nullable DirectoryCursor loadedUpTo)
@@ -215,7 +201,7 @@ public sealed interface PartitionQuery extends PartitionRequest {
   ///
   /// @param tenantIds empty for all tenants; exactly one with a process ID
   /// @param bpmnProcessId empty for all processes that have a withheld version or a rollout
-  /// @param knowsReleases whether the sender can read what release 0.6 has added to a rollout
+  /// @param knowsReleases always `true`, because a broker of 0.6 leaves releases out otherwise
   record ReadRollouts(List<String> tenantIds, String bpmnProcessId, boolean knowsReleases)
       implements PartitionQuery {
     @Override

@@ -3,8 +3,6 @@ package io.skep.domain.protocol;
 import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.cluster.layout.RecoveryPlan;
 import io.skep.domain.cluster.layout.Survivor;
-import io.skep.domain.directory.Directory;
-import io.skep.domain.directory.DirectoryContent;
 import io.skep.domain.directory.DirectoryUpdate;
 import io.skep.domain.engine.ModelRules;
 import io.skep.domain.engine.admin.document.Document;
@@ -113,18 +111,6 @@ public sealed interface QueryResult extends PartitionResponse {
 
   /// The outcome of [ManageBackups.Wish#STATE].
   record BackupStateRead(BackupState state) implements QueryResult {}
-
-  /// The directory as it is now.
-  ///
-  /// @param content `null` if the version is the one that the asker knows
-  record DirectoryFetched(long version, @Nullable DirectoryContent content) implements QueryResult {
-    /// Returns the fetched directory.
-    ///
-    /// @param known the copy whose version was sent in the request
-    public Directory over(Directory known) {
-      return content == null ? known : Directory.of(version, content);
-    }
-  }
 
   /// The next changes or entries for a copy of the directory.
   record DirectoryUpdated(DirectoryUpdate update) implements QueryResult {}

@@ -20,9 +20,7 @@ public record HistoryLoss(Cause cause, long fromMs, long toMs) {
     /// A user has deleted or erased them.
     DELETION(2),
     /// See [HistoryGap].
-    GAP(3),
-    /// A leader of an earlier release cannot report whether any are missing.
-    UNKNOWN(4);
+    GAP(3);
 
     private final int number;
 

@@ -1,6 +1,5 @@
 package io.skep.port.in;
 
-import io.skep.domain.engine.Feature;
 import io.skep.domain.protocol.PartitionRequest;
 import io.skep.port.out.Reply;
 import java.util.concurrent.CompletableFuture;
@@ -34,12 +33,6 @@ public interface CommandGateway {
   /// [io.skep.domain.engine.admin.envelope.Envelopes#traced].
   default boolean takesTraces() {
     return false;
-  }
-
-  /// Whether all brokers have a feature. A broker that has not reported its version counts as
-  /// upgraded, so a leader may still refuse a command that needs the feature.
-  default boolean supports(Feature feature) {
-    return true;
   }
 
   /// Answers everybody who still waits, and refuses what comes later: the process is about to end.

@@ -11,7 +11,6 @@ import java.util.concurrent.CompletionStage;
 /// Reads and changes the saved views and dashboards of the console.
 ///
 /// A stage fails with a [io.skep.port.in.query.ReadingException] that has the rejection or refusal.
-/// Until all brokers support saved views, every call is rejected with the code `UPGRADE_PENDING`.
 public interface SavedViewStore {
   /// Identifies a caller who was admitted with this scope.
   Viewer viewerOf(Caller caller, TenantScope scope);

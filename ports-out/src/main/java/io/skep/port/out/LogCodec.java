@@ -12,11 +12,6 @@ public interface LogCodec {
   /// @throws MalformedCommandException if the bytes are not a command that this version knows
   Command decode(byte[] bytes);
 
-  /// Whether brokers that know the first behaviour of the engine alone can read this command.
-  default boolean isReadByFirst(byte[] command) {
-    return true;
-  }
-
   /// Puts commands into a log entry.
   ///
   /// @param commands as they came off the wire, maybe of another version of this program

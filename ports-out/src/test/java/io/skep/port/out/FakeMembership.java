@@ -36,7 +36,10 @@ public final class FakeMembership implements Membership {
 
   public Reachability reachability = Reachability.INTACT;
 
+  private boolean isReplicated = true;
+
   /// At first no broker is known.
+
   public FakeMembership(int brokers, int partitions) {
     this.brokers = brokers;
     this.leaders = new int[partitions];
@@ -86,8 +89,16 @@ public final class FakeMembership implements Membership {
       known.add(
           new Broker(node, new Address("broker-" + node, 26501), "0.1.0", List.copyOf(states)));
     }
-    topology = new Topology(List.copyOf(known), brokers, leaders.length, brokers);
+    topology =
+        new Topology(List.copyOf(known), brokers, leaders.length, isReplicated ? brokers : 1);
     listeners.forEach(listener -> listener.accept(topology));
+  }
+
+  /// Gives each partition one replica, so that gateways do not number their commands.
+  public FakeMembership unreplicated() {
+    isReplicated = false;
+    publish();
+    return this;
   }
 
   @Override

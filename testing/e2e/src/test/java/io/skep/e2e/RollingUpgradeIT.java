@@ -20,9 +20,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// A cluster of a former version keeps working, and keeps its data, while its brokers are upgraded
-/// one at a time, and while one of them is downgraded again. `.ci/former` builds such a version,
-/// and `-Dskep.former` takes the directories of these builds, separated by commas.
+/// A cluster of the previous release keeps working, and keeps its data, while its brokers are
+/// upgraded one at a time, and while one of them is downgraded again. `.ci/former` builds such a
+/// version, and `-Dskep.former` takes the directories of these builds, separated by commas.
 @Tag("slow")
 @Tag("releases")
 @EnabledIfSystemProperty(named = "skep.former", matches = ".+")
@@ -46,7 +46,7 @@ class RollingUpgradeIT {
     try (var cluster = clusterOf(former).startLastBrokerLate();
         var client = cluster.client();
         var load = new Load(cluster.client()).withLetters()) {
-      var stored = StoredData.create(former, cluster);
+      var stored = StoredData.create(cluster);
       awaitMore(load.start(), cluster);
       stored.expectDuringUpgrade(client);
 
@@ -73,74 +73,63 @@ class RollingUpgradeIT {
     }
   }
 
-  /// The first gateway is already upgraded. From release 0.5 on, a second one stays on the former
-  /// version, the brokers take snapshots, and the test can advance the clock.
+  /// The first gateway is already upgraded. A second one stays on the former version, the brokers
+  /// take snapshots, and the test can advance the clock.
   private ProxiedCluster clusterOf(SkepBuild former) {
     var cluster =
         new ProxiedCluster(directory).withGateway(0).with(broker -> broker.of(former.home()));
-    if (former.isAtLeastRelease05()) {
-      cluster.withGateway(1).with(LogCompaction::configure);
-      cluster.gateways.getLast().of(former.home());
-      cluster.with(broker -> broker.with(CONTROLLED_CLOCK, true));
-      cluster.gateways.getFirst().with(CONTROLLED_CLOCK, true);
-    }
+    cluster.withGateway(1).with(LogCompaction::configure);
+    cluster.gateways.getLast().of(former.home());
+    cluster.with(broker -> broker.with(CONTROLLED_CLOCK, true));
+    cluster.gateways.getFirst().with(CONTROLLED_CLOCK, true);
     return cluster;
   }
 
-  /// The data that the former version has stored, as far as it offers it.
-  ///
-  /// @param ended `null` before release 0.4
-  /// @param of05 `null` before release 0.5
-  /// @param lasting `null` before release 0.5
+  /// The data that the former version has stored.
   private record StoredData(
       ProxiedCluster cluster,
       EndedInstances ended,
       DataOfRelease05 of05,
-      LastingInstances lasting,
-      boolean hasDelayedSteps) {
-    static StoredData create(SkepBuild former, ProxiedCluster cluster) {
+      LastingInstances lasting) {
+    static StoredData create(ProxiedCluster cluster) {
       SkepProcess gateway = cluster.gateways.getLast();
       try (var client = gateway.client()) {
-        var ended = former.isAtLeastRelease04() ? EndedInstances.create(client) : null;
-        if (!former.isAtLeastRelease05()) return new StoredData(cluster, ended, null, null, false);
+        var ended = EndedInstances.create(client);
 
         // One part is only in the former version's snapshots, and the other only in its log.
         var of05 = DataOfRelease05.create(client, rest(gateway));
         var lasting = new LastingInstances(client, rest(gateway));
-        var of06 = former.isAtLeastRelease06() ? DataOfRelease06.create(rest(gateway)) : null;
+        var of06 = DataOfRelease06.create(rest(gateway));
         LogCompaction.dropCurrentLogs(cluster, rest(gateway));
         of05.change(rest(gateway));
-        if (of06 != null) of06.change(rest(gateway));
-        return new StoredData(cluster, ended, of05, lasting, of06 != null);
+        of06.change(rest(gateway));
+        return new StoredData(cluster, ended, of05, lasting);
       }
     }
 
-    /// Before release 0.5, some searches need all brokers to be upgraded.
     void expectDuringUpgrade(ZeebeClient client) {
-      if (of05 == null) return;
       // Each broker leads a partition, so the one that has just started answers too.
       cluster.awaitRest(client);
       for (SkepProcess gateway : cluster.gateways) {
         ended.expect(rest(gateway));
         of05.expect(rest(gateway));
         lasting.expectWaiting(rest(gateway));
-        if (hasDelayedSteps) DataOfRelease06.expectWaiting(rest(gateway));
+        DataOfRelease06.expectWaiting(rest(gateway));
       }
       lasting.expectNewQueries(rest(cluster.gateways.getFirst()));
     }
 
     void expectAfterUpgrade() {
       RestApi api = rest(cluster.gateways.getFirst());
-      if (ended != null) ended.expect(api);
-      if (of05 == null) return;
+      ended.expect(api);
       of05.expect(api);
       of05.expectShare(api);
       of05.expectChangeable(api);
-      if (hasDelayedSteps) DataOfRelease06.expectEndAfterResuming(api);
+      DataOfRelease06.expectEndAfterResuming(api);
     }
 
     void finishLastingInstances() {
-      if (lasting == null) return;
+
       RestApi api = rest(cluster.gateways.getFirst());
       lasting.expectWaiting(api);
       lasting.expectSameOutcome(api);
@@ -157,7 +146,7 @@ class RollingUpgradeIT {
   }
 
   /// As `docs/operate/upgrading.md` says. The broker gets its partitions from leaders of both
-  /// versions: as a log, or from release 0.5 on, as snapshots that these leaders have written.
+  /// versions: as snapshots that these leaders have written.
   private static void stepBackAndForth(
       SkepProcess broker,
       SkepBuild former,
@@ -166,8 +155,7 @@ class RollingUpgradeIT {
       Load load,
       StoredData stored)
       throws IOException {
-    if (former.isAtLeastRelease05())
-      LogCompaction.dropCurrentLogs(cluster, rest(cluster.gateways.getFirst()));
+    LogCompaction.dropCurrentLogs(cluster, rest(cluster.gateways.getFirst()));
     assertEquals(0, broker.terminate(), broker::log);
     Files.move(broker.directory.resolve("data"), broker.directory.resolve("upgraded-data"));
     broker.of(former.home()).with(READMIT, true).start().without(READMIT);

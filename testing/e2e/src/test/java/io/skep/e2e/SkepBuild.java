@@ -11,9 +11,6 @@ import java.nio.file.Path;
 /// @param home has `bin` and `lib`, or is a checkout that was built
 /// @param logicVersion the newest logic version that its engine supports
 record SkepBuild(Path home, int logicVersion) {
-  private static final int LOGIC_OF_RELEASE_04 = 16;
-  private static final int LOGIC_OF_RELEASE_05 = 17;
-  private static final int LOGIC_OF_RELEASE_06 = 18;
 
   /// Reads the logic version from the jar, because no API reports it.
   static SkepBuild in(Path home) throws IOException, ReflectiveOperationException {
@@ -24,17 +21,5 @@ record SkepBuild(Path home, int logicVersion) {
       Class<?> engine = loader.loadClass("io.skep.domain.engine.Engine");
       return new SkepBuild(home, engine.getField("LOGIC_VERSION").getInt(null));
     }
-  }
-
-  boolean isAtLeastRelease04() {
-    return logicVersion >= LOGIC_OF_RELEASE_04;
-  }
-
-  boolean isAtLeastRelease05() {
-    return logicVersion >= LOGIC_OF_RELEASE_05;
-  }
-
-  boolean isAtLeastRelease06() {
-    return logicVersion >= LOGIC_OF_RELEASE_06;
   }
 }

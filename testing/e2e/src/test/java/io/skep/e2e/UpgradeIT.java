@@ -22,8 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Every later version opens the data that a version has stored, and all waiting work continues.
 ///
-/// Each kind of content is opened in the format of the first release that had it. The formats
-/// between releases are variants.
+/// Each kind of content is opened in the format of the first release that had it.
 @Tag("slow")
 @Tag("storage")
 class UpgradeIT {
@@ -48,54 +47,6 @@ class UpgradeIT {
     }
   }
 
-  @Test
-  @Tag("variant")
-  void shouldContinueWithDataOfAnUnreleasedVersion() throws IOException {
-    shouldContinueWithDataOfAFormerVersion("7c45524");
-  }
-
-  @ParameterizedTest
-  @Tag("variant")
-  @ValueSource(strings = {"df6407c8", "170c750c"})
-  void shouldKeepTheDocumentsAndTheHistoryOfAFormerVersion(String commit) throws IOException {
-    // given
-    PackedData.resource("/data-of-" + commit + ".zip", directory.resolve("data"));
-
-    // then
-    try (var skep = SkepProcess.broker(directory).start();
-        ZeebeClient client = skep.client()) {
-      expectDocumentsAndHistory(skep);
-      new StoredWork(client).end();
-    }
-  }
-
-  @Test
-  @Tag("variant")
-  void shouldKeepTheUsersAndPermissionsOfAFormerVersion() throws IOException {
-    // given
-    PackedData.resource("/data-of-6396bde9.zip", directory.resolve("data"));
-
-    // then
-    try (var skep = SkepProcess.broker(directory).start();
-        ZeebeClient client = skep.client()) {
-      List.of("early", "late").forEach(identities(skep)::expect);
-      expectDocumentsAndHistory(skep);
-      new StoredWork(client).end();
-    }
-  }
-
-  @Test
-  @Tag("variant")
-  void shouldKeepTheLeasesBusinessIdsAndSecretReferencesOfAFormerVersion() throws IOException {
-    // given
-    PackedData.resource("/data-of-8d03cdea.zip", directory.resolve("data"));
-
-    // then
-    try (var skep = StoredJobs.configured(SkepProcess.broker(directory)).start()) {
-      expectUpToLogic7(skep);
-    }
-  }
-
   /// The format of release 0.3. Also checks documents, history, users, permissions and jobs.
   @ParameterizedTest
   @ValueSource(strings = "e4e8ed16")
@@ -105,13 +56,6 @@ class UpgradeIT {
 
     // then
     expectAll(directory, false);
-  }
-
-  @ParameterizedTest
-  @Tag("variant")
-  @ValueSource(strings = {"7e0a703a", "b51c5f08"})
-  void shouldKeepTheImportsLimitsAndTracesOfAnUnreleasedVersion(String commit) throws IOException {
-    shouldKeepTheImportsLimitsAndTracesOfAFormerVersion(commit);
   }
 
   /// The format of release 0.4.
@@ -124,14 +68,6 @@ class UpgradeIT {
 
     // then
     expectAll(directory, true);
-  }
-
-  @ParameterizedTest
-  @Tag("variant")
-  @ValueSource(strings = {"693218a1", "9396aca1", "b2070df7", "2cbcb164", "5e8d276a"})
-  void shouldKeepTheIdempotencyKeysAndJobTimeoutsOfAnUnreleasedVersion(String commit)
-      throws IOException {
-    shouldKeepTheIdempotencyKeysAndJobTimeoutsOfAFormerVersion(commit);
   }
 
   @Test

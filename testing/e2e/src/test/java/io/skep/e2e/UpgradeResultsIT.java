@@ -4,7 +4,6 @@ import static io.skep.e2e.RestApi.patiently;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpServer;
@@ -72,7 +71,7 @@ class UpgradeResultsIT {
   @ParameterizedTest
   @MethodSource("io.skep.e2e.RollingUpgradeIT#formerVersions")
   void shouldGiveTheResultsOfAClusterThatWasNotUpgraded(Path former) throws Exception {
-    assumeTrue(SkepBuild.in(former).isAtLeastRelease04());
+
     // given
     Map<String, String> expected = run("restarted", former, former);
 
@@ -80,10 +79,7 @@ class UpgradeResultsIT {
     Map<String, String> upgraded = run("upgraded", former, SkepProcess.home());
 
     // then
-    String edited = upgraded.remove("edited order");
-    // Release 0.6 already has the corrections that a new version of the model gets.
-    assertEquals(
-        SkepBuild.in(former).isAtLeastRelease06(), edited.equals(expected.remove("edited order")));
+    String edited = upgraded.get("edited order");
     assertTrue(edited.contains("halfDay=\"PT12H\"") && edited.contains("fee=0"), edited);
     assertEquals(text(expected), text(upgraded));
   }
@@ -103,10 +99,7 @@ class UpgradeResultsIT {
     try (var cluster = new ProcessCluster(spec)) {
       SkepProcess broker = cluster.broker(0).of(before).start();
       var application =
-          new Application(
-              new RestApi(broker.ports.rest()),
-              "http://%s/%s".formatted(host, name),
-              !SkepBuild.in(before).isAtLeastRelease06());
+          new Application(new RestApi(broker.ports.rest()), "http://%s/%s".formatted(host, name));
       application.deploy(1, "");
       application.startInstances("running");
       broker.kill();
@@ -121,16 +114,12 @@ class UpgradeResultsIT {
     private final RestApi api;
     private final String shop;
 
-    /// Whether it has a decision table that release 0.6 no longer deploys.
-    private final boolean hasMissingCell;
-
     private final Map<String, String> instances = new LinkedHashMap<>();
     private final Map<String, String> results = new LinkedHashMap<>();
 
-    Application(RestApi api, String shop, boolean hasMissingCell) {
+    Application(RestApi api, String shop) {
       this.api = api;
       this.shop = shop;
-      this.hasMissingCell = hasMissingCell;
     }
 
     Map<String, String> resume() throws IOException {
@@ -139,7 +128,6 @@ class UpgradeResultsIT {
       results.put("another file has changed", versions(deploy(2, "")));
       startInstances("redeployed");
       for (String id : List.of("isUrgent", "route")) results.put(id, decide(id));
-      if (hasMissingCell) results.put("limit", decide("limit"));
 
       deploy(2, "<!-- edited -->");
       instances.put("edited order", start("order", ORDER));
@@ -157,12 +145,11 @@ class UpgradeResultsIT {
     /// @param orderEdit is appended to the process `order`
     JsonNode deploy(int formEdit, String orderEdit) throws IOException {
       var files = new LinkedHashMap<String, String>();
-      for (String name : List.of("order.bpmn", "quote.bpmn", "routing.dmn", "missing-cell.dmn")) {
+      for (String name : List.of("order.bpmn", "quote.bpmn", "routing.dmn")) {
         try (InputStream in = getClass().getResourceAsStream("/upgrade-results/" + name)) {
           files.put(name, new String(in.readAllBytes(), UTF_8));
         }
       }
-      if (!hasMissingCell) files.remove("missing-cell.dmn");
       files.merge("order.bpmn", orderEdit, String::concat);
       files.put("note.form", json("{'id':'note','edit':%d,'components':[]}".formatted(formEdit)));
       var form = new StringBuilder();

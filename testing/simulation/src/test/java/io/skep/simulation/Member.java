@@ -13,7 +13,6 @@ import io.skep.domain.cluster.gossip.GossipSettings;
 import io.skep.domain.cluster.gossip.MemberStatus;
 import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.cluster.layout.LayoutProgress;
-import io.skep.domain.engine.Engine;
 import io.skep.port.out.Membership;
 import io.skep.port.out.Scheduler.Cancellable;
 import java.nio.ByteBuffer;
@@ -57,9 +56,6 @@ final class Member implements Membership {
 
   /// Whether the view lacks a change of a profile or of the layout.
   private boolean isViewStale = true;
-
-  /// What this member takes all brokers to support.
-  int commonLogicVersion = Engine.LOGIC_VERSION;
 
   private Topology topology = Topology.unknown();
   private Cancellable alarm;
@@ -272,11 +268,6 @@ final class Member implements Membership {
     for (Word word : words.values()) all.put(word.profile().nodeId(), word.progress());
     all.put(self.nodeId(), progress);
     return all;
-  }
-
-  @Override
-  public int commonLogicVersion(int ofSilent) {
-    return commonLogicVersion;
   }
 
   private void say() {

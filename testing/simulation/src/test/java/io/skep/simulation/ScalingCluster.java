@@ -10,7 +10,6 @@ import io.skep.domain.cluster.gossip.Envelope;
 import io.skep.domain.cluster.gossip.GossipOutput.Destination;
 import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.cluster.layout.StepLimits;
-import io.skep.domain.engine.Engine;
 import io.skep.port.in.LimitSettings;
 import io.skep.port.in.PartitionCommands;
 import io.skep.port.in.PartitionSettings;
@@ -52,7 +51,6 @@ final class ScalingCluster implements Surroundings, AutoCloseable {
   private final ClusterLayout first;
   private final PartitionDistribution distribution;
   private final StepLimits limits;
-  private int commonLogicVersion = Engine.LOGIC_VERSION;
 
   /// A running member, which is found by its id or by the host of its address.
   private record Listener(Member member, Machine machine) {}
@@ -141,12 +139,6 @@ final class ScalingCluster implements Surroundings, AutoCloseable {
         partitions, ignoresNumbers ? Set.of(Bug.COMMAND_NUMBERS_IGNORED) : Set.of(), codec);
   }
 
-  /// From now on, all members see a broker with this logic version.
-  void reportLogicVersion(int version) {
-    commonLogicVersion = version;
-    listeners.values().forEach(each -> each.member().commonLogicVersion = version);
-  }
-
   // ---- processes
 
   /// A broker with a new directory begins with the layout that its admission would wait for.
@@ -197,7 +189,7 @@ final class ScalingCluster implements Surroundings, AutoCloseable {
             profiles,
             this::send,
             Set.of());
-    member.commonLogicVersion = commonLogicVersion;
+
     listeners.put(id, new Listener(member, machine));
     return member;
   }

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.fail;
 
 import io.skep.domain.Seeds;
 import io.skep.domain.cluster.layout.StepLimits;
-import io.skep.domain.engine.Feature;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -92,29 +91,6 @@ class ScalingSimulationTest {
           cluster.mostRunning);
     }
     return null;
-  }
-
-  @Test
-  void shouldRunStepsConcurrentlyOnlyIfAllBrokersSupportIt() {
-    int since = Feature.CONCURRENT_SCALING_STEPS.sinceLogic();
-    Seeds.of(
-        1,
-        random -> {
-          assertEquals(1, mostRunning(random, since - 1));
-          assertTrue(mostRunning(random, since) > 1);
-        });
-  }
-
-  private static int mostRunning(SplittableRandom random, int logicVersion) throws Exception {
-    var first = ScalingSize.of(3, 3, 2);
-    return onVirtualThread(
-        () -> {
-          try (var cluster = new ScalingCluster(first, StepLimits.DEFAULT, random, Set.of())) {
-            cluster.reportLogicVersion(logicVersion);
-            new ScalingRun(cluster, 1, 1).scale(ScalingSize.of(3, 3, 3));
-            return cluster.mostRunning;
-          }
-        });
   }
 
   @ParameterizedTest

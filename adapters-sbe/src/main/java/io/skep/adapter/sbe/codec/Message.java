@@ -133,7 +133,7 @@ public final class Message {
     return templateId;
   }
 
-  int version() {
+  public int version() {
     return version;
   }
 

@@ -1,14 +1,11 @@
 package io.skep.adapter.sbe.codec;
 
 import io.skep.adapter.sbe.codec.Message.Origin;
-import io.skep.adapter.sbe.schema.MessageHeaderDecoder;
-import io.skep.adapter.sbe.schema.NamedCommandDecoder;
 import io.skep.domain.engine.Command;
 import io.skep.port.out.LogCodec;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.List;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /// Commands and log entries in SBE.
 @Singleton
@@ -25,13 +22,6 @@ public final class SbeLogCodec implements LogCodec {
   @Override
   public Command decode(byte[] bytes) {
     return CommandCodec.decode(bytes, Origin.OWN);
-  }
-
-  /// Everything that came later is a [NamedCommandDecoder].
-  @Override
-  public boolean isReadByFirst(byte[] command) {
-    var header = new MessageHeaderDecoder().wrap(new UnsafeBuffer(command), 0);
-    return header.templateId() != NamedCommandDecoder.TEMPLATE_ID;
   }
 
   @Override

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class RepairMessagesTest {
   @Test
-  void shouldKeepExpectedValuesAndCurrentInputsFromOlderBrokers() {
+  void shouldKeepExpectedValuesAndCurrentInputs() {
     // given
     var codec = new SbeLogCodec();
     var values = List.of(new Expectation.Value("a", "1"), new Expectation.Value("b", ""));
@@ -32,7 +32,6 @@ class RepairMessagesTest {
 
       // then
       assertEquals(command, read);
-      assertEquals(17, read.kind().sinceLogic());
     }
   }
 }

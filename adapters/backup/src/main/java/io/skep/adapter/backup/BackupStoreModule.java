@@ -3,13 +3,11 @@ package io.skep.adapter.backup;
 import dagger.Binds;
 import dagger.Module;
 import dagger.Provides;
-import io.skep.port.out.Membership;
 import io.skep.port.out.TrustedClock;
 import io.skep.port.out.backup.BackupFileChecks;
 import io.skep.port.out.backup.BackupStore;
 import io.skep.port.out.backup.ClusterLeases;
 import io.skep.port.out.backup.ShippedLogs;
-import jakarta.inject.Provider;
 import jakarta.inject.Singleton;
 
 /// The store of a broker's backups. Needs [BackupSettings].
@@ -17,9 +15,8 @@ import jakarta.inject.Singleton;
 public interface BackupStoreModule {
   @Provides
   @Singleton
-  static StoredBackups storedBackups(
-      BackupSettings settings, TrustedClock clock, Provider<Membership> membership) {
-    return new StoredBackups(settings, clock, () -> Sharing.of(settings, membership.get()));
+  static StoredBackups storedBackups(BackupSettings settings, TrustedClock clock) {
+    return new StoredBackups(settings, clock);
   }
 
   @Binds

@@ -27,7 +27,7 @@ final class PartUpload {
   private final Beginning beginning;
   private final PartitionManifest begun;
   private final String directory;
-  private final Sharing sharing;
+  private final boolean sharesFiles;
 
   /// The files in the part's own directory.
   private final List<String> written = new ArrayList<>();
@@ -40,8 +40,8 @@ final class PartUpload {
       long backupId,
       Beginning beginning,
       PartitionManifest begun,
-      Sharing sharing) {
-    this.sharing = sharing;
+      boolean sharesFiles) {
+    this.sharesFiles = sharesFiles;
     this.descriptions = descriptions;
     this.objects = descriptions.objects();
     this.backupId = backupId;
@@ -77,12 +77,7 @@ final class PartUpload {
 
   private List<StoredFile> transfer(PartitionCopy copy) throws IOException {
     EarlierPart earlier = EarlierPart.find(descriptions, backupId, begun);
-    boolean shares =
-        switch (sharing) {
-          case OFF -> false;
-          case AS_BEFORE -> earlier != null && earlier.isShareable();
-          case ON -> begun.cluster() != null;
-        };
+    boolean shares = sharesFiles && begun.cluster() != null;
     List<StoredFile> files = shares ? share(copy, earlier) : copyAll(copy, earlier);
     if (earlier != null) earlier.recordDamage();
     return files;

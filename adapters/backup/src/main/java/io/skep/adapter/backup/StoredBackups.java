@@ -22,7 +22,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Backups as files, each in a directory of its own:
@@ -39,13 +38,20 @@ public final class StoredBackups implements BackupStore, BackupSource {
   private final BackupSettings settings;
   private final InstantSource clock;
   private final @Nullable ObjectStore objects;
-  private final Supplier<Sharing> sharing;
+
+  /// Whether a new backup keeps its files among the [SharedFiles]. A directory has hard links
+  /// instead.
+  private final boolean sharesFiles;
 
   /// One part after the other, so that a backup leaves something of disk and network to the rest.
   private final Lock transfer = new ReentrantLock(true);
 
-  StoredBackups(BackupSettings settings, TrustedClock clock, Supplier<Sharing> sharing) {
-    this(settings, () -> Instant.ofEpochMilli(clock.nowMs()), open(settings), sharing);
+  StoredBackups(BackupSettings settings, TrustedClock clock) {
+    this(
+        settings,
+        () -> Instant.ofEpochMilli(clock.nowMs()),
+        open(settings),
+        settings.s3() != null && settings.s3().sharesFiles());
   }
 
   /// Uses the system clock, for a process that is no broker.
@@ -63,15 +69,15 @@ public final class StoredBackups implements BackupStore, BackupSource {
   }
 
   StoredBackups(BackupSettings settings, InstantSource clock, @Nullable ObjectStore objects) {
-    this(settings, clock, objects, () -> Sharing.OFF);
+    this(settings, clock, objects, false);
   }
 
   StoredBackups(
       BackupSettings settings,
       InstantSource clock,
       @Nullable ObjectStore objects,
-      Supplier<Sharing> sharing) {
-    this.sharing = sharing;
+      boolean sharesFiles) {
+    this.sharesFiles = sharesFiles;
     this.settings = settings;
     this.clock = clock;
     this.objects = objects == null ? null : new ConfirmingStore(objects);
@@ -174,7 +180,7 @@ public final class StoredBackups implements BackupStore, BackupSource {
             settings.version(),
             beginning.cluster(),
             clock.instant());
-    new PartUpload(descriptions(), backupId, beginning, begun, sharing.get()).run(source, transfer);
+    new PartUpload(descriptions(), backupId, beginning, begun, sharesFiles).run(source, transfer);
     return true;
   }
 

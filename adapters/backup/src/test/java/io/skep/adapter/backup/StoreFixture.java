@@ -50,16 +50,16 @@ final class StoreFixture implements AutoCloseable {
                     "",
                     Duration.ofMinutes(1)))
             : new DirectoryStore(base);
-    backups = over(objects, kind == Kind.S3_WITH_SHARED_FILES ? Sharing.ON : Sharing.OFF);
+    backups = over(objects, kind == Kind.S3_WITH_SHARED_FILES);
   }
 
   static StoredBackups over(ObjectStore objects) {
-    return over(objects, Sharing.OFF);
+    return over(objects, false);
   }
 
-  private static StoredBackups over(ObjectStore objects, Sharing sharing) {
+  private static StoredBackups over(ObjectStore objects, boolean sharesFiles) {
     var settings = new BackupSettings(BackupSettings.Kind.NONE, null, null, 0, "1");
-    return new StoredBackups(settings, InstantSource.system(), objects, () -> sharing);
+    return new StoredBackups(settings, InstantSource.system(), objects, sharesFiles);
   }
 
   private static ClusterIdentity cluster(String id) {

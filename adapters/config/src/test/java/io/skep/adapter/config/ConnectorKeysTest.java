@@ -23,16 +23,6 @@ class ConnectorKeysTest {
   }
 
   @Test
-  void shouldTakeAllAgentTypesOnlyIfConfigured() {
-    Given given = new Given(directory).variable("SKEP_CONNECTORS_ENABLED", "true");
-    assertFalse(ConnectorKeys.settings(given.gateway(), 1 << 20).takesAllAgentTypes());
-
-    Configuration all = given.variable("SKEP_CONNECTORS_AIAGENT_ALLTYPES", "true").gateway();
-
-    assertTrue(ConnectorKeys.settings(all, 1 << 20).takesAllAgentTypes());
-  }
-
-  @Test
   void shouldTakeTheProxyByTheVariablesOfCamundasRuntime() {
     // when
     Configuration configuration =

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
-import io.skep.adapter.connector.setting.AddedAgentTypes;
 import io.skep.adapter.connector.setting.ConnectorSettings;
 import io.skep.adapter.connector.setting.OptionalConnector;
 import io.skep.domain.engine.Answer.ResourcesDeployed;
@@ -14,7 +13,6 @@ import io.skep.domain.engine.process.element.model.ConnectorElement;
 import io.skep.domain.engine.process.element.model.ProcessModel;
 import io.skep.domain.expression.ProcessReader;
 import io.skep.port.in.DeploymentWarnings;
-import io.skep.port.in.query.ClusterOrigin;
 import io.skep.port.in.query.Webhooks;
 import io.skep.port.in.query.Workers;
 import java.util.ArrayList;
@@ -44,7 +42,6 @@ public final class ConnectorWarnings implements DeploymentWarnings {
   private final @Nullable ConnectorSettings settings;
   private final ProcessReader reader;
   private final Workers workers;
-  private final ClusterOrigin origin;
   private final Function<Collection<Long>, List<Webhooks.Item>> webhooks;
 
   /// @param settings `null` if connectors are off
@@ -53,12 +50,10 @@ public final class ConnectorWarnings implements DeploymentWarnings {
       @Nullable ConnectorSettings settings,
       ProcessReader reader,
       Workers workers,
-      ClusterOrigin origin,
       Function<Collection<Long>, List<Webhooks.Item>> webhooks) {
     this.settings = settings;
     this.reader = reader;
     this.workers = workers;
-    this.origin = origin;
     this.webhooks = webhooks;
   }
 
@@ -124,10 +119,7 @@ public final class ConnectorWarnings implements DeploymentWarnings {
   }
 
   private boolean isServed(ConnectorElement element) {
-    return settings != null
-        && isBuiltIn(element)
-        && settings.serves(element.type())
-        && !AddedAgentTypes.isLeftOut(element.type(), settings, origin);
+    return settings != null && isBuiltIn(element) && settings.serves(element.type());
   }
 
   private String unserved(ConnectorElement element) {
@@ -149,9 +141,6 @@ public final class ConnectorWarnings implements DeploymentWarnings {
     String disabled = "The connector '%s' is disabled. ".formatted(type);
     if (optional != null && !settings.enabled().contains(optional))
       return disabled + "Set " + optional.key() + "=true";
-    if (settings.serves(type))
-      return "This cluster was upgraded from 0.4, where the AI agent did not take jobs of type '%s'. Set %s=true"
-          .formatted(type, AddedAgentTypes.KEY);
     return disabled + "Remove it from skep.connectors.disabledTypes";
   }
 

@@ -20,7 +20,6 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -125,37 +124,6 @@ final class DirectoryFiles implements DocumentDirectory {
   @Override
   public void delete(String id) throws IOException {
     if (exists() && Files.deleteIfExists(file(id))) Disk.REAL.syncDirectory(directory);
-  }
-
-  @Override
-  public Draft draft() throws IOException {
-    Path content = temporary();
-    return new Draft() {
-      @Override
-      public void append(byte[] bytes) throws IOException {
-        Files.write(content, bytes, StandardOpenOption.APPEND);
-      }
-
-      @Override
-      public boolean keep(Document document) throws IOException {
-        return create(
-            file(document.id()),
-            out -> {
-              out.write(DocumentHeader.write(document));
-              out.write('\n');
-              Files.copy(content, out);
-            });
-      }
-
-      @Override
-      public void close() {
-        try {
-          Files.deleteIfExists(content);
-        } catch (IOException e) {
-          LOG.warn("Could not delete '{}': {}", content, e.toString());
-        }
-      }
-    };
   }
 
   private Path temporary() throws IOException {

@@ -21,30 +21,6 @@ final class DocumentHeader {
 
   private DocumentHeader() {}
 
-  /// Without the line's end.
-  static byte[] write(Document document) {
-    DocumentMetadata metadata = document.metadata();
-    long expiresAtMs = metadata.expiresAtMs();
-    long key = metadata.processInstanceKey();
-    return new JsonObject.Builder()
-        .append("contentHash", Json.quote(document.content().hash()))
-        .append("contentType", Json.quote(metadata.contentType()))
-        .append("fileName", Json.quote(metadata.fileName()))
-        .append(
-            "expiresAt",
-            expiresAtMs == DocumentMetadata.NEVER
-                ? NULL
-                : Json.quote(Instant.ofEpochMilli(expiresAtMs).toString()))
-        .append("size", Long.toString(document.content().size()).getBytes(UTF_8))
-        .append("processDefinitionId", Json.quote(metadata.processDefinitionId()))
-        .append("processInstanceKey", key > 0 ? Json.quote(Long.toString(key)) : NULL)
-        .append("customProperties", metadata.properties().text())
-        // Older versions pass over it. No tenant's id has a comma.
-        .append("tenantIds", Json.quote(String.join(",", document.tenantIds())))
-        .build()
-        .text();
-  }
-
   /// @param linkKey of the directory
   static Document read(String id, byte[] line, String linkKey) throws DamagedContentException {
     try {

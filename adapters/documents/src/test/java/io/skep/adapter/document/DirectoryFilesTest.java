@@ -3,7 +3,6 @@ package io.skep.adapter.document;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -46,23 +45,26 @@ class DirectoryFilesTest {
 
   private DirectoryFiles files;
 
+  private static final String HEAD =
+      """
+      {"contentHash":"ab","contentType":"text/plain","fileName":"offer\\n\\"ä\\".txt",\
+      "expiresAt":"2150-01-01T00:00:00Z","size":9,"processDefinitionId":"order",\
+      "processInstanceKey":"77","customProperties":{"pages":2.50},"tenantIds":"blue,green"}\
+      """;
+
+  private void store() throws IOException {
+    Files.writeString(directory.resolve("id.document"), HEAD + "\n" + new String(BYTES, UTF_8));
+  }
+
   @BeforeEach
   void open() {
     files = new DirectoryFiles(new DocumentSettings(directory, null, DocumentLimits.NONE, 9, 9));
   }
 
-  private boolean keep(byte[] bytes) throws IOException {
-    try (var draft = files.draft()) {
-      draft.append(bytes);
-      return draft.keep(DOCUMENT);
-    }
-  }
-
   @Test
-  void shouldReadWhatItHasWrittenAndReplaceNothing() throws IOException {
+  void shouldReadADocumentOfRelease02() throws IOException {
     // when
-    assertTrue(keep(BYTES));
-    assertFalse(keep(new byte[1]));
+    store();
 
     // then
     Document found = files.find("id");
@@ -79,7 +81,7 @@ class DirectoryFilesTest {
   @Test
   void shouldKnowAFileByTheSameFingerprintWhenALinkKeyComes() throws IOException {
     // given
-    keep(BYTES);
+    store();
     long fingerprint = files.find("id").origins().getFirst().fingerprint();
 
     // when
@@ -92,7 +94,7 @@ class DirectoryFilesTest {
 
   @Test
   void shouldCallAnyHeadThatIsCutDamaged() throws IOException {
-    byte[] head = DocumentHeader.write(DOCUMENT);
+    byte[] head = HEAD.getBytes(UTF_8);
     for (int length = 0; length <= head.length; length++) {
       Files.write(directory.resolve("id.document"), Arrays.copyOf(head, length));
       assertThrows(DamagedContentException.class, () -> files.find("id"));
@@ -105,7 +107,7 @@ class DirectoryFilesTest {
     var random = new SplittableRandom(seed);
     int refused = 0;
     for (int i = 0; i < 1_000; i++) {
-      byte[] head = DocumentHeader.write(DOCUMENT);
+      byte[] head = HEAD.getBytes(UTF_8);
       head[random.nextInt(head.length)] = (byte) random.nextInt();
       try {
         assertEquals("id", DocumentHeader.read("id", head, "").id());

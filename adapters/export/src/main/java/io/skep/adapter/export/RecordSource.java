@@ -87,8 +87,7 @@ final class RecordSource {
         return hasNone ? null : piece;
       }
       case Reply.Answered _ -> hasNone = true;
-      // A broker of an earlier version rejects the request as malformed.
-      case Reply.Refused refused -> hasNone = refused.reason() == Reply.Reason.MALFORMED;
+      case Reply.Refused _ -> hasNone = false;
     }
     return null;
   }

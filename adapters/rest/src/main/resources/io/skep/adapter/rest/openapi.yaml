@@ -4366,7 +4366,7 @@ components:
         zone: {type: [string, 'null']}
         address: {type: [string, 'null'], description: The address of the broker's Command API. The address and the version are null if this gateway has never seen the broker.}
         version: {type: [string, 'null']}
-        health: {type: string, enum: [HEALTHY, UNHEALTHY, AWAY, UNKNOWN], description: UNKNOWN if the broker's version does not report its health.}
+        health: {type: string, enum: [HEALTHY, UNHEALTHY, AWAY]}
         problems: {type: array, items: {type: string}}
     ClusterExporter:
       type: object
@@ -5456,7 +5456,7 @@ components:
       description: A period in which instances ran that the history does not have.
       required: [cause, from, to]
       properties:
-        cause: {type: string, enum: [RETENTION, DELETION, GAP, UNKNOWN], description: UNKNOWN means that a broker of an earlier release cannot report what is missing.}
+        cause: {type: string, enum: [RETENTION, DELETION, GAP]}
         from: {type: [string, 'null'], format: date-time, description: Null if the period extends to the beginning of the history.}
         to: {type: string, format: date-time, description: Inclusive.}
     HistoryStatus:

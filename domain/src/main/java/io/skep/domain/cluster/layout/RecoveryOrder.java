@@ -12,9 +12,6 @@ import org.jspecify.annotations.Nullable;
 /// @param survivors node IDs, ascending. The first one coordinates the recovery
 /// @param superseded see [Recovery#superseded]
 public record RecoveryOrder(long id, List<Integer> survivors, List<Long> superseded) {
-  /// Why a survivor of an earlier release cannot take part.
-  public static final String TOO_OLD =
-      "Expected all survivors to support forced recovery, but one runs an earlier release. Upgrade them first, which needs no majority";
 
   /// Why a broker cannot be removed.
   public static String stillReachable(String brokerId) {

@@ -9,7 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.cluster.PartitionDistribution;
 import io.skep.domain.cluster.layout.ZoneRequest.Settings;
-import io.skep.domain.engine.admin.scale.ScaleCommand.ReplaceLayout;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
@@ -84,8 +83,6 @@ class ZoneChangesTest {
     var single = ClusterLayout.first(1, PartitionDistribution.roundRobin(1, 1, 1));
 
     assertEquals("0502030202020002030202030002", HexFormat.of().formatHex(single.toBytes()));
-    assertEquals(1, new ReplaceLayout(single).kind().sinceLogic());
-    assertEquals(14, new ReplaceLayout(ZONED).kind().sinceLogic());
   }
 
   @Test

@@ -41,9 +41,7 @@ public interface ClusterOverview {
     HEALTHY,
     UNHEALTHY,
     /// The broker is currently not a member, or has not responded.
-    AWAY,
-    /// The broker responds, but its version does not report health.
-    UNKNOWN
+    AWAY
   }
 
   /// A broker that the cluster should have.

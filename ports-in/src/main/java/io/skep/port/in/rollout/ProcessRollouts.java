@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 /// every change that was acknowledged before.
 ///
 /// A stage fails with a [io.skep.port.in.query.ReadingException] that has the rejection or refusal.
-/// Until all brokers support rollouts, every call is rejected with the code `UPGRADE_PENDING`.
 public interface ProcessRollouts {
   /// Lists the processes that have a withheld version or a rollout, and that the caller may read.
   /// They are sorted by ID and tenant.

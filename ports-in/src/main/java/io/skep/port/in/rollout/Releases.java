@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 /// that was acknowledged before.
 ///
 /// A stage fails with a [io.skep.port.in.query.ReadingException] that has the rejection or refusal.
-/// Until all brokers support releases, every call is rejected with the code `UPGRADE_PENDING`.
 public interface Releases {
 
   /// Lists the releases, and the other deployments of which something is withheld, newest first.

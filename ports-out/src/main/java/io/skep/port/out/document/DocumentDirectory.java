@@ -6,22 +6,9 @@ import java.io.InputStream;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Stores documents in a local directory, one file for each, as logic versions up to 3 do. Other
+/// The documents that releases up to 0.2 have stored in a local directory, one file for each. Other
 /// processes may share the directory. Every call blocks on the disk.
 public interface DocumentDirectory {
-
-  /// A document's bytes while its metadata is not known yet. Closing discards an unfinished draft.
-  interface Draft extends AutoCloseable {
-    void append(byte[] bytes) throws IOException;
-
-    /// Turns the draft into a document, and syncs it.
-    ///
-    /// @return `false` if a file for this ID already exists
-    boolean keep(Document document) throws IOException;
-
-    @Override
-    void close();
-  }
 
   /// The file of a document.
   ///
@@ -29,7 +16,7 @@ public interface DocumentDirectory {
   /// @param changedAtMs epoch milliseconds
   record Entry(String id, long bytes, long changedAtMs) {}
 
-  /// Whether a directory is configured. If not, there are no documents, and none can be added.
+  /// Whether a directory is configured. If not, there are no documents.
   boolean isSet();
 
   /// All files, in no order.
@@ -45,8 +32,6 @@ public interface DocumentDirectory {
 
   /// Deletes a document's file permanently, if it exists.
   void delete(String id) throws IOException;
-
-  Draft draft() throws IOException;
 
   /// Returns the key that signs links to these documents, in hexadecimal; empty if there is none.
   String linkKey() throws IOException;

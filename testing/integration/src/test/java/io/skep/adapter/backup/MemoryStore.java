@@ -31,10 +31,7 @@ public class MemoryStore implements ObjectStore {
   public final StoredBackups backups(Clock clock) {
     var settings = new BackupSettings(BackupSettings.Kind.FILESYSTEM, Path.of(""), null, 0, "1");
     return new StoredBackups(
-        settings,
-        () -> Instant.ofEpochMilli(clock.nowMs()),
-        this,
-        () -> files.isShared ? Sharing.ON : Sharing.OFF);
+        settings, () -> Instant.ofEpochMilli(clock.nowMs()), this, files.isShared);
   }
 
   @Override

@@ -44,7 +44,7 @@ class SharedObjectsTest {
 
   @TempDir Path directory;
   private MemoryFiles files = new MemoryFiles();
-  private Sharing sharing = Sharing.ON;
+  private boolean sharesFiles = true;
 
   private interface Action {
     void run(StoredBackups backups) throws IOException;
@@ -58,7 +58,7 @@ class SharedObjectsTest {
 
   private StoredBackups over(ObjectStore objects) {
     var settings = new BackupSettings(BackupSettings.Kind.NONE, null, null, 0, "1");
-    return new StoredBackups(settings, InstantSource.system(), objects, () -> sharing);
+    return new StoredBackups(settings, InstantSource.system(), objects, sharesFiles);
   }
 
   private StoredBackups backups() {
@@ -288,14 +288,14 @@ class SharedObjectsTest {
   }
 
   @Test
-  void shouldShareOnlyOnceTheClusterIsUpgraded() throws IOException {
-    sharing = Sharing.AS_BEFORE;
+  void shouldMixBackupsWithAndWithoutSharedFiles() throws IOException {
+    sharesFiles = false;
     take(backups(), 1);
-    sharing = Sharing.ON;
+    sharesFiles = true;
     take(backups(), 2);
-    sharing = Sharing.AS_BEFORE;
+
     take(backups(), 3);
-    sharing = Sharing.OFF;
+    sharesFiles = false;
     take(backups(), 4);
 
     var formats = new ArrayList<Integer>();

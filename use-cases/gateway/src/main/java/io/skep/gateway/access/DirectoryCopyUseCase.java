@@ -43,7 +43,7 @@ final class DirectoryCopyUseCase implements DirectoryCopy {
   /// The timeout after a failure, because a large directory may need more time.
   private static final long LONG_TIMEOUT_MS = 5_000;
 
-  private static final long UPGRADE_PAUSE_MS = 1_000;
+  private static final long SHORTAGE_PAUSE_MS = 1_000;
   private static final String CHECK = "directory";
 
   private final CopySettings settings;
@@ -212,10 +212,9 @@ final class DirectoryCopyUseCase implements DirectoryCopy {
         shortage = message;
         isNeeded = true;
         publish(null);
-        failed(message, UPGRADE_PAUSE_MS);
+        failed(message, SHORTAGE_PAUSE_MS);
       }
-      case Result.Failed(Reply.Refused refused) when refused.reason() == Reply.Reason.MALFORMED ->
-          awaitUpgrade("its leader runs an older version");
+
       case Result.Failed(Reply reply) -> failed(describe(reply), PAUSE_MS);
     }
   }
@@ -237,10 +236,6 @@ final class DirectoryCopyUseCase implements DirectoryCopy {
 
   private void initialized(Reply reply) {
     switch (reply) {
-      case Reply.Answered(Rejection why) when why.reason() == Rejection.Reason.INVALID_STATE -> {
-        awaitUpgrade(why.message());
-        return;
-      }
       case Reply.Answered(Rejection why) -> {
         rejection = "camunda.security.initialization was not applied: " + why.message();
         log.error(rejection, null);
@@ -255,12 +250,6 @@ final class DirectoryCopyUseCase implements DirectoryCopy {
     }
     isInitialized = true;
     fetch();
-  }
-
-  /// Reports ready anyway, because a rolling upgrade continues only when this broker is ready.
-  private void awaitUpgrade(String why) {
-    isReady = true;
-    failed(why, UPGRADE_PAUSE_MS);
   }
 
   private void failed(String why, long pauseMs) {

@@ -4,12 +4,9 @@ import io.skep.domain.directory.Directory;
 import io.skep.domain.directory.DirectoryCursor;
 import io.skep.domain.directory.DirectoryUpdate;
 import io.skep.domain.engine.admin.directory.DirectoryLimits;
-import io.skep.domain.protocol.PartitionQuery.FetchDirectory;
 import io.skep.domain.protocol.PartitionQuery.FetchDirectoryUpdate;
-import io.skep.domain.protocol.QueryResult.DirectoryFetched;
 import io.skep.domain.protocol.QueryResult.DirectoryUpdated;
 import io.skep.port.in.CommandGateway;
-import io.skep.port.out.Clock;
 import io.skep.port.out.HeapMemory;
 import io.skep.port.out.OperatorLog;
 import io.skep.port.out.Reply;
@@ -31,17 +28,10 @@ public final class DirectoryFetcher {
 
   private static final int WARNING_PERCENT = 80;
 
-  /// How long to wait before asking a leader of an earlier release for changes again.
-  private static final long UNPAGED_NANOS = 10_000_000_000L;
-
   private final CommandGateway commands;
   private final Scheduler scheduler;
-  private final Clock clock;
   private final OperatorLog log;
   private final long mostBytes;
-
-  /// Until when the leader is asked for the whole directory.
-  private volatile long unpagedUntilNanos;
 
   private volatile boolean hasWarned;
 
@@ -72,14 +62,13 @@ public final class DirectoryFetcher {
 
   @Inject
   public DirectoryFetcher(
-      CommandGateway commands, Scheduler scheduler, Clock clock, HeapMemory heap, OperatorLog log) {
+      CommandGateway commands, Scheduler scheduler, HeapMemory heap, OperatorLog log) {
     this.commands = commands;
     this.scheduler = scheduler;
-    this.clock = clock;
+
     this.log = log;
     mostBytes =
         Math.max((long) DirectoryLimits.UNPAGED_HEAP_MEGABYTES << 20, heap.maxBytes() / HEAP_SHARE);
-    unpagedUntilNanos = clock.nanoTime();
   }
 
   /// Fetches what a copy lacks. Does not wait.
@@ -89,8 +78,7 @@ public final class DirectoryFetcher {
   /// @param listener called once, on any thread; gets `known` itself if nothing has changed
   public void fetch(Directory known, long timeoutMs, Runnable outdated, Consumer<Result> listener) {
     var fetch = new Fetch(known, timeoutMs, outdated, listener);
-    if (clock.nanoTime() - unpagedUntilNanos < 0) fetch.askForAll();
-    else fetch.ask(new Progress(known, null));
+    fetch.ask(new Progress(known, null));
   }
 
   private final class Fetch {
@@ -117,10 +105,7 @@ public final class DirectoryFetcher {
         if (!fits(update.heapBytes())) end(tooLarge(update.heapBytes()), null);
         else if (update.deltas().isEmpty()) apply(progress, update);
         else offThread(() -> apply(progress, update));
-      } else if (reply instanceof Reply.Refused refused
-          && refused.reason() == Reply.Reason.MALFORMED) {
-        unpagedUntilNanos = clock.nanoTime() + UNPAGED_NANOS;
-        askForAll();
+
       } else {
         end(new Result.Failed(reply), progress);
       }
@@ -159,20 +144,6 @@ public final class DirectoryFetcher {
         others = waiting == null ? List.of() : List.copyOf(waiting);
       }
       others.forEach(other -> other.outdated.run());
-    }
-
-    /// For a leader of an earlier release, whose directory fits into one message.
-    void askForAll() {
-      commands.send(
-          new FetchDirectory(known.version()),
-          timeoutMs,
-          reply -> {
-            if (!(reply instanceof Reply.Answered(DirectoryFetched all))) {
-              if (reply instanceof Reply.Answered) unpagedUntilNanos = clock.nanoTime();
-              end(new Result.Failed(reply), null);
-            } else if (all.content() == null) end(new Result.Fetched(known), null);
-            else offThread(() -> end(new Result.Fetched(all.over(known)), null));
-          });
     }
 
     /// Runs a step in the background, because indexing takes too long for an event loop.

@@ -6,7 +6,6 @@ import io.skep.domain.cluster.layout.ChangeStep;
 import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.cluster.layout.LayoutRequest;
 import io.skep.domain.cluster.layout.Zones;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.admin.scale.ScaleCommand.ReplaceLayout;
 import io.skep.domain.protocol.PartitionQuery.ReadLayout;
@@ -76,27 +75,12 @@ final class ClusterChangesUseCase implements ClusterChanges {
     try {
       List<Integer> running = membership.topology().brokers().stream().map(Broker::nodeId).toList();
       ChangePlan.Planned planned = ChangePlan.of(now, request, running);
-      if (now.zones().isEmpty() && !planned.zones().isEmpty()) expectZoneSupport();
       List<ChangeStep> steps = planned.steps();
-      // Older brokers cannot move slots. The first change after the upgrade spreads them.
-      if (!gateway.supports(Feature.MOVABLE_SLOTS) && now.slotOwners() == 0)
-        steps =
-            steps.stream()
-                .filter(step -> step.operation() != ChangeStep.Operation.SLOTS_MOVE)
-                .toList();
       if (steps.isEmpty() && planned.zones().equals(Zones.of(now))) return now;
       return now.withZones(planned.zones()).begin(steps, clock.nowMs());
     } catch (IllegalArgumentException e) {
       throw new ChangeException(Refusal.INVALID, e.getMessage());
     }
-  }
-
-  /// A broker that has not been heard from may run an earlier release, which cannot read zones.
-  private void expectZoneSupport() {
-    if (Feature.ZONES.isIn(membership.commonLogicVersion(1))) return;
-    throw new ChangeException(
-        Refusal.CONFLICT,
-        "Expected all brokers to support zones, but at least one runs an earlier release or is not running. Upgrade and start all brokers and gateways first");
   }
 
   @Override

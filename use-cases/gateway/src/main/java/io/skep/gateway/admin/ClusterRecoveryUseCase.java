@@ -92,8 +92,6 @@ final class ClusterRecoveryUseCase implements ClusterRecovery {
                   : Refusal.CONFLICT,
               rejection.message());
       case Reply.Answered(PartitionResponse response) -> ((RecoveryPlanned) response).plan();
-      case Reply.Refused refused when refused.reason() == Reply.Reason.MALFORMED ->
-          throw new ChangeException(Refusal.CONFLICT, RecoveryOrder.TOO_OLD);
       case Reply.Refused refused ->
           throw new ChangeException(
               Refusal.UNREACHABLE, refused.message() + ". It is safe to repeat the request");

@@ -52,7 +52,7 @@ record ClusterReports(Topology topology, Map<Integer, Broker> seen, Map<Integer,
         !brokers.isEmpty()
             && brokers.stream()
                 .map(BrokerView::health)
-                .allMatch(each -> each == BrokerHealth.HEALTHY || each == BrokerHealth.UNKNOWN)
+                .allMatch(each -> each == BrokerHealth.HEALTHY)
             && partitions.stream().allMatch(each -> each.health() == PartitionHealth.HEALTHY)
             && exporters.stream().allMatch(each -> each.problem().isEmpty());
     ClusterChange change = layout == null || layout.step() == null ? null : layout.change();
@@ -89,15 +89,10 @@ record ClusterReports(Topology topology, Map<Integer, Broker> seen, Map<Integer,
               member,
               report.isHealthy() ? BrokerHealth.HEALTHY : BrokerHealth.UNHEALTHY,
               report.problems());
-      case Reply.Refused refused when refused.reason() != Reply.Reason.MALFORMED ->
+      case Reply.Refused refused ->
           new BrokerView(nodeId, member, BrokerHealth.AWAY, List.of(refused.message()));
-      // A broker of an earlier release does not support the request.
-      default ->
-          new BrokerView(
-              nodeId,
-              member,
-              BrokerHealth.UNKNOWN,
-              List.of("it runs an older version: check its health on its monitoring port"));
+      case Reply.Answered(var other) ->
+          new BrokerView(nodeId, member, BrokerHealth.AWAY, List.of("it has answered " + other));
     };
   }
 

@@ -4,8 +4,6 @@ import io.skep.domain.access.caller.Caller;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.cluster.Topology;
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.Engine;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.admin.audit.Actor;
 import io.skep.domain.engine.admin.audit.Attempt;
 import io.skep.domain.engine.admin.audit.AuditCommand.NoteAttempts;
@@ -89,7 +87,7 @@ final class GatewayAuditUseCase implements GatewayAudit, ForbiddenCommands {
             .filter(act -> isRecorded(act, settings.of(caller.isClient())))
             .map(act -> new Attempt(actorOf(caller), act, null, 1))
             .toList();
-    List<NoteAttempts> notes = hasAuditLog() ? notesOf(entries) : List.of();
+    List<NoteAttempts> notes = notesOf(entries);
     if (notes.isEmpty()) then.run();
     var unwritten = new AtomicInteger(notes.size());
     for (NoteAttempts note : notes)
@@ -110,28 +108,16 @@ final class GatewayAuditUseCase implements GatewayAudit, ForbiddenCommands {
   private Actor actorOf(Caller caller) {
     return caller.name() == null
         ? Actor.UNKNOWN
-        : new Actor(caller.name(), caller.isClient(), caller.tenants(), named(caller.tool()));
-  }
-
-  private boolean hasAuditLog() {
-    return Feature.AUDIT_LOG.isIn(membership.commonLogicVersion(Engine.LOGIC_VERSION));
+        : new Actor(caller.name(), caller.isClient(), caller.tenants(), caller.tool());
   }
 
   @Override
   public void forbidden(Command sent) {
     CommandContext context = CommandContext.of(sent);
     note(
-        new Actor(
-            context.username(), context.isClient(), context.tenantIds(), named(context.tool())),
+        new Actor(context.username(), context.isClient(), context.tenantIds(), context.tool()),
         AuditActions.tried(sent.itself()),
         Failure.FORBIDDEN);
-  }
-
-  /// Omits the tool during an upgrade, because an older broker would refuse the whole command.
-  private String named(String tool) {
-    return Feature.AUDITED_TOOLS.isIn(membership.commonLogicVersion(Engine.LOGIC_VERSION))
-        ? tool
-        : "";
   }
 
   private synchronized void note(Actor actor, Act act, Failure failure) {
@@ -161,7 +147,7 @@ final class GatewayAuditUseCase implements GatewayAudit, ForbiddenCommands {
   }
 
   private void write(List<Attempt> attempts) {
-    if (hasAuditLog()) notesOf(attempts).forEach(this::send);
+    notesOf(attempts).forEach(this::send);
   }
 
   private List<NoteAttempts> notesOf(List<Attempt> attempts) {

@@ -1,6 +1,5 @@
 package io.skep.gateway.backup;
 
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.admin.erasure.ErasureRecord;
 import io.skep.domain.protocol.BackupState;
@@ -12,7 +11,6 @@ import io.skep.domain.protocol.RecordErasure;
 import io.skep.port.in.CommandGateway;
 import io.skep.port.in.backup.BackupMessages;
 import io.skep.port.in.backup.Backups;
-import io.skep.port.out.Membership;
 import io.skep.port.out.Reply;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
@@ -31,17 +29,10 @@ final class ForwardedBackups implements Backups {
   private static final long CHECK_TIMEOUT_MS = 30 * 60_000;
 
   private final CommandGateway gateway;
-  private final Membership membership;
 
   @Inject
-  ForwardedBackups(CommandGateway gateway, Membership membership) {
+  ForwardedBackups(CommandGateway gateway) {
     this.gateway = gateway;
-    this.membership = membership;
-  }
-
-  private ManageBackups request(Wish wish, long backupId) {
-    int needed = Feature.CLUSTER_IDENTITY.sinceLogic();
-    return new ManageBackups(wish, backupId, membership.commonLogicVersion(0) >= needed);
   }
 
   @Override
@@ -70,7 +61,7 @@ final class ForwardedBackups implements Backups {
   @Override
   public CompletionStage<BackupState> state() {
     return gateway
-        .ask(request(Wish.STATE, 0), TIMEOUT_MS)
+        .ask(new ManageBackups(Wish.STATE, 0), TIMEOUT_MS)
         .thenApply(
             reply -> {
               if (reply instanceof Reply.Answered(QueryResult.BackupStateRead(BackupState state)))
@@ -106,7 +97,9 @@ final class ForwardedBackups implements Backups {
 
   private CompletionStage<List<BackupReport>> ask(Wish wish, long backupId) {
     long timeoutMs = wish == Wish.CHECK ? CHECK_TIMEOUT_MS : TIMEOUT_MS;
-    return gateway.ask(request(wish, backupId), timeoutMs).thenApply(ForwardedBackups::read);
+    return gateway
+        .ask(new ManageBackups(wish, backupId), timeoutMs)
+        .thenApply(ForwardedBackups::read);
   }
 
   private static List<BackupReport> read(Reply reply) {

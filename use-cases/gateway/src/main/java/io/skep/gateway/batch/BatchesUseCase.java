@@ -5,8 +5,6 @@ import io.skep.domain.cluster.Routing;
 import io.skep.domain.cluster.Topology;
 import io.skep.domain.engine.Answer.Done;
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.Engine;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.admin.audit.AuditCommand.NoteBatchChange;
 import io.skep.domain.engine.operation.batch.BatchCommand.ChangeBatch;
@@ -37,7 +35,6 @@ import java.util.concurrent.CompletionStage;
 @Singleton
 final class BatchesUseCase implements Batches {
   private static final long CONFIGURED_TIMEOUT = 0;
-  private static final int FIRST_WITH_REFERENCES = 3;
 
   /// How many times a part is sent to its partition once the batch has started on another one.
   private static final int OFFERS = 3;
@@ -57,11 +54,7 @@ final class BatchesUseCase implements Batches {
 
   @Override
   public CompletionStage<Long> create(
-      BatchWork asked, List<BatchItem> items, TenantScope scope, Caller caller) {
-    // During an upgrade the batch matters more than its reference and description.
-    int logic = membership.commonLogicVersion(Engine.LOGIC_VERSION);
-    BatchWork known = Feature.DESCRIBED_BATCHES.isIn(logic) ? asked : asked.described("");
-    BatchWork work = logic >= FIRST_WITH_REFERENCES ? known : known.referenced(0);
+      BatchWork work, List<BatchItem> items, TenantScope scope, Caller caller) {
     var byPartition = new TreeMap<Integer, List<BatchItem>>();
     Topology topology = membership.topology();
     for (BatchItem item : items) {
@@ -156,10 +149,7 @@ final class BatchesUseCase implements Batches {
     int done = 0;
     while (done < replies.size() && !(replies.get(done) instanceof Reply.Answered(Done _))) done++;
     boolean isKnown = isMissing || done < replies.size();
-    if (!isKnown
-        || caller.name() == null
-        || !Feature.AUDIT_LOG.isIn(membership.commonLogicVersion(Engine.LOGIC_VERSION)))
-      return CompletableFuture.completedFuture(null);
+    if (!isKnown || caller.name() == null) return CompletableFuture.completedFuture(null);
     int partitionId = isMissing ? Routing.DEPLOYMENT_PARTITION : done + 1;
     return send(new NoteBatchChange(partitionId, batchKey, status, !isMissing), scope, caller);
   }

@@ -9,8 +9,6 @@ import io.skep.domain.access.Permit;
 import io.skep.domain.access.ResourceType;
 import io.skep.domain.access.caller.MaskGuard;
 import io.skep.domain.engine.Answer;
-import io.skep.domain.engine.Engine;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.admin.audit.Failure;
 import io.skep.domain.engine.kernel.permission.Need;
@@ -96,11 +94,10 @@ final class IncidentVariablesUseCase implements IncidentVariables {
 
   private CompletableFuture<Void> tryOut(
       TenantScope scope, VariableUpdate update, List<BatchItem> some, TrialCounts counts) {
-    boolean showsJob =
-        Feature.ATOMIC_REPAIRS.isIn(membership.commonLogicVersion(Engine.LOGIC_VERSION));
+
     List<CompletableFuture<Answer>> answers =
         some.stream()
-            .map(item -> new TryVariableUpdate(item.key(), update, showsJob))
+            .map(item -> new TryVariableUpdate(item.key(), update, true))
             .map(command -> dryRuns.ask(scope.restrict(command)))
             .toList();
     return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))

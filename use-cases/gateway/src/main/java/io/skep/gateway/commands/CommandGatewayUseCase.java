@@ -2,8 +2,6 @@ package io.skep.gateway.commands;
 
 import io.skep.domain.cluster.Destination;
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.Engine;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.admin.envelope.CommandContext;
 import io.skep.domain.engine.admin.envelope.Envelopes;
@@ -28,7 +26,6 @@ import org.jspecify.annotations.Nullable;
 
 @Singleton
 final class CommandGatewayUseCase implements CommandGateway {
-  private static final int FIRST_WITH_NAMES = 2;
 
   private final LeaderCallsUseCase leaders;
   private final Membership membership;
@@ -60,7 +57,7 @@ final class CommandGatewayUseCase implements CommandGateway {
     this.watch = watch;
     this.clock = clock;
     homes = new BusinessIdHomes(clock);
-    numbering = new CommandNumbering(membership);
+    numbering = new CommandNumbering();
     noteRedirection = homes::noteRedirection;
     this.settings = settings;
     turns = new RoundRobin(clock);
@@ -109,7 +106,7 @@ final class CommandGatewayUseCase implements CommandGateway {
 
   private void route(
       PartitionRequest command, @Nullable KeyedRequest key, long ms, Reply.Listener listener) {
-    if (key != null) keys.deliver((Command) understood(command), key, ms, listener);
+    if (key != null) keys.deliver((Command) withAuditedSubjects(command), key, ms, listener);
     else if (command instanceof IdempotencyCommand step) keys.deliver(step, ms, listener);
     else deliver(command, choice(command), ms, listener);
   }
@@ -147,7 +144,7 @@ final class CommandGatewayUseCase implements CommandGateway {
       PartitionRequest command, PartitionChoice choice, long ms, Reply.Listener listener) {
     Reply.Listener observed = choice.observe(listener);
     new CommandDelivery(
-            leaders, membership, watch, clock, understood(command), choice, ms, observed)
+            leaders, membership, watch, clock, withAuditedSubjects(command), choice, ms, observed)
         .telling(noteRedirection)
         .numberedBy(numbering)
         .attempt();
@@ -164,28 +161,19 @@ final class CommandGatewayUseCase implements CommandGateway {
     };
   }
 
-  /// Says with a name what the audit log keeps of the command. While the cluster is upgraded some
-  /// brokers may know neither that, nor that commands can have names with them.
-  private PartitionRequest understood(PartitionRequest request) {
+  /// Says with a name what the audit log keeps of the command.
+  private PartitionRequest withAuditedSubjects(PartitionRequest request) {
     if (!(request instanceof Command command) || !Envelopes.isNamed(command)) return request;
-    int version = membership.commonLogicVersion(Engine.LOGIC_VERSION);
-    if (version < FIRST_WITH_NAMES) return Envelopes.withoutName(command);
+
     CommandContext context = CommandContext.of(command);
-    if (!Feature.AUDIT_LOG.isIn(version))
-      return Envelopes.named(Envelopes.withoutName(command), context.username());
+
     int kept = settings.audit().of(context.isClient());
     return Envelopes.auditedOnly(command, kept == 0 ? 0 : kept | CommandContext.BY_HAND);
   }
 
-  /// An older broker could not read such a command, and nothing is traced while there is one.
   @Override
   public boolean takesTraces() {
-    return settings.takesTraces() && supports(Feature.TRACES);
-  }
-
-  @Override
-  public boolean supports(Feature feature) {
-    return feature.isIn(membership.commonLogicVersion(Engine.LOGIC_VERSION));
+    return settings.takesTraces();
   }
 
   @Override

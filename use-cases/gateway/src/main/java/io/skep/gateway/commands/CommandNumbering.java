@@ -2,12 +2,9 @@ package io.skep.gateway.commands;
 
 import io.skep.domain.cluster.Topology;
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.Engine;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.admin.envelope.Envelopes;
 import io.skep.domain.engine.process.job.JobCommand.ActivateJobs;
 import io.skep.domain.protocol.PartitionRequest;
-import io.skep.port.out.Membership;
 import java.security.SecureRandom;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -21,8 +18,6 @@ final class CommandNumbering {
   /// repeats.
   private static final long BURST_NANOS = 1_000_000_000L;
 
-  private final Membership membership;
-
   /// The ID of this gateway. It is new for each run, because the numbers start at 0 again. One bit
   /// is fixed, so that every ID has the same encoded length, and the sizes in a simulation are
   /// repeatable.
@@ -33,19 +28,12 @@ final class CommandNumbering {
   /// By partition, when a command was last sent again.
   private final Map<Integer, Long> repeatedAtNanos = new ConcurrentHashMap<>();
 
-  /// The last topology in which all brokers were found to accept numbers.
-  private volatile @Nullable Topology accepting;
-
-  CommandNumbering(Membership membership) {
-    this.membership = membership;
-  }
-
   /// The request with its number for a partition, or `null` if it needs none: the request is
-  /// read-only, there is no other replica to take over, or some brokers are not upgraded yet.
+  /// read-only, or there is no other replica to take over.
   @Nullable Command number(PartitionRequest request, int partitionId, Topology topology) {
     if (topology.replicationFactor() <= 1 || !(request instanceof Command command)) return null;
     // Jobs that a lost response contained become available again after their timeout.
-    if (command.itself() instanceof ActivateJobs || !isAccepted(topology)) return null;
+    if (command.itself() instanceof ActivateJobs) return null;
     AtomicLong counter = counters.computeIfAbsent(partitionId, _ -> new AtomicLong());
     return Envelopes.numbered(command, gateway, counter.getAndIncrement());
   }
@@ -58,14 +46,5 @@ final class CommandNumbering {
   boolean isInBurst(int partitionId, long nowNanos) {
     Long atNanos = repeatedAtNanos.get(partitionId);
     return atNanos != null && nowNanos - atNanos < BURST_NANOS;
-  }
-
-  @SuppressWarnings("ReferenceEquality") // each change makes a new object
-  private boolean isAccepted(Topology topology) {
-    if (topology == accepting) return true;
-    int version = membership.commonLogicVersion(Engine.LOGIC_VERSION);
-    if (!Feature.NUMBERED_COMMANDS.isIn(version)) return false;
-    accepting = topology;
-    return true;
   }
 }

@@ -4,8 +4,6 @@ import io.skep.domain.cluster.Destination;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.Engine;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.admin.envelope.Envelopes;
 import io.skep.domain.engine.admin.idempotency.IdempotencyCommand;
 import io.skep.domain.engine.admin.idempotency.IdempotencyCommand.ReserveKey;
@@ -23,12 +21,6 @@ final class IdempotentDelivery {
 
   /// Each poll is a log entry, so a waiting duplicate request backs off to this interval.
   private static final long MAX_PAUSE_MS = 500;
-
-  private static final Reply NOT_UPGRADED =
-      new Reply.Refused(
-          Reply.Reason.UNREACHABLE,
-          "Expected all brokers to support idempotency keys, but some run an older version of Skep: try again after the upgrade",
-          -1);
 
   private static final Reply STILL_RUNNING =
       new Reply.Refused(
@@ -122,10 +114,6 @@ final class IdempotentDelivery {
 
     /// Sends a command, and polls while the first request with the key has no response.
     void send(Command command, PartitionChoice choice, long pauseMs, Reply.Listener listener) {
-      if (!Feature.IDEMPOTENCY_KEYS.isIn(membership.commonLogicVersion(Engine.LOGIC_VERSION))) {
-        listener.onReply(NOT_UPGRADED);
-        return;
-      }
       sender.send(
           command,
           choice,

@@ -35,7 +35,7 @@ public final class PartitionBroadcast {
     this.membership = membership;
     this.watch = watch;
     this.clock = clock;
-    numbering = new CommandNumbering(membership);
+    numbering = new CommandNumbering();
   }
 
   /// Sends one command to one partition.

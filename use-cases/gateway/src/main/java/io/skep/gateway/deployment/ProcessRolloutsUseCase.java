@@ -5,7 +5,6 @@ import static java.util.concurrent.CompletableFuture.failedStage;
 import io.skep.domain.access.Permit;
 import io.skep.domain.access.Reach;
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.process.deployment.rollout.ReleaseStatus;
 import io.skep.domain.engine.process.deployment.rollout.RolloutCommand.ChangeRelease;
@@ -30,9 +29,7 @@ final class ProcessRolloutsUseCase implements ProcessRollouts {
 
   @Inject
   ProcessRolloutsUseCase(CommandGateway commands) {
-    requests =
-        new RolloutRequests(
-            commands, Feature.ROLLOUTS, Rejection.untilUpgraded("you use rollouts"));
+    requests = new RolloutRequests(commands);
   }
 
   @Override
@@ -80,9 +77,9 @@ final class ProcessRolloutsUseCase implements ProcessRollouts {
             });
   }
 
-  private ReadRollouts query(List<String> tenantIds, String bpmnProcessId) {
-    boolean knowsReleases = requests.commands().supports(Feature.RELEASES);
-    return new ReadRollouts(tenantIds, bpmnProcessId, knowsReleases);
+  private static ReadRollouts query(List<String> tenantIds, String bpmnProcessId) {
+
+    return new ReadRollouts(tenantIds, bpmnProcessId, true);
   }
 
   private static ReadingException notDeployed(String bpmnProcessId) {

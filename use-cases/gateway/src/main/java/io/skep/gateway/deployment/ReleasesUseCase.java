@@ -6,8 +6,6 @@ import io.skep.domain.access.Reach;
 import io.skep.domain.access.ResourceType;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.Feature;
-import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.kernel.permission.CommandPermits;
 import io.skep.domain.engine.process.deployment.ResourceKind;
 import io.skep.domain.engine.process.deployment.rollout.DeploymentStatus;
@@ -36,9 +34,7 @@ final class ReleasesUseCase implements Releases {
 
   @Inject
   ReleasesUseCase(CommandGateway commands) {
-    requests =
-        new RolloutRequests(
-            commands, Feature.RELEASES, Rejection.untilUpgraded("you use releases"));
+    requests = new RolloutRequests(commands);
   }
 
   @Override

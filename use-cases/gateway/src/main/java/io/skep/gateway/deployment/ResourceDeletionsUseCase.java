@@ -6,7 +6,6 @@ import static io.skep.domain.view.ProcessInstanceFields.PROCESS_DEFINITION_KEY;
 import io.skep.domain.access.PermissionType;
 import io.skep.domain.access.Reach;
 import io.skep.domain.access.ResourceType;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.process.deployment.DeploymentCommand.DeleteResource;
 import io.skep.domain.search.Tally;
@@ -31,13 +30,13 @@ import org.jspecify.annotations.Nullable;
 /// knows only those of its own partition.
 final class ResourceDeletionsUseCase implements ResourceDeletions {
   private final Queries queries;
-  private final CommandGateway commands;
+
   private final GatewaySettings settings;
 
   @Inject
-  ResourceDeletionsUseCase(Queries queries, CommandGateway commands, GatewaySettings settings) {
+  ResourceDeletionsUseCase(Queries queries, GatewaySettings settings) {
     this.queries = queries;
-    this.commands = commands;
+
     this.settings = settings;
   }
 
@@ -46,9 +45,8 @@ final class ResourceDeletionsUseCase implements ResourceDeletions {
     Boolean rejects = rejectIfRunning == null ? settings.rejectIfRunning() : rejectIfRunning;
     if (Boolean.TRUE.equals(rejects))
       return new Plan(new DeleteResource(resourceKey), next -> ifUnused(resourceKey, scope, next));
-    // An older broker cannot read the option, and follows its own release.
-    boolean drains = rejects != null && commands.supports(Feature.KEPT_DELETION_REFUSAL);
-    return new Plan(new DeleteResource(resourceKey, drains), next -> next);
+
+    return new Plan(new DeleteResource(resourceKey, true), next -> next);
   }
 
   private CommandGateway ifUnused(long resourceKey, TenantScope scope, CommandGateway next) {

@@ -7,7 +7,6 @@ import io.skep.domain.access.Permit;
 import io.skep.domain.access.ResourceType;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.protocol.PartitionRequest;
 import io.skep.port.in.CommandGateway;
@@ -17,17 +16,13 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /// Sends the commands and queries of rollouts to the leader of partition 1.
-///
-/// @param needed the feature that all brokers must have
-/// @param untilUpgraded the answer until they do
-record RolloutRequests(CommandGateway commands, Feature needed, Rejection untilUpgraded) {
+record RolloutRequests(CommandGateway commands) {
   private static final long CONFIGURED_TIMEOUT = 0;
 
   static final Permit READ_PROCESS =
       new Permit(ResourceType.PROCESS_DEFINITION, PermissionType.READ_PROCESS_DEFINITION);
 
   <T> CompletionStage<T> ask(PartitionRequest request, Class<T> type) {
-    if (!commands.supports(needed)) return failedStage(rejected(untilUpgraded));
     return commands.ask(request, CONFIGURED_TIMEOUT).thenApply(reply -> answerOf(reply, type));
   }
 
@@ -39,9 +34,6 @@ record RolloutRequests(CommandGateway commands, Feature needed, Rejection untilU
 
   private <T> T answerOf(Reply reply, Class<T> type) {
     return switch (reply) {
-      // The leader is older, and this gateway has not learned its version yet.
-      case Reply.Refused refused when refused.reason() == Reply.Reason.MALFORMED ->
-          throw rejected(untilUpgraded);
       case Reply.Refused refused -> throw new ReadingException(refused.message(), reply);
       case Reply.Answered(Rejection rejection) -> throw rejected(rejection);
       case Reply.Answered(var answer) -> type.cast(answer);

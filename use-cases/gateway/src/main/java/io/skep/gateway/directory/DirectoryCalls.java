@@ -70,8 +70,6 @@ final class DirectoryCalls {
       }
       case Result.TooLarge(String message) ->
           throw new DirectoryException(Reason.RESOURCE_EXHAUSTED, message);
-      // A leader that is too old for the request has no directory.
-      case Result.Failed(Reply reply) when isOfAnOlderLeader(reply) -> Directory.INITIAL;
       case Result.Failed(Reply reply) ->
           throw new IllegalStateException(
               "Expected identity data, but the response is a "
@@ -89,15 +87,7 @@ final class DirectoryCalls {
   }
 
   private static long keyOf(Reply reply) {
-    if (isOfAnOlderLeader(reply))
-      throw new DirectoryException(
-          Reason.INVALID_STATE,
-          "Expected all brokers to run this version of Skep before users or permissions are changed, but the leader of partition 1 runs an older one: upgrade them, then try again");
     return ((Answer.Done) answerOf(reply)).key();
-  }
-
-  private static boolean isOfAnOlderLeader(Reply reply) {
-    return reply instanceof Reply.Refused refused && refused.reason() == Reply.Reason.MALFORMED;
   }
 
   private CompletableFuture<Reply> ask(PartitionRequest request) {

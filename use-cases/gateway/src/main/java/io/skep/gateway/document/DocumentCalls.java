@@ -54,20 +54,6 @@ final class DocumentCalls {
     return answerOf(command, send(command));
   }
 
-  /// As [#ask], but `null` while some broker is too old for documents. Not for commands that the
-  /// engine rejects with `INVALID_STATE`.
-  @Nullable PartitionResponse askIfUpgraded(PartitionRequest command) {
-    Reply reply = send(command);
-    boolean isTooOld =
-        switch (reply) {
-          case Reply.Refused refused -> refused.reason() == Reply.Reason.MALFORMED;
-          case Reply.Answered(PartitionResponse answer) ->
-              answer instanceof Rejection rejection
-                  && rejection.reason() == Rejection.Reason.INVALID_STATE;
-        };
-    return isTooOld ? null : answerOf(command, reply);
-  }
-
   /// Retries a request that a change of leader has interrupted, except a deletion: that could
   /// delete a newer document with the same ID.
   private Reply send(PartitionRequest command) {

@@ -128,7 +128,7 @@ final class DocumentImportUseCase implements DocumentImport {
     }
     if (entries.isEmpty()) return true;
     var asked = new FindOrigins(List.copyOf(entries.keySet()));
-    if (!(calls.askIfUpgraded(asked) instanceof OriginsFound found)) return false;
+    var found = (OriginsFound) calls.ask(asked);
     for (var each : entries.entrySet()) {
       long fingerprint = each.getKey().fingerprint();
       boolean isGone = found.gone().contains(fingerprint);

@@ -54,15 +54,13 @@ final class DocumentLookup {
   boolean isLocal(@Nullable Document file) {
     if (file == null || file.hasExpired(clock.nowMs())) return false;
     var asked = new FindOrigins(List.of(new OriginFile(file.id(), fingerprintOf(file))));
-    return !(calls.askIfUpgraded(asked) instanceof OriginsFound found)
-        || !found.unknown().isEmpty();
+    return !((OriginsFound) calls.ask(asked)).unknown().isEmpty();
   }
 
   /// @param file see [Found#file]
   Found inCluster(String id, @Nullable Document file) {
-    return calls.askIfUpgraded(new FindDocument(id)) instanceof DocumentFound found
-        ? new Found(found.document(), false, found.linkKey(), file)
-        : new Found(null, false, "", file);
+    var found = (DocumentFound) calls.ask(new FindDocument(id));
+    return new Found(found.document(), false, found.linkKey(), file);
   }
 
   /// The fingerprint of a document in the local directory.

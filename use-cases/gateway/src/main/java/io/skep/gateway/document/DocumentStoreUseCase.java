@@ -75,8 +75,7 @@ final class DocumentStoreUseCase implements DocumentStore {
     try {
       if (!wantedId.isEmpty() && isInDirectory(id))
         throw new DocumentException(Reason.ALREADY_EXISTS, Documents.exists(id));
-      ContentSink sink = ReplicatedUpload.open(calls, id, settings.limits());
-      if (sink == null) sink = new DirectoryUpload(directory, settings.limits().maxBytes());
+      var sink = ReplicatedUpload.open(calls, id, settings.limits());
       return new DocumentUpload(id, content, sink, settings);
     } catch (IOException e) {
       throw CheckedDownload.failure(id, e);
@@ -173,8 +172,7 @@ final class DocumentStoreUseCase implements DocumentStore {
       }
       if (found.isLocal()) {
         // An import of this very file may be under way.
-        calls.askIfUpgraded(
-            new DeleteOrigin(id, DocumentLookup.fingerprintOf(requireNonNull(found.file()))));
+        calls.ask(new DeleteOrigin(id, DocumentLookup.fingerprintOf(requireNonNull(found.file()))));
         directory.delete(id);
       } else {
         calls.ask(new DeleteDocument(id, tenantIds));

@@ -13,15 +13,15 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
 
-/// Streams a client's upload into a [ContentSink], with one piece in memory at a time, and enforces
-/// the size limits.
+/// Streams a client's upload into a [ReplicatedUpload], with one piece in memory at a time, and
+/// enforces the size limits.
 final class DocumentUpload implements DocumentStore.Upload {
   private final String id;
-  private final ContentSink sink;
+  private final ReplicatedUpload sink;
   private final Content content;
 
   /// Transfers all bytes. Closes the sink if that fails.
-  DocumentUpload(String id, InputStream in, ContentSink sink, DocumentSettings settings)
+  DocumentUpload(String id, InputStream in, ReplicatedUpload sink, DocumentSettings settings)
       throws IOException {
     this.id = id;
     this.sink = sink;
@@ -34,7 +34,7 @@ final class DocumentUpload implements DocumentStore.Upload {
   }
 
   /// Writes a stream into a sink, within the limits of the settings.
-  static Content transfer(InputStream in, ContentSink sink, DocumentSettings settings)
+  static Content transfer(InputStream in, ReplicatedUpload sink, DocumentSettings settings)
       throws IOException {
     var digest = new ContentDigest();
     String hash = "";
@@ -67,11 +67,7 @@ final class DocumentUpload implements DocumentStore.Upload {
             said.processInstanceKey(),
             said.properties());
     var document = new Document(id, content, metadata, uploader.assigned(), List.of());
-    try {
-      sink.keep(document);
-    } catch (IOException e) {
-      throw CheckedDownload.failure(id, e);
-    }
+    sink.keep(document);
     return document;
   }
 

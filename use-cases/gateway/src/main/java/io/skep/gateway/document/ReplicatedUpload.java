@@ -18,11 +18,10 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.LinkedBlockingQueue;
-import org.jspecify.annotations.Nullable;
 
 /// Sends each piece of an upload to all replicas in parallel, and continues as long as a majority
 /// stores them. A replica that is left behind fetches the document later.
-final class ReplicatedUpload implements ContentSink {
+final class ReplicatedUpload implements AutoCloseable {
   /// How long the other replicas may take for a piece once a majority has it.
   private static final long GRACE_MS = 1_000;
 
@@ -50,28 +49,28 @@ final class ReplicatedUpload implements ContentSink {
     this.replicas = calls.replicas();
   }
 
-  /// Starts an upload; returns `null` while some broker is too old for documents.
+  /// Starts an upload.
   ///
   /// @param id see [OpenUpload#documentId]
-  static @Nullable ReplicatedUpload open(DocumentCalls calls, String id, DocumentLimits limits) {
-    return calls.askIfUpgraded(new OpenUpload(id, RANDOM.nextLong(), limits))
-            instanceof UploadOpened opened
-        ? new ReplicatedUpload(calls, limits, opened)
-        : null;
+  static ReplicatedUpload open(DocumentCalls calls, String id, DocumentLimits limits) {
+    var opened = (UploadOpened) calls.ask(new OpenUpload(id, RANDOM.nextLong(), limits));
+    return new ReplicatedUpload(calls, limits, opened);
   }
 
-  @Override
-  public String name() {
+  /// See [io.skep.domain.engine.admin.document.Content#name].
+  String name() {
     return opened.name();
   }
 
-  @Override
-  public long roomBytes() {
+  /// How many bytes the upload may take within the total limit for documents.
+  long roomBytes() {
     return opened.roomBytes();
   }
 
-  @Override
-  public void write(long offset, byte[] piece, String hash) throws InterruptedIOException {
+  /// Writes the next piece.
+  ///
+  /// @param hash the hash of the whole content with the last piece; otherwise empty
+  void write(long offset, byte[] piece, String hash) throws InterruptedIOException {
     var request = new WriteContent(name(), offset, piece, hash);
     var outcomes = new LinkedBlockingQueue<Outcome>();
     for (Broker replica : replicas) {
@@ -106,8 +105,8 @@ final class ReplicatedUpload implements ContentSink {
                     : String.join("; ", failures)));
   }
 
-  @Override
-  public void keep(Document document) {
+  /// Stores the written content as a document.
+  void keep(Document document) {
     byte[] linkKey = new byte[LINK_KEY_BYTES];
     RANDOM.nextBytes(linkKey);
     List<Integer> nodeIds = replicas.stream().map(Broker::nodeId).toList();
@@ -115,6 +114,7 @@ final class ReplicatedUpload implements ContentSink {
     isKept = true;
   }
 
+  /// Discards the content unless it was kept.
   @Override
   public void close() {
     if (!isKept) calls.abort(name());

@@ -13,7 +13,6 @@ import io.skep.domain.search.Search;
 import io.skep.domain.view.CorrelatedMessageSubscriptionFields;
 import io.skep.domain.view.ElementInstanceFields;
 import io.skep.domain.view.Entity;
-import io.skep.domain.view.ProcessDefinitionFields;
 import io.skep.domain.view.ProcessInstanceFields;
 import io.skep.domain.view.VariableFields;
 import io.skep.domain.view.field.Condition;
@@ -67,13 +66,6 @@ final class EndedInstance {
                             event.isEmpty()
                                 ? completedFuture(start)
                                 : startAt(event.get(), start.correlationKey())));
-  }
-
-  /// The BPMN file of a process definition; empty if it was deleted.
-  CompletionStage<Optional<String>> model(long definitionKey) {
-    return queries
-        .search(parts, Search.one(Entity.PROCESS_DEFINITION, definitionKey))
-        .thenApply(found -> found.hits().stream().findFirst().map(ProcessDefinitionFields.XML::of));
   }
 
   private static OriginalStart startBy(Hit message) {

@@ -5,7 +5,6 @@ import static java.util.concurrent.CompletableFuture.completedStage;
 
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.admin.history.EndedNoteCommand.AddEndedNote;
 import io.skep.domain.engine.admin.history.EndedNoteCommand.DeleteEndedNote;
@@ -129,8 +128,7 @@ final class InstanceNotesUseCase implements InstanceNotes {
       throw new ReadForbiddenException(
           List.of(CommandPermits.UPDATE_INSTANCE),
           "process instance with key '%d'".formatted(instance.key()));
-    if (!commands.supports(Feature.NOTES_AFTER_THE_END))
-      return reply(Rejection.untilUpgraded("you change the notes of an ended instance"));
+
     return noteKeys(instance.key(), scope).thenCompose(keys -> change.apply(instance, keys));
   }
 

@@ -6,7 +6,6 @@ import static java.util.stream.Collectors.toList;
 
 import io.skep.domain.engine.Answer.MessageTaken;
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.process.message.CorrelationCommand.CorrelateAtOnce;
 import io.skep.domain.json.JsonObject;
@@ -68,11 +67,9 @@ final class MessageDeliveriesUseCase implements MessageDeliveries {
         () -> {
           var search = new ReceiverSearch(work, scope, selection);
           Result plan = search.plan(new Backoff(clock, waitMs));
-          // Gateways of 0.5 refuse the option, so it is offered only where it has an effect.
           return plan instanceof Found found
                   && selection.mode() == Mode.ALL
                   && !found.messages().isEmpty()
-                  && commands.supports(Feature.CORRELATIONS_WITHOUT_STARTS)
                   && search.hasStartEvent()
               ? new Found(found.messages(), found.start(), found.pending(), true)
               : plan;
@@ -276,7 +273,7 @@ final class MessageDeliveriesUseCase implements MessageDeliveries {
               variables,
               selection.tenantId(),
               businessId,
-              !sent.isEmpty() && commands.supports(Feature.CORRELATIONS_WITHOUT_STARTS));
+              !sent.isEmpty());
       return commands.ask(envelope.apply(command), CONFIGURED_TIMEOUT).join();
     }
 

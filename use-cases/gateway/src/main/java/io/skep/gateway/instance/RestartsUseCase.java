@@ -19,14 +19,12 @@ import io.skep.domain.access.caller.Caller;
 import io.skep.domain.engine.Answer.AlreadyRestarted;
 import io.skep.domain.engine.Answer.InstanceCreated;
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.kernel.audit.Act;
 import io.skep.domain.engine.kernel.audit.AuditAction;
 import io.skep.domain.engine.operation.restart.OriginalStart;
 import io.skep.domain.engine.operation.restart.RestartCommand.RestartProcessInstance;
 import io.skep.domain.engine.process.element.InstanceDetails;
-import io.skep.domain.expression.ProcessReader;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.search.QueryRejectedException;
 import io.skep.domain.view.Entity;
@@ -70,14 +68,11 @@ final class RestartsUseCase implements Restarts {
   private static final int AT_ONCE = 8;
 
   private final Queries queries;
-  private final ProcessReader reader;
   private final CommandGateway gateway;
   private final GatewayAudit audit;
 
   @Inject
-  RestartsUseCase(
-      Queries queries, CommandGateway gateway, GatewayAudit audit, ProcessReader reader) {
-    this.reader = reader;
+  RestartsUseCase(Queries queries, CommandGateway gateway, GatewayAudit audit) {
     this.audit = audit;
     this.queries = queries;
     this.gateway = gateway;
@@ -228,14 +223,6 @@ final class RestartsUseCase implements Restarts {
         return completedFuture(new Result.NotRestarted(ended.id(), new Reply.Answered(full)));
       }
       var history = new EndedInstance(queries, ended, scope);
-      var delivery =
-          new RestartDelivery(
-              () -> gateway.supports(Feature.RESTARTS),
-              this::send,
-              definitionKey ->
-                  history
-                      .model(definitionKey)
-                      .thenApply(file -> file.map(xml -> reader.describe(xml).requireComplete())));
       JsonObject given = scope.guard().filter(plan.variables());
       return history
           .variables(given)
@@ -243,7 +230,7 @@ final class RestartsUseCase implements Restarts {
               history.start(),
               (variables, start) ->
                   command(ended, variables, start.withPayload(payload(start, given))))
-          .thenCompose(delivery::deliver)
+          .thenCompose(this::send)
           .exceptionally(ReadingException::replyOf)
           .thenApply(reply -> result(ended.id(), reply))
           .thenCompose(this::audited);

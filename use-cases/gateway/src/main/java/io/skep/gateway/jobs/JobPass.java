@@ -131,11 +131,7 @@ final class JobPass {
   }
 
   private boolean isWorthSurveying(int width) {
-    return round.wasMostlyEmpty()
-        && ahead.size() > width
-        && surveys < MAX_SURVEYS
-        && isParallel()
-        && JobSurvey.isSupported(line);
+    return round.wasMostlyEmpty() && ahead.size() > width && surveys < MAX_SURVEYS && isParallel();
   }
 
   /// Removes the next partitions that can be asked from [#ahead].

@@ -3,7 +3,6 @@ package io.skep.gateway.jobs;
 import io.skep.domain.cluster.Topology.Leadership;
 import io.skep.domain.engine.Answer.JobsActivated;
 import io.skep.domain.engine.Answer.ResourcesNeeded;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.kernel.permission.OnlyProcesses;
 import io.skep.domain.engine.process.job.JobCommand.ActivateJobs;
 import io.skep.port.out.Reply;
@@ -60,11 +59,6 @@ final class JobSurvey {
     this.command = command;
     this.partitionIds = partitionIds;
     this.onEnd = onEnd;
-  }
-
-  /// Whether all brokers understand its request.
-  static boolean isSupported(JobLine line) {
-    return line.outside().commands().supports(Feature.PERMISSIONS);
   }
 
   void start() {

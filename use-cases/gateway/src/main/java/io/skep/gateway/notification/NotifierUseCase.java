@@ -2,8 +2,6 @@ package io.skep.gateway.notification;
 
 import io.skep.domain.cluster.Broker;
 import io.skep.domain.cluster.Routing;
-import io.skep.domain.engine.Engine;
-import io.skep.domain.engine.Feature;
 import io.skep.port.in.notification.NotificationSettings;
 import io.skep.port.in.notification.Notifier;
 import io.skep.port.out.Membership;
@@ -57,19 +55,12 @@ final class NotifierUseCase implements Notifier {
 
   private void run() {
     try {
-      String found = !isStopped && isInCharge() ? deliver() : "";
+      String found = !isStopped && isInCharge() ? deliveries.get().deliverAll() : "";
       if (!isStopped && !found.isEmpty() && !found.equals(problem)) log.warn(found);
       problem = found;
     } finally {
       scheduleNext();
     }
-  }
-
-  /// Sends nothing while an older broker, which cannot read the commands, may lead a partition.
-  private String deliver() {
-    return Feature.NOTIFICATIONS.isIn(membership.commonLogicVersion(Engine.LOGIC_VERSION))
-        ? deliveries.get().deliverAll()
-        : "Notifications wait until all brokers run Skep 0.6 or later. Upgrade the other brokers";
   }
 
   private boolean isInCharge() {

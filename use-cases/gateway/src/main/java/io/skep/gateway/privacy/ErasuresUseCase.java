@@ -78,7 +78,7 @@ final class ErasuresUseCase implements Erasures {
               plan.selection().extent(),
               target instanceof Target.Filter(Condition filter)
                   ? matches.byFilter(filter)
-                  : matches.byValues(plan.values(), state.searchableEntities()));
+                  : matches.byValues(plan.values(), List.of(Entity.values())));
         });
   }
 
@@ -152,9 +152,6 @@ final class ErasuresUseCase implements Erasures {
         receipt.add(Entity.BATCH_OPERATION.path(), Reason.DELETION_PENDING, Long.toString(key), 0);
     new FinalSearch(queries, state, scope, plan.values(), selection.items(), receipt)
         .run(selector, plan.documents(), selection.documentsInUse(), slots);
-    if (!removal.hasErasedResponses())
-      receipt.notSearched(
-          "stored responses to uploads and other requests, which are not erased while some brokers run an earlier release. They expire with their idempotency keys");
     if (plan.omitsValues() && plan.given() > 0)
       receipt.notSearched(
           "some values of the filter, because they are too short, are patterns, contain special characters, or are more than %d"
@@ -176,7 +173,7 @@ final class ErasuresUseCase implements Erasures {
   /// @return whether a restore applies this erasure again. It does not if nothing was found, since
   ///   the data may have expired, or may have been removed by an erasure without a record
   private boolean record(ErasureRecord items) {
-    if (!state.areSupported() || items.hasNoItems()) return false;
+    if (items.hasNoItems()) return false;
     try {
       await(backups.recordErasure(items));
       return true;

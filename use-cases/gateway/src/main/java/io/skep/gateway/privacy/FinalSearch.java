@@ -81,21 +81,11 @@ final class FinalSearch {
     }
     receipt.notSearched(
         "other spellings and encodings of the values, such as other capitalization, or File and Bytes variables that are compressed or not in UTF-8");
-    if (state.areSupported()) {
-      attempt("buffered messages, stored responses and identity data", this::searchState);
-      attempt("saved views", this::searchSavedViews);
-      attempt("conditions of rollouts", this::searchRollouts);
-      attempt("documents", () -> searchDocuments(selector, documents, documentsInUse));
-    } else {
-      receipt.notSearched(
-          "buffered messages, stored responses, identity data and documents, because some brokers run an earlier release");
-    }
-    List<Entity> entities = state.searchableEntities();
-    if (!entities.contains(Entity.CAUSE))
-      receipt.notSearched("causes, because some brokers run an earlier release");
-    if (!entities.contains(Entity.NOTE))
-      receipt.notSearched("notes, because some brokers run an earlier release");
-    for (Entity entity : entities) {
+    attempt("buffered messages, stored responses and identity data", this::searchState);
+    attempt("saved views", this::searchSavedViews);
+    attempt("conditions of rollouts", this::searchRollouts);
+    attempt("documents", () -> searchDocuments(selector, documents, documentsInUse));
+    for (Entity entity : Entity.values()) {
       if (ValueFields.of(entity).all().isEmpty()) continue;
       if (!ReadRule.readsAll(scope.grants(), entity))
         receipt.notSearched(entity.path() + " that the caller cannot read");
@@ -150,12 +140,7 @@ final class FinalSearch {
       switch (found.part()) {
         case BUFFERED_MESSAGES ->
             receipt.add("buffered-messages", reason, key, found.expiresAtMs());
-        case STORED_RESPONSES ->
-            receipt.add(
-                "stored-responses",
-                state.areResponsesErasable() ? reason : Reason.RETAINED,
-                "",
-                found.expiresAtMs());
+        case STORED_RESPONSES -> receipt.add("stored-responses", reason, "", found.expiresAtMs());
         case BATCH_OPERATIONS ->
             receipt.add(Entity.BATCH_OPERATION.path(), Reason.IN_OPERATION, key, 0);
         case IDENTITIES -> receipt.add("identity-data", Reason.MANAGED, "", 0);

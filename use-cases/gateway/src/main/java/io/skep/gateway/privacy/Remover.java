@@ -60,8 +60,7 @@ final class Remover {
   ///   deletes decision instances if there are any
   /// @param documents how many were deleted
   /// @param atMs epoch milliseconds
-  /// @param hasErasedResponses `false` if some brokers cannot erase stored responses yet
-  record Removal(List<Long> batchKeys, long documents, long atMs, boolean hasErasedResponses) {}
+  record Removal(List<Long> batchKeys, long documents, long atMs) {}
 
   @Inject
   Remover(
@@ -82,26 +81,22 @@ final class Remover {
   /// @param values stored responses that contain one of them are removed too
   Removal remove(TenantScope scope, Caller caller, Selection selection, SearchedValues values) {
     ErasureRecord items = selection.items();
-    boolean isSupported = state.areSupported();
+
     // Erase the responses first, because they are found through the documents.
-    boolean erasesResponses = state.areResponsesErasable();
-    if (erasesResponses) eraseResponses(ErasedResponses.find(state, scope, selection, values));
+    eraseResponses(ErasedResponses.find(state, scope, selection, values));
     long documents =
         await(partitions.ask(Document.PARTITION, selection.documents(), Done.class)).key();
     // Remove the values from the state before its files are rewritten.
-    if (isSupported) {
-      send(items.messages(), keys -> new EraseItems(keys, List.of(), List.of()));
-      send(items.instances(), keys -> new EraseItems(List.of(), keys, List.of()));
-      send(items.decisions(), keys -> new EraseItems(List.of(), List.of(), keys));
-    }
+    send(items.messages(), keys -> new EraseItems(keys, List.of(), List.of()));
+    send(items.instances(), keys -> new EraseItems(List.of(), keys, List.of()));
+    send(items.decisions(), keys -> new EraseItems(List.of(), List.of(), keys));
     List<Done> orders = await(partitions.askEach(_ -> new ScrubFiles(), Done.class));
     long atMs = orders.stream().mapToLong(Done::key).max().orElseThrow();
     var keys = new ArrayList<Long>();
-    keys.add(
-        delete(BatchType.DELETE_PROCESS_INSTANCE, isSupported, items.instances(), scope, caller));
+    keys.add(delete(BatchType.DELETE_PROCESS_INSTANCE, items.instances(), scope, caller));
     if (!items.decisions().isEmpty())
-      keys.add(delete(BatchType.DELETE_DECISION_INSTANCE, true, items.decisions(), scope, caller));
-    return new Removal(keys, documents, atMs, erasesResponses);
+      keys.add(delete(BatchType.DELETE_DECISION_INSTANCE, items.decisions(), scope, caller));
+    return new Removal(keys, documents, atMs);
   }
 
   /// On all partitions, because the home of a key may have received a copy since the search.
@@ -137,11 +132,10 @@ final class Remover {
         });
   }
 
-  private long delete(
-      BatchType type, boolean isMarked, List<Item> items, TenantScope scope, Caller caller) {
+  private long delete(BatchType type, List<Item> items, TenantScope scope, Caller caller) {
     List<BatchItem> keys =
         items.stream().map(item -> new BatchItem(item.key(), item.key())).toList();
-    BatchWork work = isMarked ? BatchWork.erasing(type) : BatchWork.of(type);
+    BatchWork work = BatchWork.erasing(type);
     return await(batches.create(work, keys, scope, caller));
   }
 

@@ -119,8 +119,6 @@ final class RestoredErasuresUseCase implements RestoredErasures {
 
   /// @return why it is not finished; empty if it is
   private String apply() throws IOException {
-    if (!state.get().areSupported())
-      return "The erasures since the restored backup will be applied again when all brokers have started";
     SlotWatch slots = state.get().watchSlots();
     slots.check();
     List<ErasureRecord> records = pending.read();

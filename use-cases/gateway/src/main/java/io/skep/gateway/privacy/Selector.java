@@ -4,7 +4,6 @@ import static io.skep.domain.view.ProcessInstanceFields.PROCESS_INSTANCE_KEY;
 import static io.skep.domain.view.ProcessInstanceFields.STATE;
 import static io.skep.gateway.privacy.Blocking.await;
 
-import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.admin.document.Document;
 import io.skep.domain.engine.admin.erasure.ErasureCommand.EraseDocuments;
 import io.skep.domain.engine.admin.erasure.ErasureRecord;
@@ -12,7 +11,6 @@ import io.skep.domain.engine.admin.erasure.ErasureRecord.Item;
 import io.skep.domain.engine.admin.erasure.SearchedValues;
 import io.skep.domain.engine.admin.erasure.SearchedValues.Match;
 import io.skep.domain.engine.operation.batch.BatchType;
-import io.skep.domain.search.QueryRejectedException;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Hit;
@@ -69,10 +67,6 @@ final class Selector {
   }
 
   Selection byValues(TenantScope scope, SearchedValues values, DocumentSearch documents) {
-    if (!state.areSupported())
-      throw new QueryRejectedException(
-          Rejection.Reason.INVALID_STATE,
-          "Expected all brokers to support erasure by value, but some run an earlier release or have not started yet. Try again when all brokers run this release");
     ValueMatches matches = ValueMatches.find(queries, state, scope, values);
     var others =
         new Others(
@@ -88,7 +82,7 @@ final class Selector {
     InstanceSelection found = InstanceSelection.of(queries, scope, filter);
     var keys = new TreeSet<>(others.goneKeys());
     for (Item instance : found.instances()) keys.add(instance.key());
-    List<Document> all = state.areSupported() ? state.documents(scope) : List.of();
+    List<Document> all = state.documents(scope);
     List<Document> matching = all.stream().filter(others.documents()).toList();
     ErasedDocuments references =
         keys.isEmpty() && matching.isEmpty()

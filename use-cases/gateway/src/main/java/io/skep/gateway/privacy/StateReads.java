@@ -1,7 +1,5 @@
 package io.skep.gateway.privacy;
 
-import io.skep.domain.engine.Engine;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.admin.document.Document;
 import io.skep.domain.engine.admin.erasure.SearchedValues;
@@ -25,7 +23,6 @@ import io.skep.domain.protocol.QueryResult.ReleasesRead;
 import io.skep.domain.protocol.QueryResult.RolloutsRead;
 import io.skep.domain.protocol.QueryResult.SavedViewsListed;
 import io.skep.domain.protocol.QueryResult.ValuesFound;
-import io.skep.domain.view.Entity;
 import io.skep.port.in.CommandGateway;
 import io.skep.port.in.TenantScope;
 import io.skep.port.in.query.ReadingException;
@@ -37,7 +34,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /// Reads what an erasure needs from the state of the partitions. Each call blocks, and fails with a
 /// [ReadingException].
@@ -59,29 +55,6 @@ final class StateReads {
   StateReads(CommandGateway gateway, Membership membership) {
     this.gateway = gateway;
     this.membership = membership;
-  }
-
-  /// Whether all brokers answer these reads. They do not during an upgrade from release 0.3.
-  boolean areSupported() {
-    return Feature.ERASURE_BY_VALUE.isIn(membership.commonLogicVersion(Engine.LOGIC_VERSION));
-  }
-
-  /// Whether all brokers can erase stored responses. They cannot during an upgrade from release
-  /// 0.4.
-  boolean areResponsesErasable() {
-    return Feature.ERASED_RESPONSES.isIn(membership.commonLogicVersion(Engine.LOGIC_VERSION));
-  }
-
-  /// The entities that all brokers can search. Release 0.4 does not know causes and notes.
-  List<Entity> searchableEntities() {
-    int logic = membership.commonLogicVersion(Engine.LOGIC_VERSION);
-    return Stream.of(Entity.values())
-        .filter(each -> each != Entity.CAUSE || Feature.RECORDED_CAUSES.isIn(logic))
-        .filter(each -> each != Entity.NOTE || Feature.NOTES.isIn(logic))
-        // Element instances are searched only for the summaries of tasks, and there are none
-        // before.
-        .filter(each -> each != Entity.ELEMENT_INSTANCE || Feature.TASK_SUMMARIES.isIn(logic))
-        .toList();
   }
 
   /// Begins to watch for slot moves.
@@ -123,11 +96,10 @@ final class StateReads {
     return found;
   }
 
-  /// The keys of the saved views that contain a value. There are none until all brokers support
-  /// them.
+  /// The keys of the saved views that contain a value.
   List<Long> savedViews(SearchedValues values) {
     var keys = new ArrayList<Long>();
-    boolean isMore = Feature.SAVED_VIEWS.isIn(membership.commonLogicVersion(Engine.LOGIC_VERSION));
+    boolean isMore = true;
     for (long after = 0; isMore; ) {
       var page = ask(new ListSavedViews(ViewSelection.ALL, after), SavedViewsListed.class).page();
       for (SavedView view : page.views()) {
@@ -141,15 +113,14 @@ final class StateReads {
 
   /// The rollouts of the scope's tenants that have a condition.
   List<Rollout> conditionalRollouts(TenantScope scope) {
-    int logicVersion = membership.commonLogicVersion(Engine.LOGIC_VERSION);
-    if (!Feature.ROLLOUTS.isIn(logicVersion)) return List.of();
+
     var found = new ArrayList<Rollout>();
-    var query = new ReadRollouts(scope.tenantIds(), "", false);
+    var query = new ReadRollouts(scope.tenantIds(), "", true);
     for (ReleaseStatus status : ask(query, RolloutsRead.class).processes()) {
       Rollout rollout = status.rollout();
       if (rollout != null && !rollout.condition().isEmpty()) found.add(rollout);
     }
-    if (!Feature.RELEASES.isIn(logicVersion)) return Collections.unmodifiableList(found);
+
     // A release without a member process has its condition nowhere else.
     for (DeploymentStatus status :
         ask(new ReadReleases(scope.tenantIds(), -1), ReleasesRead.class).releases()) {

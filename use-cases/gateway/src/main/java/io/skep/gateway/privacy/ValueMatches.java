@@ -57,7 +57,7 @@ final class ValueMatches {
       ReadRule.checkReadsAll(scope.grants(), entity);
     // A caller who may read all instances may also erase them by the values in their user tasks.
     var matches = new ValueMatches(queries, scope.granting(Grants.ALL));
-    for (Entity entity : state.searchableEntities()) matches.search(entity, values);
+    for (Entity entity : Entity.values()) matches.search(entity, values);
     matches.addEvaluations(scope.grants().reach(DELETE_DECISION));
     for (StateSearch.Found found : state.find(values, scope).found())
       if (found.part() == StateSearch.Part.BUFFERED_MESSAGES && found.isWord())

@@ -3,9 +3,6 @@ package io.skep.gateway.query;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedStage;
 
-import io.skep.domain.engine.Engine;
-import io.skep.domain.engine.Feature;
-import io.skep.domain.engine.ModelRules;
 import io.skep.domain.engine.process.deployment.UpgradeOrigin;
 import io.skep.domain.protocol.PartitionQuery.ReadUpgradeOrigin;
 import io.skep.domain.protocol.QueryResult.UpgradeOriginRead;
@@ -13,7 +10,6 @@ import io.skep.port.in.CommandGateway;
 import io.skep.port.in.query.ClusterOrigin;
 import io.skep.port.in.query.ReadingException;
 import io.skep.port.out.Clock;
-import io.skep.port.out.Membership;
 import io.skep.port.out.Reply;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
@@ -32,22 +28,18 @@ final class ClusterOriginUseCase implements ClusterOrigin {
 
   private final CommandGateway commands;
   private final PartitionQueries partitions;
-  private final Membership membership;
   private final Clock clock;
   private volatile @Nullable Known known;
 
   @Inject
-  ClusterOriginUseCase(
-      CommandGateway commands, PartitionQueries partitions, Membership membership, Clock clock) {
+  ClusterOriginUseCase(CommandGateway commands, PartitionQueries partitions, Clock clock) {
     this.commands = commands;
     this.partitions = partitions;
-    this.membership = membership;
     this.clock = clock;
   }
 
   @Override
   public CompletionStage<UpgradeOrigin> read() {
-    if (!Feature.VERSION_RULES.isIn(commonLogicVersion())) return completedFuture(ofOldestBroker());
     Known last = known;
     if (last != null && (clock.nanoTime() - last.readAtNanos) / 1_000_000 < KEPT_MS)
       return completedFuture(last.origin);
@@ -75,22 +67,10 @@ final class ClusterOriginUseCase implements ClusterOrigin {
         known = new Known(origin, clock.nanoTime());
         yield origin;
       }
-      // The leader is older, and this gateway had not learned its version yet.
-      case Reply.Refused refused when refused.reason() == Reply.Reason.MALFORMED ->
-          ofOldestBroker();
       case Reply.Refused refused -> throw new ReadingException(refused.message(), reply);
       case Reply.Answered(var other) ->
           throw new ReadingException(
               "Expected the rules of earlier versions, but the response is " + other, reply);
     };
-  }
-
-  private UpgradeOrigin ofOldestBroker() {
-    int logicVersion = Math.min(commonLogicVersion(), Feature.VERSION_RULES.sinceLogic() - 1);
-    return new UpgradeOrigin(ModelRules.ofLogic(logicVersion));
-  }
-
-  private int commonLogicVersion() {
-    return membership.commonLogicVersion(Engine.LOGIC_VERSION);
   }
 }

@@ -9,7 +9,6 @@ import io.skep.domain.protocol.PartitionQuery.ReadHistoryStatus;
 import io.skep.domain.protocol.QueryResult.HistoryLossesRead;
 import io.skep.domain.protocol.QueryResult.HistoryStatus;
 import io.skep.domain.search.HistoryLoss;
-import io.skep.domain.search.HistoryLoss.Cause;
 import io.skep.port.in.CommandGateway;
 import io.skep.port.in.TenantScope;
 import io.skep.port.in.query.HistoryLosses;
@@ -19,7 +18,6 @@ import io.skep.port.out.Membership;
 import io.skep.port.out.Reply;
 import jakarta.inject.Inject;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.IntFunction;
@@ -41,8 +39,7 @@ final class HistoryStatusesUseCase implements HistoryStatuses, HistoryLosses {
 
   @Override
   public CompletionStage<List<HistoryStatus>> all() {
-    return askAll(id -> new ReadHistoryStatus(id, false), HistoryStatus.class)
-        .thenApply(answers -> answers.stream().flatMap(Optional::stream).toList());
+    return askAll(id -> new ReadHistoryStatus(id, false), HistoryStatus.class);
   }
 
   @Override
@@ -61,25 +58,20 @@ final class HistoryStatusesUseCase implements HistoryStatuses, HistoryLosses {
     List<String> tenantIds = tenantId == null ? scope.tenantIds() : List.of(tenantId);
     List<String> readableIds = readable.isAll() ? List.of() : List.copyOf(readable.ids());
     List<String> processIds = processId == null ? readableIds : List.of(processId);
-    var unknown = new HistoryLossesRead(List.of(new HistoryLoss(Cause.UNKNOWN, fromMs, toMs - 1)));
     return askAll(
             id -> new ReadHistoryLosses(id, fromMs, toMs, tenantIds, processIds),
             HistoryLossesRead.class)
         .thenApply(
             answers ->
                 HistoryLoss.joined(
-                    answers.stream()
-                        .flatMap(answer -> answer.orElse(unknown).losses().stream())
-                        .toList()));
+                    answers.stream().flatMap(answer -> answer.losses().stream()).toList()));
   }
 
-  /// The answer of a leader whose release does not support the query is empty.
-  private <T> CompletionStage<List<Optional<T>>> askAll(
-      IntFunction<PartitionQuery> query, Class<T> type) {
-    IntFunction<CompletableFuture<Optional<T>>> ask =
+  private <T> CompletionStage<List<T>> askAll(IntFunction<PartitionQuery> query, Class<T> type) {
+    IntFunction<CompletableFuture<T>> ask =
         id -> gateway.ask(query.apply(id), TIMEOUT_MS).thenApply(reply -> answerOf(reply, type));
     // Once the first partition has answered, it is known how many there are.
-    CompletableFuture<Optional<T>> first = ask.apply(1);
+    CompletableFuture<T> first = ask.apply(1);
     return first.thenCompose(
         _ -> {
           var answers =
@@ -91,12 +83,9 @@ final class HistoryStatusesUseCase implements HistoryStatuses, HistoryLosses {
         });
   }
 
-  private static <T> Optional<T> answerOf(Reply reply, Class<T> type) {
+  private static <T> T answerOf(Reply reply, Class<T> type) {
     return switch (reply) {
-      case Reply.Answered(var answer) when type.isInstance(answer) ->
-          Optional.of(type.cast(answer));
-      case Reply.Refused refused when refused.reason() == Reply.Reason.MALFORMED ->
-          Optional.empty();
+      case Reply.Answered(var answer) when type.isInstance(answer) -> type.cast(answer);
       case Reply.Refused refused -> throw new ReadingException(refused.message(), reply);
       case Reply.Answered(var other) ->
           throw new ReadingException(

@@ -40,10 +40,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Hides the values of personal variables from a caller. Hits contain a mask instead of the value,
 /// and no filter or sort order reveals anything about it. The same holds for their mapped copies.
-///
-/// @param knowsSources `false` while some brokers would reject a filter on the sources of variables
-///   and messages, during an upgrade
-record Masking(MaskedVariables masked, boolean knowsSources) {
+record Masking(MaskedVariables masked) {
 
   /// Rewrites a filter to skip masked variables wherever it, a sort order or a grouping uses
   /// values. Apply [ReadRule#restrict] first: otherwise it would narrow the search for masked names
@@ -66,7 +63,7 @@ record Masking(MaskedVariables masked, boolean knowsSources) {
   /// The searches that find something if the results can depend on a mapped copy or on a hidden
   /// message. [#isCompared] cannot know that from the names in a filter.
   List<Search> indirectlyCompared(Condition filter, List<Field> arranging) {
-    if (!knowsSources) return List.of();
+    if (masked.isEmpty()) return List.of();
     List<Condition.Compare> comparisons = comparisonsIn(filter).toList();
     List<Field> used =
         Stream.concat(arranging.stream(), comparisons.stream().map(Condition.Compare::field))
@@ -102,9 +99,7 @@ record Masking(MaskedVariables masked, boolean knowsSources) {
 
   /// Whether [#blind] leaves incidents out of a tally, which [MessageMasking#ofHidden] counts.
   boolean hidesMessagesIn(Tally tally) {
-    return knowsSources
-        && !masked.isEmpty()
-        && tally.by().stream().anyMatch(MessageMasking::covers);
+    return !masked.isEmpty() && tally.by().stream().anyMatch(MessageMasking::covers);
   }
 
   MessageMasking messages() {
@@ -141,7 +136,8 @@ record Masking(MaskedVariables masked, boolean knowsSources) {
       case Condition.Any(var any) -> new Condition.Any(any.stream().map(this::blind).toList());
       case Condition.Related related -> blindRelation(related);
       case Condition.Unrelated(var related) -> new Condition.Unrelated(blindRelation(related));
-      case Condition.Compare compare when knowsSources && MessageMasking.covers(compare.field()) ->
+      case Condition.Compare compare
+          when !masked.isEmpty() && MessageMasking.covers(compare.field()) ->
           messages().blind(compare);
       case Condition.Compare compare -> blind(filter, compare.field());
       case Condition.Member member -> blind(filter, member.compare().field());
@@ -149,7 +145,7 @@ record Masking(MaskedVariables masked, boolean knowsSources) {
   }
 
   private Condition blind(Condition comparison, Field field) {
-    if (knowsSources && MessageMasking.covers(field))
+    if (!masked.isEmpty() && MessageMasking.covers(field))
       return Condition.all(comparison, messages().isShown());
     return isValue(field) ? Condition.all(comparison, isShown(field)) : comparison;
   }
@@ -181,7 +177,8 @@ record Masking(MaskedVariables masked, boolean knowsSources) {
     Field variableKey =
         Entity.VARIABLE.has(value) ? VariableFields.VARIABLE_KEY : VariableValueFields.VARIABLE_KEY;
     Condition isNamed = hasMaskedName(VariableFields.NAME, masked);
-    Condition isHidden = knowsSources ? new Condition.Any(List.of(isNamed, isCopy())) : isNamed;
+    Condition isHidden =
+        !masked.isEmpty() ? new Condition.Any(List.of(isNamed, isCopy())) : isNamed;
     return new Condition.Unrelated(
         new Condition.Related(Entity.VARIABLE, VariableFields.VARIABLE_KEY, variableKey, isHidden));
   }
@@ -228,7 +225,7 @@ record Masking(MaskedVariables masked, boolean knowsSources) {
             .filter(Objects::nonNull)
             .distinct()
             .toList();
-    if (keys.isEmpty() || !knowsSources) return completedFuture(_ -> masked);
+    if (keys.isEmpty() || masked.isEmpty()) return completedFuture(_ -> masked);
     Condition copies = Condition.all(VariableFields.PROCESS_INSTANCE_KEY.in(keys), isCopy());
     List<Field> by = List.of(VariableFields.PROCESS_INSTANCE_KEY, VariableFields.NAME);
     return queries

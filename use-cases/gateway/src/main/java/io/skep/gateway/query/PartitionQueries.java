@@ -2,8 +2,6 @@ package io.skep.gateway.query;
 
 import io.skep.domain.cluster.Topology;
 import io.skep.domain.encoding.CorruptStateException;
-import io.skep.domain.engine.Engine;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.protocol.PartitionQuery.QueryHistory;
 import io.skep.domain.protocol.QueryResult.HistoryRead;
@@ -95,11 +93,6 @@ final class PartitionQueries {
     this.clock = clock;
     this.settings = settings;
     ids = new AtomicLong(clock.nanoTime() * 0x9E3779B97F4A7C15L);
-  }
-
-  /// Whether all brokers have a feature, and so know the fields that came with it.
-  boolean have(Feature feature) {
-    return feature.isIn(membership.commonLogicVersion(Engine.LOGIC_VERSION));
   }
 
   CompletionStage<Hits> search(Search search, Cancellation cancellation) {
@@ -328,8 +321,7 @@ final class PartitionQueries {
     return askNow(archive.partitionId(), query, archive, patience, reader)
         .exceptionallyCompose(
             failure -> {
-              // An older broker may have become the leader. Also, the limit on groups applies to
-              // each partition separately.
+              // The limit on groups applies to each partition separately.
               Reply reply = ReadingException.replyOf(failure);
               boolean isPossibleApart =
                   reply instanceof Reply.Answered(Rejection _)

@@ -4,7 +4,6 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedStage;
 
 import io.skep.domain.access.MaskedVariables;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.search.Hits;
 import io.skep.domain.search.Order;
 import io.skep.domain.search.Page;
@@ -58,24 +57,20 @@ final class QueriesUseCase implements Queries {
                     page -> Masking.each(page, hit -> CauseMasking.restrict(hit, scope.grants())))
             : find(scope, search);
     if (!scope.masked().isEmpty()) {
-      Masking masking = masking(scope.masked());
+      Masking masking = new Masking(scope.masked());
       return found.thenCompose(page -> masking.mask(search.entity(), page, this, ofNames(scope)));
     }
     Reveals reveals = scope.reveals();
     if (reveals.personal().isEmpty()) return found;
     return found.thenCompose(
         page ->
-            masking(reveals.personal())
+            new Masking(reveals.personal())
                 .instancesWithMasked(search.entity(), page, this, ofNames(scope))
                 .thenApply(
                     keys -> {
                       keys.forEach(reveals::read);
                       return page;
                     }));
-  }
-
-  private Masking masking(MaskedVariables masked) {
-    return new Masking(masked, !masked.isEmpty() && partitions.have(Feature.MAPPED_SOURCES));
   }
 
   /// The scope to find variables for their names, which are not returned to the caller.
@@ -172,7 +167,7 @@ final class QueriesUseCase implements Queries {
 
   @Override
   public CompletionStage<List<Tally.Group>> count(TenantScope scope, Tally tally) {
-    Masking masking = masking(scope.masked());
+    Masking masking = new Masking(scope.masked());
     CompletionStage<List<Tally.Group>> shown = countShown(scope, tally);
     if (!masking.hidesMessagesIn(tally)) return shown;
     return shown.thenCombine(
@@ -194,7 +189,7 @@ final class QueriesUseCase implements Queries {
   private CompletionStage<Condition> visible(
       TenantScope scope, Entity entity, Condition filter, List<Field> arranging) {
     Condition readable = ReadRule.restrict(scope.grants(), entity, filter);
-    Condition condition = masking(scope.masked()).blind(readable, arranging);
+    Condition condition = new Masking(scope.masked()).blind(readable, arranging);
     CompletionStage<Condition> restricted =
         scope.tenantIds().isEmpty()
             ? completedFuture(condition)
@@ -207,7 +202,7 @@ final class QueriesUseCase implements Queries {
   /// Reports a search whose results can depend on values that are masked for other callers.
   private CompletionStage<Boolean> auditComparisons(
       TenantScope scope, Condition filter, List<Field> arranging) {
-    Masking masking = masking(scope.reveals().personal());
+    Masking masking = new Masking(scope.reveals().personal());
     CompletionStage<Boolean> isCompared = completedFuture(masking.isCompared(filter, arranging));
     for (Search search : masking.indirectlyCompared(filter, arranging))
       isCompared = isCompared.thenCompose(is -> is ? completedFuture(true) : finds(scope, search));

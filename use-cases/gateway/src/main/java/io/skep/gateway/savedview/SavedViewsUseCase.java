@@ -7,8 +7,6 @@ import io.skep.domain.access.caller.Role;
 import io.skep.domain.access.caller.Standing;
 import io.skep.domain.directory.Identity;
 import io.skep.domain.engine.Answer.SavedViewChanged;
-import io.skep.domain.engine.Engine;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.admin.savedview.SavedView;
 import io.skep.domain.engine.admin.savedview.SavedViewCommand;
@@ -41,7 +39,6 @@ import org.jspecify.annotations.Nullable;
 /// Identifies the owners of saved views, and sends their requests to the leader of partition 1.
 final class SavedViewsUseCase implements SavedViewStore {
   private static final long CONFIGURED_TIMEOUT = 0;
-  private static final Rejection UNTIL_UPGRADED = Rejection.untilUpgraded("you use saved views");
 
   private final CommandGateway commands;
   private final Membership membership;
@@ -131,16 +128,11 @@ final class SavedViewsUseCase implements SavedViewStore {
   }
 
   private <T> CompletionStage<T> ask(PartitionRequest request, Class<T> type) {
-    if (!Feature.SAVED_VIEWS.isIn(membership.commonLogicVersion(Engine.LOGIC_VERSION)))
-      return CompletableFuture.failedFuture(rejected(UNTIL_UPGRADED));
     return commands.ask(request, CONFIGURED_TIMEOUT).thenApply(reply -> answerOf(reply, type));
   }
 
   private static <T> T answerOf(Reply reply, Class<T> type) {
     return switch (reply) {
-      // The leader is older, and this gateway has not learned its version yet.
-      case Reply.Refused refused when refused.reason() == Reply.Reason.MALFORMED ->
-          throw rejected(UNTIL_UPGRADED);
       case Reply.Refused refused -> throw new ReadingException(refused.message(), reply);
       case Reply.Answered(Rejection rejection) -> throw rejected(rejection);
       case Reply.Answered(var answer) -> type.cast(answer);

@@ -35,7 +35,7 @@ record OnTimeCounts(Queries queries, TenantScope scope, Map<Long, List<Long>> ve
 
   /// Reads the target times of the versions that a selection covers.
   static CompletionStage<OnTimeCounts> of(Queries queries, TenantScope scope, Selection selection) {
-    // A broker of an earlier release would reject a condition on the target time.
+
     Condition condition = new TimeConditions(selection).ofProcess(PROCESS_DEFINITION);
     return queries
         .all(PermissionBypass.toNameProcesses(scope), PROCESS_DEFINITION, condition, false)

@@ -29,9 +29,7 @@ import io.skep.port.in.TenantScope;
 import io.skep.port.in.query.HistoryLosses;
 import io.skep.port.in.query.Queries;
 import io.skep.port.in.query.ReadForbiddenException;
-import io.skep.port.in.query.ReadingException;
 import io.skep.port.in.query.TimeStatistics;
-import io.skep.port.out.Reply;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.time.Instant;
@@ -296,18 +294,7 @@ final class TimeStatisticsUseCase implements TimeStatistics {
     boolean isOfNames = tally.entity() == Entity.PROCESS_DEFINITION;
     return queries
         .count(isOfNames ? PermissionBypass.toNameProcesses(scope) : scope, tally)
-        .toCompletableFuture()
-        .exceptionallyCompose(failure -> CompletableFuture.failedFuture(explained(failure)));
-  }
-
-  /// A broker of a former version rejects a histogram as a query that it cannot read.
-  private static Throwable explained(Throwable failure) {
-    return ReadingException.replyOf(failure) instanceof Reply.Answered(Rejection rejection)
-            && rejection.reason() == Rejection.Reason.INVALID_ARGUMENT
-        ? new QueryRejectedException(
-            Rejection.Reason.INVALID_STATE,
-            "Expected all brokers to support statistics over time, but one runs an older version: finish the upgrade")
-        : failure;
+        .toCompletableFuture();
   }
 
   private static @Nullable String problemOf(Selection selection) {

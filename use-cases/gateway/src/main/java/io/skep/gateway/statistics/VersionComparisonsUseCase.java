@@ -95,7 +95,6 @@ final class VersionComparisonsUseCase implements VersionComparisons {
       case RETENTION -> "The period reaches beyond the retention, so instances may be missing.";
       case DELETION -> "Instances that ran in this period were deleted, and are not counted.";
       case GAP -> "The history has a gap in this period, so instances may be missing.";
-      case UNKNOWN -> "A broker of an earlier release cannot report whether instances are missing.";
     };
   }
 

@@ -13,7 +13,6 @@ import static java.util.concurrent.CompletableFuture.completedStage;
 
 import io.skep.domain.access.TaskAction;
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.process.usertask.TaskPostponements;
 import io.skep.domain.engine.process.usertask.UserTaskCommand.PostponeTask;
@@ -105,8 +104,6 @@ final class PostponementsUseCase implements Postponements {
   }
 
   private Condition postponedAt(long nowMs, String member) {
-    // Older brokers have no postponements, and would refuse a search by them.
-    if (!commands.supports(Feature.PERSONAL_POSTPONEMENTS)) return any();
     var isLater =
         new Condition.Compare(POSTPONEMENTS, Operator.GREATER, List.of(Long.toString(nowMs)));
     return Condition.all(
@@ -217,7 +214,6 @@ final class PostponementsUseCase implements Postponements {
                     Rejection.Reason.INVALID_STATE,
                     "Expected a task whose dates can be changed, but task '%d' is job-based. Add zeebe:userTask to its element"
                         .formatted(taskKey));
-              if (!commands.supports(Feature.PERSONAL_POSTPONEMENTS)) return List.of(permitted);
               String owner = ASSIGNEE.of(task) == null ? username : ASSIGNEE.of(task);
               long untilMs = atMostUntilDue(task, millisOf(date));
               return List.of(permitted, command(scope, owner, taskKey, untilMs));

@@ -4,7 +4,6 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Answer.JobsActivated;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.kernel.permission.OnlyProcesses;
 import io.skep.domain.engine.process.job.ActivatedJob;
@@ -146,8 +145,6 @@ final class JobSelectionUseCase implements JobSelection {
           pollers.begin(command.tenantIds(), command.type(), command.worker(), false);
       Reply failure = null;
       try {
-        if (!commands.supports(Feature.JOBS_BY_KEY))
-          throw rejected(Rejection.untilUpgraded("you filter or sort jobs"));
         poll(waitMs);
       } catch (InterruptedException _) {
         Thread.currentThread().interrupt();

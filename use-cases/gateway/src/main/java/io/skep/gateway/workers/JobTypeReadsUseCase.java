@@ -1,7 +1,6 @@
 package io.skep.gateway.workers;
 
 import io.skep.domain.cluster.Routing;
-import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.process.job.type.JobTypeSetting;
 import io.skep.domain.engine.process.job.type.JobTypeUsage;
 import io.skep.domain.engine.process.job.type.PausedProcess;
@@ -46,10 +45,6 @@ final class JobTypeReadsUseCase implements JobTypeReads {
   }
 
   private CompletionStage<Overview> overview(Reply reply, TenantScope scope) {
-    // A leader of an earlier release does not support the request, and has no settings.
-    if (reply instanceof Reply.Answered(Rejection rejection)
-        && rejection.reason() == Rejection.Reason.INVALID_ARGUMENT)
-      return CompletableFuture.completedFuture(new Overview(List.of(), List.of(), true));
     if (!(reply instanceof Reply.Answered(JobTypesRead first)))
       throw new ReadingException(
           "Expected the job type settings, but partition 1 did not return them", reply);

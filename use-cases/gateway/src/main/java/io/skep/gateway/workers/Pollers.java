@@ -73,8 +73,8 @@ public final class Pollers {
     return new Visit(entries);
   }
 
-  /// The workers of all gateways. If the leader is unavailable or runs an earlier release, returns
-  /// only this gateway's workers, marked as incomplete.
+  /// The workers of all gateways. If the leader is unavailable , returns only this gateway's
+  /// workers, marked as incomplete.
   CompletionStage<PollersKnown> all(TenantScope scope) {
     List<Poller> own = table.sweep();
     var report = new ReportPollers(id, own, table.isCut(), true, scope.tenantIds());

@@ -127,23 +127,6 @@ class DirectoryCopyUseCaseTest implements CommandGateway, Scheduler, OperatorLog
   }
 
   @Test
-  void shouldNotHoldUpARollingUpgrade() {
-    failure = new Reply.Refused(Reply.Reason.MALFORMED, "unknown message", -1);
-    DirectoryCopy copy = started(WITH_ADA);
-    assertEquals(List.of(), copy.readiness());
-
-    failure = null;
-    rejection = new Rejection(Rejection.Reason.INVALID_STATE, "brokers are older");
-    time.pass(5_000);
-    assertNull(copy.current());
-
-    rejection = null;
-    time.pass(1_000);
-    assertNotNull(copy.current().user("ada"));
-    assertEquals(1, hashes);
-  }
-
-  @Test
   void shouldLetFormerUsersInAfterARestartWhileNoCommandIsTaken() {
     change(users("ada", "hash"));
     isDiskFull = true;
@@ -258,7 +241,7 @@ class DirectoryCopyUseCaseTest implements CommandGateway, Scheduler, OperatorLog
           hashes++;
           return CompletableFuture.completedFuture("hash of " + password);
         };
-    var fetcher = new DirectoryFetcher(this, this, time, new Fetchers.Heap(48 << 20, 0), this);
+    var fetcher = new DirectoryFetcher(this, this, new Fetchers.Heap(48 << 20, 0), this);
     var initializer = new DirectoryInitializer(settings, this, hasher);
     var copy = new DirectoryCopyUseCase(settings, fetcher, initializer, this, time, this);
     copy.onChange(() -> changes++);

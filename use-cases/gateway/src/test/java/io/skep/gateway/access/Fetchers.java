@@ -4,7 +4,6 @@ import io.skep.port.in.CommandGateway;
 import io.skep.port.out.HeapMemory;
 import io.skep.port.out.OperatorLog;
 import io.skep.port.out.Scheduler;
-import io.skep.port.out.SimulatedTime;
 
 /// Fetchers that do everything in the calling thread.
 public final class Fetchers {
@@ -42,7 +41,6 @@ public final class Fetchers {
   record Heap(long maxBytes, long usedBytes) implements HeapMemory {}
 
   public static DirectoryFetcher of(CommandGateway leader) {
-    return new DirectoryFetcher(
-        leader, AT_ONCE, new SimulatedTime(), new Heap(1L << 30, 0), NO_COMPLAINTS);
+    return new DirectoryFetcher(leader, AT_ONCE, new Heap(1L << 30, 0), NO_COMPLAINTS);
   }
 }

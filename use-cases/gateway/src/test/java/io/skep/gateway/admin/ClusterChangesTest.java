@@ -62,22 +62,6 @@ class ClusterChangesTest {
   }
 
   @Test
-  void shouldRefuseZonesUntilAllBrokersAreKnownToSupportThem() {
-    var request =
-        new ZoneRequest.Configure(List.of(new ZoneRequest.Settings("a", 3, 1, List.of())));
-
-    for (int logicVersion : List.of(13, 0)) {
-      membership.commonLogicVersion = logicVersion;
-      var failure =
-          assertThrows(
-              CompletionException.class, changes.begin(request, false).toCompletableFuture()::join);
-      assertTrue(
-          failure.getCause().getMessage().startsWith("Expected all brokers to support zones"));
-    }
-    assertEquals(List.of(), layout.zones());
-  }
-
-  @Test
   void shouldCommitZonesAlsoIfNothingMoves() {
     var request =
         new ZoneRequest.Configure(List.of(new ZoneRequest.Settings("a", 3, 1, List.of())));

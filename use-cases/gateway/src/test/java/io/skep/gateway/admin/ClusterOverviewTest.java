@@ -43,7 +43,7 @@ class ClusterOverviewTest {
       new ClusterOverviewUseCase(
           membership,
           brokers,
-          ForwardingBackups.of((_, _, _, listener) -> listings.add(listener), membership),
+          ForwardingBackups.of((_, _, _, listener) -> listings.add(listener)),
           time,
           time,
           new TopologyWatch(membership, time));
@@ -157,17 +157,6 @@ class ClusterOverviewTest {
     Reply away = refused(Reply.Reason.UNREACHABLE);
     assertEquals(
         "[HEALTHY, AWAY, AWAY] [UNAVAILABLE, UNAVAILABLE]", healths(read(well(), away, away)));
-  }
-
-  @Test
-  void shouldUseTheTopologyForBrokersOfAFormerVersion() {
-    // when
-    Reply former = refused(Reply.Reason.MALFORMED);
-    Overview overview = read(former, former, former);
-
-    // then
-    assertEquals("[UNKNOWN, UNKNOWN, UNKNOWN] [HEALTHY, HEALTHY]", healths(overview));
-    assertEquals(1, overview.partitions().getLast().leader());
   }
 
   @Test

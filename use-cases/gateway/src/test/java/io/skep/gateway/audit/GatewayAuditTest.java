@@ -261,13 +261,10 @@ class GatewayAuditTest implements CommandGateway, OperatorLog {
   }
 
   @Test
-  void shouldWriteNothingOfAClientsWorkOrToFormerBrokers() {
+  void shouldWriteNothingOfAClientsWork() {
     // when
     var client = new Caller("bot", Set.of(), List.of(), true, Grants.NONE);
     attempts.refused(new Refusal(client, Operation.DEPLOY, "DeployResource", "no"));
-    time.pass(PERIOD_MS);
-    membership.commonLogicVersion = 5;
-    cancel("eve", 7);
     time.pass(PERIOD_MS);
 
     // then

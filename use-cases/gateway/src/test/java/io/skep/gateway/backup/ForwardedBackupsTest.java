@@ -25,8 +25,7 @@ import org.junit.jupiter.api.Test;
 class ForwardedBackupsTest {
   private final CommandGatewayFixture fixture = new CommandGatewayFixture();
   private final ForwardedBackups backups =
-      new ForwardedBackups(
-          fixture.gateway(FakeMembership.withLeaders(3, 3)), FakeMembership.withLeaders(3, 3));
+      new ForwardedBackups(fixture.gateway(FakeMembership.withLeaders(3, 3)));
 
   @Test
   void shouldReturnTheReportOfTheFirstPartitionsLeader() {

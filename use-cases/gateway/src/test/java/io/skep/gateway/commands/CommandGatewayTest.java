@@ -57,7 +57,7 @@ class CommandGatewayTest {
   }
 
   @Test
-  void shouldSayWhatTheAuditLogKeepsOnceAllBrokersHaveOne() {
+  void shouldSayWhatTheAuditLogKeeps() {
     // given
     var membership = FakeMembership.withLeaders(3, 3);
     var gateway = fixture.gateway(membership);
@@ -69,31 +69,6 @@ class CommandGatewayTest {
     assertEquals(new AttributedCommand(CANCEL, "ada", false, ofUsers), brokers.last().command());
     gateway.send(AttributedCommand.ofProved(CANCEL, "bot", true, ""), 0, replies::add);
     assertEquals(new AttributedCommand(CANCEL, "bot", true, ofClients), brokers.last().command());
-    membership.commonLogicVersion = 5;
-    gateway.send(AttributedCommand.ofProved(CANCEL, "bot", true, ""), 0, replies::add);
-    assertEquals(new AttributedCommand(CANCEL, "bot"), brokers.last().command());
-  }
-
-  @Test
-  void shouldKeepNamesFromBrokersThatDoNotKnowOfThem() {
-    // given
-    var membership = FakeMembership.withLeaders(3, 3);
-    var gateway = fixture.gateway(membership);
-    Command cancel = AttributedCommand.of(CANCEL, "ada");
-
-    // when
-    gateway.send(cancel, 0, replies::add);
-
-    // then
-    assertEquals(2, brokers.last().partitionId());
-    assertEquals(cancel, brokers.last().command());
-
-    // when
-    membership.commonLogicVersion = 1;
-    gateway.send(cancel, 0, replies::add);
-
-    // then
-    assertEquals(CANCEL, brokers.last().command());
   }
 
   @Test

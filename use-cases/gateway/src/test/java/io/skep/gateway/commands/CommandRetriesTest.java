@@ -159,15 +159,4 @@ class CommandRetriesTest {
 
     assertEquals(List.of(Reason.INTERRUPTED), fixture.reasons());
   }
-
-  @Test
-  void shouldNotNumberCommandsUntilAllBrokersAreUpgraded() {
-    membership.commonLogicVersion = 10;
-
-    gateway.send(CANCEL, 0, replies::add);
-    refuse(Reason.INTERRUPTED);
-
-    assertEquals(CANCEL, brokers.last().request());
-    assertEquals(List.of(Reason.INTERRUPTED), fixture.reasons());
-  }
 }

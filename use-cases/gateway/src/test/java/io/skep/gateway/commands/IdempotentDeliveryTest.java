@@ -57,14 +57,4 @@ class IdempotentDeliveryTest {
 
     assertEquals(List.of(new Reply.Answered(DONE)), fixture.replies);
   }
-
-  @Test
-  void shouldSendNothingUntilAllBrokersSupportKeys() {
-    membership.commonLogicVersion = 10;
-
-    send(CREATE);
-
-    assertEquals(List.of(), fixture.brokers.partitions());
-    assertEquals(List.of(Reply.Reason.UNREACHABLE), fixture.reasons());
-  }
 }

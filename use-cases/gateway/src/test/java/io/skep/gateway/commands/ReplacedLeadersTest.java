@@ -22,9 +22,7 @@ class ReplacedLeadersTest {
   private final List<Reply> replies = fixture.replies;
 
   private static FakeMembership withoutNumbers() {
-    var membership = FakeMembership.withLeaders(3, 3);
-    membership.commonLogicVersion = 10;
-    return membership;
+    return FakeMembership.withLeaders(3, 3).unreplicated();
   }
 
   @Test

@@ -7,16 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.Feature;
-import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.process.deployment.rollout.RolloutCommand.PromoteVersion;
-import io.skep.domain.problem.ProblemCode;
-import io.skep.domain.protocol.PartitionRequest;
-import io.skep.port.in.CommandGateway;
-import io.skep.port.in.TenantScope;
 import io.skep.port.in.query.ReadingException;
 import io.skep.port.out.Reply;
-import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
@@ -28,38 +21,6 @@ class ProcessRolloutsTest {
   private static Reply failureOf(CompletionStage<?> call) {
     return ReadingException.replyOf(
         assertThrows(CompletionException.class, () -> call.toCompletableFuture().join()));
-  }
-
-  @Test
-  void shouldSendNothingWhileABrokerRunsRelease04() {
-    // given
-    var rollouts =
-        new ProcessRolloutsUseCase(
-            new CommandGateway() {
-              @Override
-              public void send(PartitionRequest request, long a, long b, Reply.Listener listener) {
-                throw new AssertionError(request);
-              }
-
-              @Override
-              public boolean supports(Feature feature) {
-                return feature.isIn(16);
-              }
-            });
-
-    // when
-    List<CompletionStage<?>> calls =
-        List.of(
-            rollouts.list(TenantScope.OFF, null),
-            rollouts.status(TenantScope.OFF, TENANT, "order"),
-            rollouts.change(PROMOTION));
-
-    // then
-    for (var call : calls) {
-      var reply = assertInstanceOf(Reply.Answered.class, failureOf(call));
-      var rejection = assertInstanceOf(Rejection.class, reply.answer());
-      assertEquals(ProblemCode.UPGRADE_PENDING, rejection.code());
-    }
   }
 
   @Test

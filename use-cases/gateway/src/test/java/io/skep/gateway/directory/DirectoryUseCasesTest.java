@@ -1,6 +1,5 @@
 package io.skep.gateway.directory;
 
-import static io.skep.domain.directory.IdentityType.GROUP;
 import static io.skep.domain.directory.IdentityType.ROLE;
 import static io.skep.domain.directory.IdentityType.TENANT;
 import static io.skep.domain.directory.IdentityType.USER;
@@ -15,6 +14,7 @@ import io.skep.domain.access.Permit;
 import io.skep.domain.access.ResourceType;
 import io.skep.domain.access.caller.Caller;
 import io.skep.domain.access.caller.Role;
+import io.skep.domain.directory.Directory;
 import io.skep.domain.directory.DirectoryContent;
 import io.skep.domain.directory.Identity.Tenant;
 import io.skep.domain.directory.Identity.User;
@@ -24,10 +24,10 @@ import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.admin.directory.DirectoryCommand.AddMember;
 import io.skep.domain.engine.admin.directory.DirectoryCommand.CreateIdentity;
+import io.skep.domain.engine.admin.directory.DirectoryFeed;
 import io.skep.domain.engine.process.element.model.Listener;
-import io.skep.domain.protocol.PartitionQuery.FetchDirectory;
 import io.skep.domain.protocol.PartitionQuery.FetchDirectoryUpdate;
-import io.skep.domain.protocol.QueryResult.DirectoryFetched;
+import io.skep.domain.protocol.QueryResult.DirectoryUpdated;
 import io.skep.domain.view.Entity;
 import io.skep.gateway.access.Fetchers;
 import io.skep.gateway.query.QueryFixture;
@@ -68,8 +68,7 @@ class DirectoryUseCasesTest {
   private Reply changed = new Reply.Answered(new Answer.Done(1));
   private Reply fetched =
       new Reply.Answered(
-          new DirectoryFetched(
-              7,
+          updated(
               new DirectoryContent(
                   List.of(ADA.withPasswordHash("hashed"), new Tenant(1, "red", "Red", "")),
                   List.of(),
@@ -99,12 +98,14 @@ class DirectoryUseCasesTest {
       };
 
   /// Of a release that sends the whole directory.
+  private static DirectoryUpdated updated(DirectoryContent content) {
+    return new DirectoryUpdated(new DirectoryFeed().update(Directory.of(7, content), 0, null));
+  }
+
   private final CommandGateway leader =
       (request, _, _, listener) -> {
         if (request instanceof Command command) sent.add(command.itself());
-        if (request instanceof FetchDirectoryUpdate)
-          listener.onReply(new Reply.Refused(Reply.Reason.MALFORMED, "unknown request", -1));
-        else listener.onReply(request instanceof FetchDirectory ? fetched : changed);
+        listener.onReply(request instanceof FetchDirectoryUpdate ? fetched : changed);
       };
 
   private final DirectoryCalls calls =
@@ -230,20 +231,5 @@ class DirectoryUseCasesTest {
     // then
     var failure = assertThrows(CompletionException.class, () -> ids(ANYBODY, USER));
     assertInstanceOf(ReadingException.class, failure.getCause());
-  }
-
-  @Test
-  void shouldNotBlameTheRequestWhileTheLeaderIsTooOld() {
-    changed = new Reply.Refused(Reply.Reason.MALFORMED, "unknown request", -1);
-
-    assertRefused(Reason.INVALID_STATE, changes().createUser(ANYBODY, ADA, "secret"));
-  }
-
-  @Test
-  void shouldShowWhatIsPredefinedWhileTheLeaderIsTooOld() {
-    fetched = new Reply.Refused(Reply.Reason.MALFORMED, "unknown request", -1);
-
-    assertEquals(List.of(), ids(ANYBODY, GROUP));
-    assertEquals("look", done(reads().one(ANYBODY, ROLE, "look")).entry().id());
   }
 }

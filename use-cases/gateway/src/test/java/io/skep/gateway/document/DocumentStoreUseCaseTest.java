@@ -53,7 +53,6 @@ class DocumentStoreUseCaseTest {
 
   private final Map<Integer, ByteArrayOutputStream> copies = new HashMap<>();
   private boolean isCorrupting;
-  private boolean isOld;
   private final DocumentStore store = store();
 
   private DocumentStore store() {
@@ -88,7 +87,6 @@ class DocumentStoreUseCaseTest {
   }
 
   private Reply ofLeader(PartitionRequest command) {
-    if (isOld) return new Reply.Refused(Reply.Reason.MALFORMED, "an unknown command", -1);
     return new Reply.Answered(
         command instanceof FindDocument(String id)
             ? new QueryResult.DocumentFound(table().find(id, 0), table().linkKey())
@@ -222,15 +220,5 @@ class DocumentStoreUseCaseTest {
     keep("id", BYTES, TenantScope.OFF);
     assertFails(Reason.NO_ROOM, () -> keep("more", new byte[6], TenantScope.OFF));
     assertEquals(List.of(), table().listing().uploads());
-  }
-
-  @Test
-  void shouldAskForAnUpgradeWhereThereIsNoDirectoryAndAnOlderLeader() {
-    isOld = true;
-
-    String message = assertFails(Reason.UNAVAILABLE, () -> keep("id", BYTES, TenantScope.OFF));
-
-    assertTrue(message.contains("upgrade them"), message);
-    assertFails(Reason.NOT_FOUND, () -> store.open("id", "", ALL));
   }
 }

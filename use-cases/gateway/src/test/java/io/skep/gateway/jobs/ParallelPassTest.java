@@ -3,7 +3,6 @@ package io.skep.gateway.jobs;
 import static io.skep.gateway.jobs.JobActivationFixture.NO_WAIT;
 import static io.skep.gateway.jobs.JobActivationFixture.command;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.engine.Answer.JobsActivated;
@@ -286,19 +285,5 @@ class ParallelPassTest {
 
     // then
     assertEquals(Reason.RESOURCE_EXHAUSTED, ((Reply.Refused) worker.failure).reason());
-  }
-
-  @Test
-  void shouldNotSurveyBrokersOfAnEarlierRelease() {
-    // given
-    membership.commonLogicVersion = 5;
-
-    // when
-    Worker worker = poll(32);
-
-    // then
-    worker.assertWithin(10 * TRIP_MS);
-    assertEquals(PARTITIONS, brokers.sent.size());
-    assertFalse(brokers.sent.stream().anyMatch(ParallelPassTest::isSurvey));
   }
 }

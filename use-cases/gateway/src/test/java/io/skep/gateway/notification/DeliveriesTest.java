@@ -17,9 +17,7 @@ import io.skep.domain.access.MaskedVariables;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.EngineFixture;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.ModelBuilder;
 import io.skep.domain.engine.admin.clock.ClockCommand.ResetTime;
 import io.skep.domain.engine.admin.notification.NotificationCommand.StartNotification;
@@ -422,7 +420,7 @@ class DeliveriesTest {
   }
 
   @Test
-  void shouldDeliverOnlyOnTheLeaderOfPartitionOneAndAfterAllBrokersAreUpgraded() {
+  void shouldDeliverOnlyOnTheLeaderOfPartitionOne() {
     // given
     var time = new SimulatedTime();
     OperatorLog log = new WarningLog(new ArrayList<>());
@@ -433,12 +431,6 @@ class DeliveriesTest {
     notifier.start();
 
     // when
-    membership.lead(1, 0);
-    membership.commonLogicVersion = Feature.NOTIFICATIONS.sinceLogic() - 1;
-    time.pass(3 * MINUTE_MS);
-    assertTrue(notifier.problem().contains("until all brokers run Skep 0.6"), notifier.problem());
-    assertEquals(new WarningLog(List.of(notifier.problem())), log);
-    membership.commonLogicVersion = Engine.LOGIC_VERSION;
     membership.lead(1, 1);
     time.pass(MINUTE_MS);
     assertEquals(List.of(), started);

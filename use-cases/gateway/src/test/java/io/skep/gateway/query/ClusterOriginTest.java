@@ -44,7 +44,6 @@ class ClusterOriginTest {
               new TopologyWatch(membership, time),
               time,
               GatewaySettings.defaults()),
-          membership,
           time);
 
   @Test
@@ -56,23 +55,6 @@ class ClusterOriginTest {
 
     assertEquals(RELEASE_0_5, read());
     assertEquals(List.of(new ReadUpgradeOrigin(1), new ReadUpgradeOrigin(1)), sent);
-  }
-
-  @Test
-  void shouldGiveTheRulesOfTheOldestBrokerWithoutAsking() {
-    membership.commonLogicVersion = 16;
-    assertEquals(RELEASE_0_4, read());
-    membership.commonLogicVersion = 17;
-    assertEquals(RELEASE_0_5, read());
-
-    assertEquals(List.of(), sent);
-  }
-
-  @Test
-  void shouldNotKeepTheAssumptionAboutALeaderThatCannotReadTheRequest() {
-    replies.addAll(List.of(refusal(Reply.Reason.MALFORMED), answer(RELEASE_0_4)));
-
-    assertEquals(List.of(RELEASE_0_5, RELEASE_0_4), List.of(read(), read()));
   }
 
   @Test

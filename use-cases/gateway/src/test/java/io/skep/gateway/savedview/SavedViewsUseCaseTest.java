@@ -12,9 +12,7 @@ import io.skep.domain.access.caller.Role;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.admin.savedview.ViewContent;
 import io.skep.domain.engine.admin.savedview.ViewOwner;
-import io.skep.domain.engine.admin.savedview.ViewSelection;
 import io.skep.domain.engine.admin.savedview.Viewer;
-import io.skep.domain.problem.ProblemCode;
 import io.skep.gateway.commands.CommandGatewayFixture;
 import io.skep.port.in.Access;
 import io.skep.port.in.TenantScope;
@@ -51,26 +49,6 @@ class SavedViewsUseCaseTest {
     var principal = new Principal("ada", isClient, "https://id.example.com", claims, "");
     var caller = new Caller("ada", Set.of(Role.WORK), List.of(), isClient, Grants.NONE, principal);
     return views.viewerOf(caller, TenantScope.OFF).self();
-  }
-
-  @Test
-  void shouldSendNothingWhileABrokerRunsRelease04() {
-    // given
-    membership.commonLogicVersion = 16;
-    var content = new ViewContent("a", "tasks", "", List.of(), null);
-
-    // when
-    List<CompletionStage<?>> calls =
-        List.of(
-            views.list(ViewSelection.ALL, 0),
-            views.get(anybody, 1),
-            views.create(anybody, content),
-            views.update(anybody, 1, 1, content),
-            views.delete(anybody, 1, 1));
-
-    // then
-    for (var call : calls) assertEquals(ProblemCode.UPGRADE_PENDING, rejectionOf(call).code());
-    assertEquals(0, sent);
   }
 
   @Test

@@ -54,12 +54,7 @@ public final class BackupRequests {
 
   private static CompletionStage<QueryResult> run(ManageBackups command, Backups backups) {
     long id = command.backupId();
-    Function<List<BackupReport>, QueryResult> read =
-        found ->
-            read(
-                command.readsClusters()
-                    ? found
-                    : found.stream().map(each -> each.of("", false)).toList());
+    Function<List<BackupReport>, QueryResult> read = BackupRequests::read;
     return switch (command.wish()) {
       case LIST -> backups.all().thenApply(read);
       case FIND -> backups.find(id).thenApply(List::of).thenApply(read);
@@ -73,11 +68,8 @@ public final class BackupRequests {
                       read(
                           List.of(
                               new BackupReport(chosen, Backups.State.IN_PROGRESS, "", List.of()))));
-      case STATE ->
-          backups
-              .state()
-              .thenApply(state -> command.readsClusters() ? state : state.withoutClusters())
-              .thenApply(QueryResult.BackupStateRead::new);
+      case STATE -> backups.state().thenApply(QueryResult.BackupStateRead::new);
+
       case DELETE -> backups.delete(id).thenApply(_ -> read(List.of()));
     };
   }

@@ -107,8 +107,6 @@ final class HistoryDownload {
         else store(offset, piece);
       }
       case Reply.Refused refused when offset > 0 -> retry(offset, failures, refused);
-      case Reply.Refused refused when refused.reason() == Reply.Reason.MALFORMED ->
-          done.complete(Fetched.NOTHING);
       case Reply.Refused refused -> fail(refused.message());
       case Reply.Answered(Rejection rejection) -> fail(rejection.message());
       case Reply.Answered(var other) -> fail("the response is " + other);

@@ -80,15 +80,8 @@ final class HistoryPeers {
             reply ->
                 switch (reply) {
                   case Reply.Answered(HistoryStatus status) -> new Peer.Answering(nodeId, status);
-                  case Reply.Refused refused when refused.reason() == Reply.Reason.MALFORMED ->
-                      new Peer.Former(nodeId, leads(nodeId));
                   default -> new Peer.Away(nodeId);
                 });
-  }
-
-  private boolean leads(int nodeId) {
-    Broker leader = topology().leaderOf(partitionId);
-    return leader != null && leader.nodeId() == nodeId;
   }
 
   private Topology topology() {

@@ -12,7 +12,6 @@ import static java.util.Objects.requireNonNull;
 import io.skep.domain.protocol.QueryResult.HistoryStatus;
 import io.skep.domain.search.HistoryState;
 import io.skep.partition.history.HistorySources.Choice;
-import io.skep.partition.history.HistorySources.FormerHistory;
 import io.skep.partition.history.HistorySources.Peer;
 import io.skep.partition.state.EngineTurns;
 import io.skep.partition.state.PartitionOrigin;
@@ -73,7 +72,6 @@ final class HistoryRecovery {
   /// The checkpoint from which the partition has started; `null` once the history has been ready.
   private @Nullable Start start;
 
-  private FormerHistory former = FormerHistory.UNKNOWN;
   private int copies;
 
   /// A position of the partition, and a survey of its state there.
@@ -177,7 +175,6 @@ final class HistoryRecovery {
 
   private void inspected(Stored found) {
     stored = found;
-    if (found.position() > 0 && former == FormerHistory.UNKNOWN) former = FormerHistory.LIKELY;
     if (hasLostSegments()) {
       seek();
       return;
@@ -268,7 +265,7 @@ final class HistoryRecovery {
     Choice choice =
         hasLostSegments()
             ? HistorySources.chooseForSegments(status(), answers)
-            : HistorySources.choose(self, status(), answers, former);
+            : HistorySources.choose(self, status(), answers);
     switch (choice) {
       case Choice.Fetch(List<Integer> sources) -> fetch(sources, false);
       case Choice.GiveUp _ -> giveUp();
@@ -301,7 +298,6 @@ final class HistoryRecovery {
             inspect();
             return;
           }
-          former = FormerHistory.NONE;
           retry(LONGEST_WAIT_MS);
         },
         failure -> {
@@ -317,12 +313,11 @@ final class HistoryRecovery {
       if (!current.getAsBoolean())
         return CompletableFuture.failedFuture(
             HistoryException.unavailable("the copy is no longer needed", null));
-      former = FormerHistory.LIKELY;
       return feed.receive(partitionId, offset, piece);
     }
   }
 
-  /// Checks later whether a broker has joined or been upgraded whose history has fewer gaps.
+  /// Checks later whether a broker has joined whose history has fewer gaps.
   private void compareLater() {
     if (feed.gaps(partitionId).isEmpty()) return;
     steps.later(COMPARE_MS, () -> steps.then(peers.ask(), this::compare));

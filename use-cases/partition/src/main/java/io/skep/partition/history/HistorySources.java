@@ -30,19 +30,6 @@ final class HistorySources {
 
     /// An unreachable replica, which may return with a history.
     record Away(int nodeId) implements Peer {}
-
-    /// A broker of an earlier release: it reports no status, and provides a copy only as the
-    /// leader.
-    record Former(int nodeId, boolean isLeading) implements Peer {}
-  }
-
-  /// Whether brokers of an earlier release are known to have a history.
-  enum FormerHistory {
-    /// One of them has reported that it keeps no history.
-    NONE,
-    UNKNOWN,
-    /// This replica has had a history, or has received part of one.
-    LIKELY
   }
 
   sealed interface Choice {
@@ -56,17 +43,13 @@ final class HistorySources {
   }
 
   /// @param own the status of this replica, whose history is incomplete
-  static Choice choose(int self, HistoryStatus own, List<Peer> peers, FormerHistory former) {
+  static Choice choose(int self, HistoryStatus own, List<Peer> peers) {
     List<Integer> sources = best(usable(own, peers));
     if (!sources.isEmpty()) return new Choice.Fetch(sources);
-    for (Peer peer : peers)
-      if (peer instanceof Peer.Former(int nodeId, boolean isLeading)
-          && isLeading
-          && former != FormerHistory.NONE) return new Choice.Fetch(List.of(nodeId));
     // Check unreachable replicas first, so that the operator sees a reason that needs action.
     for (Peer peer :
         peers.stream().sorted(Comparator.comparing(Peer.Answering.class::isInstance)).toList()) {
-      String reason = reasonToWait(self, own, peer, former);
+      String reason = reasonToWait(self, own, peer);
       if (reason != null)
         return new Choice.Wait("broker %d, which %s".formatted(peer.nodeId(), reason));
     }
@@ -85,7 +68,7 @@ final class HistorySources {
     for (Peer peer : peers) {
       if (peer instanceof Peer.Answering(_, HistoryStatus status)
           && status.state() == HistoryState.INCOMPLETE) continue;
-      String reason = reasonToWait(0, own, peer, FormerHistory.NONE);
+      String reason = reasonToWait(0, own, peer);
       if (reason != null)
         return new Choice.Wait("broker %d, which %s".formatted(peer.nodeId(), reason));
     }
@@ -124,15 +107,10 @@ final class HistorySources {
   }
 
   /// Why to wait for this peer instead of giving up; `null` if there is no reason.
-  private static @Nullable String reasonToWait(
-      int self, HistoryStatus own, Peer peer, FormerHistory former) {
+  private static @Nullable String reasonToWait(int self, HistoryStatus own, Peer peer) {
     return switch (peer) {
       case Peer.Away _ ->
           "is unreachable and may have it: start that broker, or remove it from the cluster";
-      case Peer.Former _ ->
-          former == FormerHistory.LIKELY
-              ? "can provide its history once it is the leader or is upgraded"
-              : null;
       case Peer.Answering(int nodeId, HistoryStatus status) ->
           switch (status.state()) {
             case DISABLED -> null;

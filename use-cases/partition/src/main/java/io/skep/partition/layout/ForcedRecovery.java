@@ -216,8 +216,6 @@ public final class ForcedRecovery {
       case Reply.Answered(Rejection rejection) ->
           throw new IllegalStateException(rejection.message());
       case Reply.Answered(PartitionResponse response) -> ((SurvivorFound) response).survivor();
-      case Reply.Refused refused when refused.reason() == Reply.Reason.MALFORMED ->
-          throw new IllegalStateException(RecoveryOrder.TOO_OLD);
       case Reply.Refused refused -> throw new IOException(refused.message());
     };
   }

@@ -10,7 +10,6 @@ import io.skep.domain.cluster.layout.LayoutProgress;
 import io.skep.domain.cluster.layout.StepLimits;
 import io.skep.domain.cluster.layout.Zones;
 import io.skep.domain.engine.Engine;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.admin.scale.ScaleCommand.ReplaceLayout;
 import io.skep.partition.replica.PartitionReplica;
 import io.skep.port.out.Clock;
@@ -141,24 +140,16 @@ final class StepRunner {
   /// A change begins with one step. The leader of partition 1 starts the others.
   private void startMore(ClusterLayout layout) throws IOException {
     if (layout.version() == fullVersion || leading(Routing.DEPLOYMENT_PARTITION) == null) return;
-    StepLimits allowed = allowedLimits();
-    if (allowed.equals(StepLimits.SEQUENTIAL)) return;
-    ClusterLayout next = layout.advance(List.of(), 0, allowed, clock.nowMs());
+    if (limits.equals(StepLimits.SEQUENTIAL)) return;
+    ClusterLayout next = layout.advance(List.of(), 0, limits, clock.nowMs());
     if (next.runningSteps().size() > layout.runningSteps().size()) replace(layout, next);
     else fullVersion = layout.version();
   }
 
-  private StepLimits allowedLimits() {
-    return Feature.CONCURRENT_SCALING_STEPS.isIn(membership.commonLogicVersion(1))
-        ? limits
-        : StepLimits.SEQUENTIAL;
-  }
-
   private void commit(ClusterLayout layout, List<ChangeStep> finished, long position)
       throws IOException {
-    // The step may add a broker, whose logic version counts only from the next layout on.
-    StepLimits allowed = finished.getFirst().runsAlone() ? StepLimits.SEQUENTIAL : allowedLimits();
-    if (!replace(layout, layout.advance(finished, position, allowed, clock.nowMs()))) return;
+
+    if (!replace(layout, layout.advance(finished, position, limits, clock.nowMs()))) return;
     ClusterChange change = requireNonNull(layout.change());
     int done = change.done();
     for (ChangeStep step : finished)

@@ -107,8 +107,7 @@ public final class LeaderCommands implements LeaderDuty {
     byte[] encoded = codec.encode(command);
     Reply.Listener retrying =
         reply -> {
-          boolean isLeft =
-              reply instanceof Reply.Refused || logic.refusal(command, encoded) != null;
+          boolean isLeft = reply instanceof Reply.Refused || logic.refusal(command) != null;
           if (isLeft && sequencer.isLeading()) {
             scheduler.schedule(RETRY_MS, () -> propose(command, listener));
           } else {
@@ -180,14 +179,14 @@ public final class LeaderCommands implements LeaderDuty {
       propose(new ConfigureGroupNames(settings.resolvesGroupNames()), _ -> {});
   }
 
-  /// Records the rules that the partition has run, as soon as all brokers are upgraded. An idle
-  /// partition would otherwise do that only with its next command.
+  /// Records the rules that the partition has run. An idle partition would otherwise do that only
+  /// with its next command.
   public void reportUpgrade(State state) {
     Command report = UpgradeOrigin.report(state.logicVersion());
     if (report != null) propose(report, _ -> {});
   }
 
-  /// Converts identity data of an earlier release, once all brokers are upgraded.
+  /// Converts identity data of an earlier release.
   public void pageDirectory(State state) {
     if (state.directory().awaitsPaging()) propose(new PageDirectory(), _ -> {});
   }

@@ -2,11 +2,8 @@ package io.skep.partition.log;
 
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.admin.envelope.CommandContext;
-import io.skep.domain.engine.admin.envelope.Envelopes;
 import io.skep.domain.engine.process.deployment.DeploymentCommand;
 import io.skep.port.out.BrokerClient.JobsAvailable;
-import io.skep.port.out.LogCodec;
 import io.skep.port.out.Reply;
 
 /// A command that has arrived and is not answered.
@@ -33,18 +30,6 @@ public record Pending(
   /// Models have to be read. What the partition itself has to do may go on and on.
   boolean mayTakeLong() {
     return isOwn() || isEvaluation() || command.itself() instanceof DeploymentCommand;
-  }
-
-  /// The same without the name of who has asked for it.
-  Pending withoutName(LogCodec codec) {
-    Command plain = Envelopes.withoutName(command);
-    return new Pending(plain, codec.encode(plain), session, listener, limited, arrivedNanos);
-  }
-
-  /// The same without the trace of its call.
-  Pending withoutTrace(LogCodec codec) {
-    Command plain = CommandContext.of(command).withoutTrace().applyTo(command);
-    return new Pending(plain, codec.encode(plain), session, listener, limited, arrivedNanos);
   }
 
   public void answer(Answer answer) {

@@ -4,8 +4,6 @@ import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.HeapLimits;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.admin.clock.ClockCommand.ResetTime;
-import io.skep.domain.engine.admin.envelope.CommandContext;
-import io.skep.domain.engine.admin.envelope.Envelopes;
 import io.skep.domain.engine.admin.history.HistoryCommand;
 import io.skep.port.out.LogCodec;
 import io.skep.port.out.PartitionLog;
@@ -245,14 +243,9 @@ public final class Sequencer {
       pending.answer(tooLarge(pending));
       return;
     }
-    Answer refusal = logic.refusal(pending.command(), pending.encoded());
+    Answer refusal = logic.refusal(pending.command());
     if (refusal != null) {
-      CommandContext context = CommandContext.of(pending.command());
-      if (context.number() != null || context.key() != null) pending.answer(refusal);
-      // Older brokers have no traces, or no names in their records: it is run without.
-      else if (context.trace() != null) submit(pending.withoutTrace(codec));
-      else if (Envelopes.isNamed(pending.command())) submit(pending.withoutName(codec));
-      else pending.answer(refusal);
+      pending.answer(refusal);
       return;
     }
     if (!mayWrite(pending)) {

@@ -33,7 +33,7 @@ final class LogAssembly {
     limit = new InFlightLimit(env.settings().limit());
     clock = new PartitionClock(env.clock());
     time = new PartitionTimeGuard(env.clock(), clock, env.scheduler(), hasTestClock);
-    logic = new ClusterLogicVersion(env.membership(), env.codec());
+    logic = new ClusterLogicVersion(env.membership());
     BooleanSupplier hasRoom = () -> env.disk().isEnoughToProcess();
     long heap = env.heap().partitionBytes();
     sequencer =

@@ -217,7 +217,7 @@ public final class PartitionReplica implements Replica {
     history.status.handOverIfBlocked(open);
     if (open == null) return;
     history.status.followReplay(open.progress());
-    history.status.followLinksAndDisk(open);
+    history.status.followDisk(open);
     followCatchUp(open);
   }
 

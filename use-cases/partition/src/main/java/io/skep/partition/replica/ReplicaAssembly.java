@@ -7,7 +7,6 @@ import io.skep.domain.engine.process.queue.PendingWork;
 import io.skep.domain.protocol.ManageBackups;
 import io.skep.domain.protocol.PartitionQuery.AwaitChanges;
 import io.skep.domain.protocol.PartitionQuery.ExportInstance;
-import io.skep.domain.protocol.PartitionQuery.FetchDirectory;
 import io.skep.domain.protocol.PartitionQuery.FetchDirectoryUpdate;
 import io.skep.domain.protocol.PartitionQuery.FetchInbound;
 import io.skep.domain.protocol.PartitionQuery.FindJobTenants;
@@ -143,7 +142,6 @@ final class ReplicaAssembly {
         .on(QueryHistory.class, history.queries::answer)
         .onLeader(AwaitChanges.class, history.changes::answer)
         .on(ReadRecords.class, new RecordReads(id, env.records(), log.sequencer)::answer)
-        .on(FetchDirectory.class, leader.directory::answer)
         .on(FetchDirectoryUpdate.class, leader.directory::update)
         .on(FetchInbound.class, leader.inbound::answer)
         .on(FindRunning.class, leader.inbound::answer)

@@ -4,7 +4,6 @@ import io.skep.domain.cluster.Broker;
 import io.skep.domain.cluster.PartitionRole;
 import io.skep.domain.cluster.PartitionState;
 import io.skep.domain.cluster.reach.Reachability;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.protocol.QueryResult.HistoryStatus;
 import io.skep.domain.search.HistoryState;
 import io.skep.partition.resources.DiskWatch;
@@ -27,9 +26,6 @@ final class ReplicaStatus {
   /// takes less.
   private static final long MAX_DISK_WAIT_MS = 10_000;
 
-  /// Brokers with this logic version or a higher one know of broken links.
-  private static final int FIRST_WITH_LINKS = 14;
-
   private final int partitionId;
   private final int self;
   private final Membership membership;
@@ -43,7 +39,6 @@ final class ReplicaStatus {
   private boolean wasOutlier;
   private @Nullable ReplayWatch replay;
   private boolean isReplaying;
-  private boolean wasCutOff;
   private boolean wasStalled;
   private volatile boolean isDiskHanging;
   private long handOverAtNanos;
@@ -74,7 +69,7 @@ final class ReplicaStatus {
     // A leader without its history still counts as healthy, because it still runs commands.
     boolean isFit =
         role == PartitionRole.LEADER
-            || !(history.get().isUnavailable() || clock.isOutlier() || isReplaying || isCutOff());
+            || !(history.get().isUnavailable() || clock.isOutlier() || isReplaying);
     membership.publish(
         new PartitionState(partitionId, role, term, isWell() && isFit && !wasStalled));
     metrics.role(
@@ -126,12 +121,12 @@ final class ReplicaStatus {
     if (isReplaying != wasReplaying) publishAgain();
   }
 
-  /// Reports a change of the links, and of whether the disk hangs.
-  synchronized void followLinksAndDisk(PartitionLog log) {
-    boolean isCutOff = isCutOff();
+  /// Reports a change of whether the disk hangs.
+  synchronized void followDisk(PartitionLog log) {
+
     boolean isHanging = log.diskWaitMs() >= MAX_DISK_WAIT_MS;
-    if (isCutOff == wasCutOff && isHanging == isDiskHanging) return;
-    wasCutOff = isCutOff;
+    if (isHanging == isDiskHanging) return;
+
     isDiskHanging = isHanging;
     publishAgain();
   }
@@ -147,28 +142,10 @@ final class ReplicaStatus {
     return isDiskHanging;
   }
 
-  /// Whether this follower has to call itself unhealthy because of a broken link. Nothing else
-  /// keeps a leader of an earlier release from handing leadership back to it.
-  private boolean isCutOff() {
-    if (membership.reachability().recent().isEmpty() || oldestLogic() >= FIRST_WITH_LINKS)
-      return false;
-    List<Integer> holders =
-        membership.topology().holdersOf(partitionId).stream().map(Broker::nodeId).toList();
-    return holders.contains(self) && !bestConnected(holders).contains(self);
-  }
-
   /// See [io.skep.port.out.Replica#bestConnected].
   List<Integer> bestConnected(List<Integer> candidates) {
     Reachability links = membership.reachability();
-    // The first releases hand leadership back even to an unhealthy follower.
-    return links.recent().isEmpty() || !Feature.HISTORY_BY_LOG.isIn(oldestLogic())
-        ? candidates
-        : links.bestConnected(candidates);
-  }
-
-  /// A broker that has not been heard of cannot take leadership, so its release does not matter.
-  private int oldestLogic() {
-    return membership.commonLogicVersion(FIRST_WITH_LINKS);
+    return links.recent().isEmpty() ? candidates : links.bestConnected(candidates);
   }
 
   /// Marks the replica as unhealthy permanently, because its log has failed.
@@ -182,10 +159,7 @@ final class ReplicaStatus {
 
   /// See [io.skep.port.out.Replica#isFitToLead].
   boolean isFitToLead(int nodeId) {
-    // Brokers of earlier releases would keep handing the leadership back.
-    if (nodeId == self)
-      return !(history.get().isUnavailable() || isBlocked())
-          || !Feature.HISTORY_BY_LOG.isIn(membership.commonLogicVersion(1));
+    if (nodeId == self) return !(history.get().isUnavailable() || isBlocked());
     Broker broker = membership.topology().broker(nodeId);
     // A starting broker lists a partition only once its replica is open.
     return broker == null

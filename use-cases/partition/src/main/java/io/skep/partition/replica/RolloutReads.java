@@ -55,8 +55,7 @@ final class RolloutReads {
             ? ReleaseStatus.all(query.tenantIds(), state)
             : ReleaseStatus.of(query.bpmnProcessId(), query.tenantIds().getFirst(), state);
     var shown = new ArrayList<ReleaseStatus>();
-    for (ReleaseStatus each : found) {
-      ReleaseStatus status = query.knowsReleases() ? each : each.withoutReleases();
+    for (ReleaseStatus status : found) {
       boolean isUnconfirmed = request.noteUnconfirmedStop(status.rollout(), state);
       shown.add(isUnconfirmed ? status.withWarning(UNCONFIRMED) : status);
     }

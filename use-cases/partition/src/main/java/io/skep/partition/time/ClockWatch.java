@@ -12,7 +12,6 @@ import io.skep.port.out.Reply;
 import io.skep.port.out.Scheduler;
 import jakarta.inject.Provider;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -29,9 +28,6 @@ public final class ClockWatch {
   /// An answer counts for this long.
   private static final long VALID_MS = 5_000;
 
-  /// A broker that is too old for the request is asked again after this time.
-  private static final long RETRY_OLD_MS = 10_000;
-
   private final int self;
   private final int configuredSize;
   private final GuardedClock clock;
@@ -40,9 +36,6 @@ public final class ClockWatch {
   private final Provider<BrokerClient> client;
   private final OperatorLog log;
   private final Map<Integer, Sample> samples = new TreeMap<>();
-
-  /// When brokers have refused the request, monotonic milliseconds.
-  private final Map<Integer, Long> refusals = new HashMap<>();
 
   private boolean hadProblem;
   private volatile Runnable onCheck = () -> {};
@@ -111,7 +104,7 @@ public final class ClockWatch {
     var request = new ReadBrokerTime();
     for (Broker broker : running()) {
       long sentMs = clock.monotonicMs();
-      if (hasRefused(broker.nodeId(), sentMs)) continue;
+
       client
           .get()
           .send(
@@ -123,11 +116,6 @@ public final class ClockWatch {
     }
   }
 
-  private synchronized boolean hasRefused(int nodeId, long atMs) {
-    Long refusedMs = refusals.get(nodeId);
-    return refusedMs != null && atMs - refusedMs < RETRY_OLD_MS;
-  }
-
   private void answered(int nodeId, long sentMs, Reply reply) {
     long atMs = clock.monotonicMs();
     synchronized (this) {
@@ -137,14 +125,9 @@ public final class ClockWatch {
             new PeerClock(
                 nodeId, time.systemMs() - readMs, time.trustedMs() - readMs, time.isConfirmed());
         samples.put(nodeId, new Sample(peer, atMs));
-      } else if (reply instanceof Reply.Refused refused
-          && refused.reason() == Reply.Reason.MALFORMED) refusals.put(nodeId, atMs);
-      else return;
+      } else return;
     }
-    if (clock.isCompared()) return;
-    if (running().stream().allMatch(each -> hasRefused(each.nodeId(), atMs)))
-      clock.skipComparison();
-    check();
+    if (!clock.isCompared()) check();
   }
 
   private void check() {

@@ -237,11 +237,6 @@ public final class GuardedClock implements TrustedClock {
     return lastKnownMs > 0 && nowMs() - lastKnownMs > LONG_DOWNTIME_MS;
   }
 
-  /// Stops waiting for a comparison: the other brokers are too old to answer.
-  void skipComparison() {
-    isCompared = true;
-  }
-
   /// Whether the clock has been compared with another broker's since the start, or cannot be.
   boolean isCompared() {
     return isCompared;

@@ -2,28 +2,20 @@ package io.skep.partition.directory;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.skep.domain.directory.DirectoryContent;
+import io.skep.domain.directory.Directory;
 import io.skep.domain.directory.DirectoryUpdate;
-import io.skep.domain.directory.Identity;
 import io.skep.domain.directory.Identity.Role;
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.admin.directory.DirectoryCommand.CreateIdentity;
-import io.skep.domain.engine.admin.directory.DirectoryCommand.InitializeDirectory;
-import io.skep.domain.protocol.PartitionQuery.FetchDirectory;
 import io.skep.domain.protocol.PartitionQuery.FetchDirectoryUpdate;
-import io.skep.domain.protocol.QueryResult.DirectoryFetched;
 import io.skep.domain.protocol.QueryResult.DirectoryUpdated;
 import io.skep.partition.replica.BrokerWorld;
 import io.skep.partition.replica.SimulatedPartition;
 import io.skep.port.out.Reply;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class DirectoryServerTest {
@@ -36,27 +28,27 @@ class DirectoryServerTest {
     partition.elect(0);
   }
 
-  private DirectoryFetched fetch(long knownVersion) {
-    return (DirectoryFetched) partition.submit(new FetchDirectory(knownVersion)).response();
+  private Directory fetch() {
+    return update(0).applyTo(Directory.INITIAL, Directory.INITIAL);
   }
 
   @Test
-  void shouldSendTheContentOnlyToGatewaysWithAnotherVersion() {
-    assertEquals(new DirectoryFetched(0, null), fetch(0));
+  void shouldSendChangesOnlyToGatewaysWithAnotherVersion() {
+    assertEquals(List.of(), update(0).deltas());
     partition.run(CREATE);
 
-    DirectoryFetched changed = fetch(0);
+    Directory changed = fetch();
 
     assertEquals(1, changed.content().size());
-    assertNull(fetch(changed.version()).content());
+    assertEquals(List.of(), update(changed.version()).deltas());
   }
 
   @Test
   void shouldServeAChangeOnceItIsAcknowledgedAndNotBefore() {
     // given
-    var seen = new ArrayList<DirectoryFetched>();
-    partition.submit(0, CREATE, (_, _) -> {}, _ -> seen.add(fetch(0)));
-    assertEquals(0, fetch(0).version());
+    var seen = new ArrayList<Directory>();
+    partition.submit(0, CREATE, (_, _) -> {}, _ -> seen.add(fetch()));
+    assertEquals(0, fetch().version());
 
     // when
     partition.log.settle();
@@ -69,7 +61,7 @@ class DirectoryServerTest {
   void shouldServeTheSameDirectoryOnTheNextLeaderAndAfterASnapshot() {
     // given
     partition.run(CREATE);
-    DirectoryFetched first = fetch(0);
+    Directory first = fetch();
     var snapshot = partition.snapshot(1);
     long index = partition.member(1).appliedIndex();
     partition.crash(2, 0);
@@ -78,10 +70,12 @@ class DirectoryServerTest {
     // then
     for (int nodeId : List.of(1, 2)) {
       partition.elect(nodeId);
-      assertEquals(first, fetch(0));
+      assertEquals(first.version(), fetch().version());
+      assertEquals(first.content(), fetch().content());
     }
     assertEquals(
-        Reply.Reason.NOT_LEADER, partition.submit(0, new FetchDirectory(0), null).refusal());
+        Reply.Reason.NOT_LEADER,
+        partition.submit(0, new FetchDirectoryUpdate(0, null), null).refusal());
   }
 
   /// Another leader may have taken a permission away since.
@@ -91,7 +85,7 @@ class DirectoryServerTest {
     partition.member(0).cutOff();
 
     // when
-    var asker = partition.submit(new FetchDirectory(0));
+    var asker = partition.submit(new FetchDirectoryUpdate(0, null));
 
     // then
     assertFalse(asker.isTold());
@@ -120,25 +114,5 @@ class DirectoryServerTest {
     assertEquals(1, update.deltas().size());
     assertEquals("legal", update.deltas().getFirst().added().identities().getFirst().id());
     assertTrue(update(version + 1).startsOver());
-  }
-
-  @Test
-  @Tag("slow")
-  void shouldAskAnOlderGatewayToUpgradeIfTheDirectoryIsTooLargeForIt() {
-    // given
-    for (String prefix : List.of("a", "b")) {
-      List<Identity> roles =
-          IntStream.range(0, 800)
-              .<Identity>mapToObj(i -> new Role(0, prefix + i, "R", "x".repeat(2_000)))
-              .toList();
-      partition.run(new InitializeDirectory(new DirectoryContent(roles, List.of(), List.of())));
-    }
-
-    // when
-    var rejection = (Rejection) partition.submit(new FetchDirectory(0)).response();
-
-    // then
-    assertTrue(rejection.message().endsWith("upgrade this gateway"), rejection::message);
-    assertFalse(update(1).isComplete());
   }
 }

@@ -1,5 +1,6 @@
 package io.skep.partition.history;
 
+import static io.skep.domain.search.HistoryState.DISABLED;
 import static io.skep.domain.search.HistoryState.FAILING;
 import static io.skep.domain.search.HistoryState.INCOMPLETE;
 import static io.skep.domain.search.HistoryState.READY;
@@ -531,20 +532,10 @@ class ReplicaHistoryTest {
   }
 
   @Test
-  void shouldWaitForAFormerVersionIfThereWasAHistory() {
-    var partition = restartedWith(1);
-
-    world.sent.last().refuse(Reason.MALFORMED);
-
-    assertEquals(INCOMPLETE, partition.replica(0).history().state());
-    assertEquals(List.of(), feed.gaps);
-  }
-
-  @Test
-  void shouldFillAGapOnceAnUpgradedBrokerTurnsOutToHaveIt() {
+  void shouldFillAGapOnceAnotherBrokerTurnsOutToHaveIt() {
     // given
     var partition = restartedWith(0);
-    world.sent.last().refuse(Reason.MALFORMED);
+    world.sent.last().answer(status(DISABLED, 0));
     assertEquals(1, gapsTold(partition).size());
     long position = feed.position;
 

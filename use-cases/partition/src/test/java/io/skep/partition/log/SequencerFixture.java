@@ -45,7 +45,7 @@ final class SequencerFixture {
           () -> hasRoom,
           () -> hasTime,
           () -> 0,
-          new ClusterLogicVersion(membership, codec),
+          new ClusterLogicVersion(membership),
           new OverdueCommands(1, time, time, metrics),
           1L << 30);
   final List<LogCodec.Entry> applied = new ArrayList<>();

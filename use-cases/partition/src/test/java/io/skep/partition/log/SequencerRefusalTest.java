@@ -5,20 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.skep.domain.access.Grants;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.admin.envelope.AttributedCommand;
-import io.skep.domain.engine.admin.envelope.PermittedCommand;
 import io.skep.domain.engine.admin.envelope.ReferencedCommand;
-import io.skep.domain.engine.admin.envelope.RestrictedCommand;
 import io.skep.domain.engine.admin.history.Expiry;
 import io.skep.domain.engine.admin.history.HistoryCommand;
 import io.skep.domain.engine.kernel.outbox.OutboxCommand.AcknowledgeMessages;
 import io.skep.domain.engine.kernel.outbox.OutboxCommand.ReceiveMessages;
-import io.skep.domain.engine.kernel.permission.OnlyProcesses;
 import io.skep.domain.engine.process.incident.IncidentCommand.ResolveIncident;
 import io.skep.domain.engine.process.job.JobCommand.ActivateJobs;
 import io.skep.domain.engine.process.job.JobCommand.CompleteJob;
@@ -66,44 +61,6 @@ class SequencerRefusalTest {
     // then
     String message = assertInstanceOf(Rejection.class, asker.answer()).message();
     assertTrue(message.startsWith("Expected ResolveIncident to take at most"), message);
-  }
-
-  @Test
-  void shouldRunWithoutANameWhatOlderBrokersKnowOnlySo() {
-    // given
-    log.elect(member);
-    fixture.membership.commonLogicVersion = 1;
-
-    // when
-    Asker asker = fixture.submit(new AttributedCommand(new ResolveIncident(1), "ada"));
-    log.settle();
-
-    // then
-    assertInstanceOf(Answer.Done.class, asker.answer());
-    assertEquals(List.of(new ResolveIncident(1)), applied.getFirst().commands());
-  }
-
-  @Test
-  void shouldRunNothingWithPermissionsWhileABrokerCouldNotCheckThem() {
-    // given
-    log.elect(member);
-    fixture.membership.commonLogicVersion = Feature.PERMISSIONS.sinceLogic() - 1;
-    Command permitted = PermittedCommand.of(new ResolveIncident(1), Grants.NONE);
-    var poll = new ActivateJobs("work", "ada", 1, 1, List.of(), List.of(), 1_000);
-
-    for (Command command :
-        List.of(
-            permitted,
-            AttributedCommand.of(RestrictedCommand.of(permitted, List.of("a")), "ada"),
-            poll.limitedTo(OnlyProcesses.of(List.of("order"))))) {
-      // when
-      Asker asker = fixture.submit(command);
-      log.settle();
-
-      // then
-      assertTrue(assertInstanceOf(Rejection.class, asker.answer()).message().contains("upgrade"));
-      assertEquals(List.of(), applied);
-    }
   }
 
   @Test

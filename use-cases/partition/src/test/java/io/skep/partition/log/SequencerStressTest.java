@@ -35,7 +35,7 @@ class SequencerStressTest {
           () -> true,
           () -> true,
           () -> 0,
-          new ClusterLogicVersion(new FakeMembership(1, 1), codec),
+          new ClusterLogicVersion(new FakeMembership(1, 1)),
           new OverdueCommands(1, new StillClock(), new SimulatedTime(), new NoMetrics() {}),
           1L << 30);
   private final ThreadedLog log = new ThreadedLog();

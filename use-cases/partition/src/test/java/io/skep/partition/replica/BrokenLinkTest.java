@@ -1,7 +1,6 @@
 package io.skep.partition.replica;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.cluster.reach.BrokenLink;
@@ -33,30 +32,5 @@ class BrokenLinkTest {
   void shouldPreferTheThirdBrokerAndStayHealthy() {
     assertEquals(List.of(2), replica.bestConnected(ALL));
     assertTrue(callsItselfHealthy());
-  }
-
-  @Test
-  void shouldCallItselfUnhealthySoThatAnEarlierReleaseDoesNotHandLeadershipBack() {
-    // when
-    world.membership.commonLogicVersion = 13;
-
-    // then
-    assertEquals(List.of(2), replica.bestConnected(ALL));
-    assertFalse(callsItselfHealthy());
-
-    // when
-    world.membership.reachability = Reachability.INTACT;
-
-    // then
-    assertTrue(callsItselfHealthy());
-  }
-
-  @Test
-  void shouldIgnoreTheLinkIfABrokerWouldHandLeadershipBackAnyway() {
-    // when
-    world.membership.commonLogicVersion = 1;
-
-    // then
-    assertEquals(ALL, replica.bestConnected(ALL));
   }
 }

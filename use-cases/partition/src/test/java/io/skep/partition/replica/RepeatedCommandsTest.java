@@ -10,9 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Rejection;
-import io.skep.domain.engine.admin.envelope.IdempotentCommand;
 import io.skep.domain.engine.admin.envelope.NumberedCommand;
-import io.skep.domain.engine.admin.idempotency.KeyedRequest;
 import io.skep.partition.log.Asker;
 import io.skep.port.out.Reply.Reason;
 import java.util.List;
@@ -122,32 +120,5 @@ class RepeatedCommandsTest {
     assertEquals(new Answer.NumberRefused(), partition.run(command));
     assertEquals(1, partition.jobs("work").size());
     partition.assertReplicasAgree();
-  }
-
-  @Test
-  void shouldRefuseIdempotencyKeysUntilAllBrokersAreUpgraded() {
-    // given
-    world.membership.commonLogicVersion = 10;
-    var partition = new SimulatedPartition(world, 1, 0, 1, 2);
-    partition.elect(0);
-    var key = new KeyedRequest(1, 2, 3, 1_000, false);
-
-    // when
-    var answer = partition.run(new IdempotentCommand(SimulatedPartition.create("order"), key));
-
-    // then
-    assertEquals(Rejection.Reason.INVALID_STATE, ((Rejection) answer).reason());
-  }
-
-  @Test
-  void shouldRefuseNumbersUntilAllBrokersAreUpgraded() {
-    // given
-    world.membership.commonLogicVersion = 10;
-    var partition = new SimulatedPartition(world, 1, 0, 1, 2);
-    partition.elect(0);
-
-    // then
-    assertEquals(
-        new Answer.NumberRefused(), partition.run(numbered(SimulatedPartition.create("order"), 0)));
   }
 }

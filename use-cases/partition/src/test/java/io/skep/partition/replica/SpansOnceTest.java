@@ -4,16 +4,10 @@ import static io.skep.partition.replica.SimulatedPartition.activate;
 import static io.skep.partition.replica.SimulatedPartition.complete;
 import static io.skep.partition.replica.SimulatedPartition.oneTask;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.Seeds;
-import io.skep.domain.engine.Answer;
-import io.skep.domain.engine.Engine;
-import io.skep.domain.engine.Rejection;
-import io.skep.domain.engine.admin.envelope.AttributedCommand;
-import io.skep.domain.engine.admin.envelope.TracedCommand;
 import io.skep.domain.engine.kernel.trace.Sampling;
 import io.skep.domain.engine.kernel.trace.TraceContext;
 import io.skep.domain.engine.process.job.ActivatedJob;
@@ -101,30 +95,6 @@ class SpansOnceTest {
     // then
     assertNull(partition.state(0).sampling());
     assertEquals("{}", partition.jobs("work").getFirst().customHeaders().toString());
-  }
-
-  @Test
-  void shouldRunACallWithoutItsTraceUntilAllBrokersAreUpgraded() {
-    // given
-    world.membership.commonLogicVersion = 7;
-    world.spans.put(0, new Sink(ALL, sent));
-    var partition = new SimulatedPartition(world, 1, 0, 1, 2);
-    partition.elect(0);
-    var traced =
-        new TracedCommand(SimulatedPartition.create("order"), new TraceContext(1, 2, 3, 1, ""));
-
-    // when
-    Answer answer = partition.run(AttributedCommand.of(traced, "ada"));
-    Sampling meanwhile = partition.state(0).sampling();
-    world.membership.commonLogicVersion = Engine.LOGIC_VERSION;
-    world.time.pass(1_000);
-    partition.log.settle();
-
-    // then
-    var unknown = assertInstanceOf(Rejection.class, answer);
-    assertEquals(Rejection.Reason.NOT_FOUND, unknown.reason());
-    assertNull(meanwhile);
-    assertEquals(ALL, partition.state(0).sampling());
   }
 
   @Test

@@ -34,7 +34,7 @@ class ClockComparisonTest {
   private final class Node implements Clock, BrokerClient, OperatorLog {
     long wrongByMs;
     long suspendedMs;
-    boolean isOld;
+
     GuardedClock clock;
     ClockWatch watch;
 
@@ -64,10 +64,7 @@ class ClockComparisonTest {
       time.schedule(
           requestMs,
           () -> {
-            Reply reply =
-                other.isOld
-                    ? new Reply.Refused(Reply.Reason.MALFORMED, "unknown", -1)
-                    : new Reply.Answered(other.clock.read());
+            Reply reply = new Reply.Answered(other.clock.read());
             time.schedule(replyMs, () -> listener.onReply(reply));
           });
       return Dispatch.GONE;
@@ -246,25 +243,6 @@ class ClockComparisonTest {
     // then
     assertEquals(time.nowMs(), node.clock.nowMs());
     assertEquals(List.of(), warnings);
-  }
-
-  @Test
-  void shouldGuardItselfAmongBrokersThatAreTooOldToCompare() {
-    // given
-    Node node = cluster(3);
-    nodes.forEach(each -> each.isOld = each != node);
-    node.start(0, 3, 0);
-    time.pass(10);
-    assertTrue(node.clock.isCompared());
-    node.clock.compareWithLog(time.nowMs());
-
-    // when
-    node.wrongByMs = DAY_MS;
-    time.pass(2 * SETTLE_MS);
-
-    // then
-    node.assertAheadBy(0);
-    assertTrue(node.clock.isOutlier());
   }
 
   @Test

@@ -230,7 +230,6 @@ public final class ConnectorKeys {
             configuration.of(MESSAGE_TTL)),
         OptionalConnectorKeys.enabled(configuration),
         OptionalConnectorKeys.urls(configuration),
-        configuration.of(OptionalConnectorKeys.ALL_AGENT_TYPES),
         PodIdentityKeys.settings(configuration));
   }
 }

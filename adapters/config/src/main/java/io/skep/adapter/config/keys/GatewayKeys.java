@@ -87,10 +87,10 @@ public final class GatewayKeys {
               + " request. A change applies to new keys. Should be the same on all gateways");
 
   public static final Key<Boolean> REJECT_IF_RUNNING =
-      Key.optional(
+      Key.of(
           "skep.gateway.deletion.rejectIfRunning",
           bool(),
-          "as in release 0.4 if the cluster was upgraded from it and never ran 0.5, otherwise `false`",
+          "false",
           "Whether running instances prevent [deleting their process"
               + " version](rest.md#deleting-a-version), unless the request says otherwise. `true`"
               + " needs the history. Should be the same on all gateways");

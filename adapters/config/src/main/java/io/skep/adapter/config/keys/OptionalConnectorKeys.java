@@ -8,7 +8,6 @@ import io.skep.adapter.config.Configuration;
 import io.skep.adapter.config.Key;
 import io.skep.adapter.config.Lists;
 import io.skep.adapter.config.value.ValueType;
-import io.skep.adapter.connector.setting.AddedAgentTypes;
 import io.skep.adapter.connector.setting.OptionalConnector;
 import io.skep.adapter.connector.setting.ServiceUrls;
 import java.net.URI;
@@ -27,13 +26,6 @@ final class OptionalConnectorKeys {
           enabled("aiAgent", "the AI agent connector"),
           enabled(
               "mcpClient", "the MCP client connector, which calls tools of remote MCP servers"));
-
-  static final Key<Boolean> ALL_AGENT_TYPES =
-      Key.of(
-          AddedAgentTypes.KEY,
-          bool(),
-          "false",
-          "Whether the AI agent takes the job types that end in `:2` also in a cluster that was [upgraded from 0.4](ai-agent.md#clusters-upgraded-from-04)");
 
   private static final Key<String> SENDGRID =
       url("sendgrid", "https://api.sendgrid.com", "SendGrid's API");
@@ -61,8 +53,7 @@ final class OptionalConnectorKeys {
 
   static final List<Key<?>> ALL =
       Lists.concat(
-          List.copyOf(SWITCHES),
-          List.of(ALL_AGENT_TYPES, SENDGRID, SLACK, OPENAI, ANTHROPIC, GITHUB, GATEWAY));
+          List.copyOf(SWITCHES), List.of(SENDGRID, SLACK, OPENAI, ANTHROPIC, GITHUB, GATEWAY));
 
   private OptionalConnectorKeys() {}
 

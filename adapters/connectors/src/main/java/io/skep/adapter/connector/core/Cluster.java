@@ -4,8 +4,6 @@ import io.skep.domain.access.Grants;
 import io.skep.domain.access.caller.Caller;
 import io.skep.domain.access.caller.Role;
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.Feature;
-import io.skep.domain.engine.ModelRules;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.admin.envelope.Envelopes;
 import io.skep.domain.engine.admin.idempotency.KeyedRequest;
@@ -51,22 +49,6 @@ public final class Cluster {
     TenantScope own =
         all.isMultiTenant() ? new TenantScope(true, List.of(tenantId)) : TenantScope.OFF;
     return own.guarding(all.guard());
-  }
-
-  /// The rules by which a version runs.
-  ///
-  /// @param sent those that a broker has sent; `null` if it is older than 0.6. The cluster then
-  ///   follows the release of its oldest broker
-  public ModelRules rulesOf(@Nullable ModelRules sent) {
-    if (sent != null) return sent;
-    return commands.supports(Feature.CONNECTOR_FAILURE_RULE)
-        ? ModelRules.RELEASE_0_5
-        : ModelRules.RELEASE_0_4;
-  }
-
-  /// Whether all brokers have a feature, as far as this gateway knows.
-  public boolean supports(Feature feature) {
-    return commands.supports(feature);
   }
 
   /// Counts a request from outside against a tenant's rate limit.

@@ -3,7 +3,6 @@ package io.skep.adapter.connector.job;
 import io.skep.adapter.connector.setting.ConnectorCore;
 import io.skep.port.in.JobActivation;
 import io.skep.port.in.TopologyQuery;
-import io.skep.port.in.query.ClusterOrigin;
 import io.skep.port.out.ConnectorMetrics;
 import io.skep.port.out.ProviderPauses;
 import io.skep.port.out.Scheduler;
@@ -29,22 +28,11 @@ public final class ConnectorWorker {
       ConnectorCore core,
       JobActivation activation,
       TopologyQuery topology,
-      ClusterOrigin origin,
       Scheduler scheduler,
       ConnectorMetrics metrics,
       SpanSink spans,
       Supplier<ProviderPauses> pauses) {
-    this(
-        connectors,
-        core,
-        activation,
-        topology,
-        origin,
-        scheduler,
-        metrics,
-        spans,
-        pauses,
-        Ticker.SYSTEM);
+    this(connectors, core, activation, topology, scheduler, metrics, spans, pauses, Ticker.SYSTEM);
   }
 
   ConnectorWorker(
@@ -52,7 +40,6 @@ public final class ConnectorWorker {
       ConnectorCore core,
       JobActivation activation,
       TopologyQuery topology,
-      ClusterOrigin origin,
       Scheduler scheduler,
       ConnectorMetrics metrics,
       SpanSink spans,
@@ -80,7 +67,7 @@ public final class ConnectorWorker {
             served.stream().map(Outbound::type).toList(), core.cluster(), topology, scheduler);
     pollers =
         served.stream()
-            .map(connector -> new JobPoller(connector, activation, origin, tenants::known, shared))
+            .map(connector -> new JobPoller(connector, activation, tenants::known, shared))
             .toList();
   }
 

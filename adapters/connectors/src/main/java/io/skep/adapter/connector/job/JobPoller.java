@@ -1,16 +1,13 @@
 package io.skep.adapter.connector.job;
 
 import io.skep.adapter.connector.core.Cluster;
-import io.skep.adapter.connector.setting.AddedAgentTypes;
 import io.skep.domain.engine.process.job.ActivatedJob;
 import io.skep.domain.engine.process.job.JobCommand.ActivateJobs;
 import io.skep.port.in.JobActivation;
-import io.skep.port.in.query.ClusterOrigin;
 import io.skep.port.out.Reply;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -28,9 +25,6 @@ final class JobPoller {
 
   private static final long FAILURE_PAUSE_MS = 250;
 
-  /// An origin can still rise, when an idle partition 1 learns that the others have run 0.5.
-  private static final long LEFT_OUT_PAUSE_MS = 1_000;
-
   private static final int ROOM_FOR_THE_REST = 8 << 10;
 
   /// With so many bytes of jobs in hand, no more are asked for.
@@ -38,7 +32,6 @@ final class JobPoller {
 
   private final Outbound connector;
   private final JobActivation activation;
-  private final ClusterOrigin origin;
   private final Supplier<List<String>> tenants;
   private final JobRun.Shared shared;
   private final Thread thread;
@@ -55,12 +48,10 @@ final class JobPoller {
   JobPoller(
       Outbound connector,
       JobActivation activation,
-      ClusterOrigin origin,
       Supplier<List<String>> tenants,
       JobRun.Shared shared) {
     this.connector = connector;
     this.activation = activation;
-    this.origin = origin;
     this.tenants = tenants;
     this.shared = shared;
     thread = Thread.ofVirtual().name("connector-poller").unstarted(this::poll);
@@ -104,17 +95,8 @@ final class JobPoller {
       } finally {
         lock.unlock();
       }
-      long pauseMs = isLeftOut() ? LEFT_OUT_PAUSE_MS : ask(free);
+      long pauseMs = ask(free);
       await(() -> isStopping, TimeUnit.MILLISECONDS.toNanos(pauseMs));
-    }
-  }
-
-  private boolean isLeftOut() {
-    try {
-      return AddedAgentTypes.isLeftOut(connector.type(), shared.core().settings(), origin);
-    } catch (CompletionException _) {
-      // Until the cluster says where it comes from, the jobs may belong to another runtime.
-      return true;
     }
   }
 

@@ -1,5 +1,7 @@
 package io.skep.adapter.connector.job;
 
+import static java.util.Objects.requireNonNull;
+
 import io.skep.adapter.connector.core.Cluster;
 import io.skep.adapter.connector.core.ConnectorException;
 import io.skep.adapter.connector.core.ConnectorFunctions;
@@ -85,7 +87,7 @@ final class JobRun {
     mark = new CallMark(job, cluster);
     earlier = shared.undelivered().of(job.key(), job.retries());
     progress = earlier == null ? new CallProgress() : earlier.progress();
-    rules = cluster.rulesOf(job.rules());
+    rules = requireNonNull(job.rules());
     rule =
         new FailureRule(job, rules, progress, shared.refusals(), shared.ticker(), shared.metrics());
   }

@@ -10,7 +10,6 @@ import java.util.Set;
 /// @param maxCalls how many jobs of one type are worked on at once, 1 or more
 /// @param maxMessageBytes of the largest command
 /// @param enabled the optional connectors that are switched on
-/// @param takesAllAgentTypes whether the agent takes the [AddedAgentTypes] in any cluster
 public record ConnectorSettings(
     List<String> disabledTypes,
     int maxCalls,
@@ -19,7 +18,6 @@ public record ConnectorSettings(
     WebhookSettings webhooks,
     Set<OptionalConnector> enabled,
     ServiceUrls urls,
-    boolean takesAllAgentTypes,
     IdentitySettings identities) {
   public static final String REST = "io.camunda:http-json:1";
   public static final String SEND_MESSAGE = "io.camunda:sendMessage:1";

@@ -116,7 +116,7 @@ final class CatalogCopy {
     private void take(Reply reply) {
       if (reply instanceof Reply.Answered(InboundFetched page)) take(page);
       else if (Replies.isInterrupted(reply) && repeats++ < MOST_REPEATS) ask();
-      else fail(Replies.ofQuery(reply));
+      else fail(Replies.ofQuery());
     }
 
     private void take(InboundFetched page) {

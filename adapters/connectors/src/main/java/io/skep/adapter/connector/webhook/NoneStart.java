@@ -3,7 +3,6 @@ package io.skep.adapter.connector.webhook;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.adapter.connector.core.ConnectorFunctions;
 import io.skep.domain.engine.Answer;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.process.deployment.InboundVersion;
 import io.skep.domain.engine.process.instance.InstanceCommand.CreateProcessInstance;
@@ -64,7 +63,7 @@ final class NoneStart {
     var command =
         new CreateProcessInstance(
             version.bpmnProcessId(), -1, -1, variables, result, version.tenantId());
-    if (!triggers.core().cluster().supports(Feature.RELEASES)) return command;
+
     WebhookResults results = WebhookResults.ofDefault(version.key());
     return command.mapped(candidate == null ? results : add(candidate, results, variables));
   }

@@ -62,7 +62,7 @@ record Registry(
     var running = new HashSet<Long>();
     for (CompletableFuture<Reply> each : replies) {
       Reply reply = each.join();
-      if (!(reply instanceof Reply.Answered(RunningFound found))) throw Replies.ofQuery(reply);
+      if (!(reply instanceof Reply.Answered(RunningFound found))) throw Replies.ofQuery();
       running.addAll(found.definitionKeys());
     }
     return Collections.unmodifiableSet(running);

@@ -30,11 +30,8 @@ final class Replies {
   }
 
   /// For a question about webhooks that got no answer.
-  static Problem ofQuery(Reply reply) {
-    boolean isOld =
-        reply instanceof Reply.Refused refused && refused.reason() == Reply.Reason.MALFORMED;
-    return unavailable(
-        isOld ? "a broker runs a version without webhooks" : "a partition does not answer");
+  static Problem ofQuery() {
+    return unavailable("a partition does not answer");
   }
 
   static Problem unavailable(String why) {

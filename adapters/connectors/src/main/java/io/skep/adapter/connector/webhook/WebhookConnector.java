@@ -35,12 +35,7 @@ public final class WebhookConnector implements Webhooks {
       Scheduler scheduler,
       Clock clock) {
     WebhookSettings settings = core.settings().webhooks();
-    var reader =
-        new WebhookReader(
-            core.feel(),
-            settings.messageTtl(),
-            core.settings()::serves,
-            () -> core.cluster().rulesOf(null));
+    var reader = new WebhookReader(core.feel(), settings.messageTtl(), core.settings()::serves);
     var copy =
         new CatalogCopy(
             commands,

@@ -16,19 +16,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /// Makes a [Webhook] of an element's properties. A guard that is named and cannot be understood
 /// makes the webhook unusable; it is never left out.
 ///
 /// @param serves whether this gateway serves a connector type
-/// @param rulesOfOlderBroker for the elements from a broker before 0.6, which have no rules
-record WebhookReader(
-    JsonFeel feel,
-    Duration usualTtl,
-    Predicate<String> serves,
-    Supplier<ModelRules> rulesOfOlderBroker) {
+record WebhookReader(JsonFeel feel, Duration usualTtl, Predicate<String> serves) {
   static final int MAX_CONTEXT_LENGTH = 256;
 
   private static final Pattern CONTEXT = Pattern.compile("[A-Za-z0-9]++(?:[-_][A-Za-z0-9]++)*+");
@@ -54,7 +48,7 @@ record WebhookReader(
   /// @throws InputException if the properties cannot work; the message says which and why
   Webhook read(ConnectorElement element) {
     checkPlace(element);
-    ModelRules rules = Objects.requireNonNullElseGet(element.rules(), rulesOfOlderBroker);
+    ModelRules rules = Objects.requireNonNull(element.rules());
     var properties = new ElementProperties(element, feel, rules);
     String method =
         properties.choice("inbound.method", "any", "get", "post", "put", "patch", "delete", "head");

@@ -55,16 +55,6 @@ class FormerRulesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"RELEASE_0_4, 2", "RELEASE_0_5, 0"})
-  void shouldFollowTheOldestBrokerIfTheJobHasNoRules(ModelRules oldest, int retries) {
-    rig.rules = null;
-    rig.oldestBroker = oldest;
-    server.answer(response(404, ""));
-
-    assertFails(retries, 0, rig.rest(post(), "{}"));
-  }
-
-  @ParameterizedTest
   @CsvSource({"429, 3, 2, 3000", "503, 9, 2, 9000", "429, 10, 1, 0", "403, 3, 1, 0"})
   void shouldSendAgainOnlyOnceAfterAShortDelay(int status, int seconds, int requests, long waitMs) {
     server.otherwise(_ -> response(status, "", "Retry-After: " + seconds));

@@ -30,11 +30,9 @@ import io.skep.adapter.connector.setting.WebhookSettings;
 import io.skep.domain.access.caller.Caller;
 import io.skep.domain.cluster.Topology;
 import io.skep.domain.engine.Answer;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.ModelRules;
 import io.skep.domain.engine.Tenants;
 import io.skep.domain.engine.kernel.trace.Sampling;
-import io.skep.domain.engine.process.deployment.UpgradeOrigin;
 import io.skep.domain.engine.process.job.ActivatedJob;
 import io.skep.domain.engine.process.job.JobCommand;
 import io.skep.domain.engine.process.job.JobCommand.ActivateJobs;
@@ -49,7 +47,6 @@ import io.skep.port.in.Access;
 import io.skep.port.in.CommandGateway;
 import io.skep.port.in.JobActivation;
 import io.skep.port.in.TenantScope;
-import io.skep.port.in.query.ClusterOrigin;
 import io.skep.port.out.CallSpan;
 import io.skep.port.out.ConnectorMetrics;
 import io.skep.port.out.ProviderPauses;
@@ -65,7 +62,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -122,9 +118,6 @@ public final class WorkerRig implements AutoCloseable {
 
   volatile boolean typeHasRetryPolicy;
 
-  /// The release of the oldest broker.
-  volatile ModelRules oldestBroker = ModelRules.CURRENT;
-
   final RulesProbe probe = new RulesProbe(FEEL);
 
   final BlockingQueue<ConnectorMetrics.Outcome> counted = new LinkedBlockingQueue<>();
@@ -180,24 +173,6 @@ public final class WorkerRig implements AutoCloseable {
       String allowedHost,
       Set<OptionalConnector> enabled,
       String serviceUrl) {
-    this(
-        isMultiTenant,
-        disabledTypes,
-        allowedHost,
-        enabled,
-        serviceUrl,
-        () -> CompletableFuture.completedFuture(new UpgradeOrigin(null)),
-        false);
-  }
-
-  WorkerRig(
-      boolean isMultiTenant,
-      List<String> disabledTypes,
-      String allowedHost,
-      Set<OptionalConnector> enabled,
-      String serviceUrl,
-      ClusterOrigin origin,
-      boolean takesAllAgentTypes) {
     var urls =
         new ServiceUrls(serviceUrl, serviceUrl, serviceUrl, serviceUrl, serviceUrl, serviceUrl);
     var http =
@@ -228,7 +203,6 @@ public final class WorkerRig implements AutoCloseable {
                 webhooks,
                 enabled,
                 urls,
-                takesAllAgentTypes,
                 identities),
             cluster,
             new JsonFeel(probe, time),
@@ -245,7 +219,6 @@ public final class WorkerRig implements AutoCloseable {
               return () -> {};
             },
             () -> new Topology(List.of(), 1, 2, 1),
-            origin,
             new ManualScheduler(),
             new Counts(),
             new SpanSink() {
@@ -428,11 +401,6 @@ public final class WorkerRig implements AutoCloseable {
     public void send(
         PartitionRequest request, long timeoutMs, long patienceMs, Reply.Listener listener) {
       listener.onReply(reply(request));
-    }
-
-    @Override
-    public boolean supports(Feature feature) {
-      return feature.isIn(oldestBroker.number());
     }
   }
 

@@ -30,8 +30,8 @@ class ContextTest {
     Stream.of(messages).forEach(name -> elements.add(element(name, Trigger.MESSAGE_CATCH)));
     return new Listener(
         new InboundVersion(number, 0, "<default>", "shop", number, isDefault, elements, List.of()),
-        elements,
-        new WebhookReader(Requests.FEEL, Duration.ofHours(1), _ -> true, () -> ModelRules.CURRENT));
+        elements.stream().map(each -> each.with(ModelRules.CURRENT)).toList(),
+        new WebhookReader(Requests.FEEL, Duration.ofHours(1), _ -> true));
   }
 
   private static ConnectorElement element(String name, Trigger trigger) {

@@ -59,7 +59,9 @@ final class Requests {
     for (String each : properties)
       all.add(new Property(each.split(" ", 2)[0], each.split(" ", 2)[1]));
     all.add(new Property(ConnectorElement.CONTEXT, "hook"));
-    return new WebhookReader(FEEL, Duration.ofHours(1), _ -> true, () -> ModelRules.CURRENT)
-        .read(new ConnectorElement("element", type, trigger, "message", all));
+    return new WebhookReader(FEEL, Duration.ofHours(1), _ -> true)
+        .read(
+            new ConnectorElement("element", type, trigger, "message", all)
+                .with(ModelRules.CURRENT));
   }
 }

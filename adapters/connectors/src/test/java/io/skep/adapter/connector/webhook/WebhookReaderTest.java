@@ -108,7 +108,7 @@ class WebhookReaderTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"RELEASE_0_4, false", "RELEASE_0_5, false", "RELEASE_0_6, true", ", false"})
+  @CsvSource({"RELEASE_0_4, false", "RELEASE_0_5, false", "RELEASE_0_6, true"})
   void shouldEvaluateEachExpressionByTheRulesOfTheVersion(ModelRules sent, boolean isStandard) {
     // given
     var probe = new RulesProbe(Requests.FEEL.reader());
@@ -123,15 +123,12 @@ class WebhookReaderTest {
                 new Property(ConnectorElement.CONTEXT, "hook"),
                 new Property("correlationKeyExpression", "=1"),
                 new Property("resultExpression", "={}")));
-    var settings =
-        new ConnectorSettings(List.of(), 1, 1_000, null, null, Set.of(), null, false, null);
+    var settings = new ConnectorSettings(List.of(), 1, 1_000, null, null, Set.of(), null, null);
     var core = new ConnectorCore(settings, null, feel, null, null, SecretStore.NONE);
     var version = new InboundVersion(1, 0, "t", "p", 1, true, List.of(), List.of());
 
     // when
-    Webhook webhook =
-        new WebhookReader(feel, Duration.ZERO, _ -> true, () -> ModelRules.RELEASE_0_5)
-            .read(sent == null ? element : element.with(sent));
+    Webhook webhook = new WebhookReader(feel, Duration.ZERO, _ -> true).read(element.with(sent));
     new Triggers(core, new Formulas(feel, SecretStore.NONE, "t"))
         .message(version, webhook, Trees.object());
 

@@ -7,7 +7,6 @@ import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
 import io.skep.adapter.rest.http.Tenants;
 import io.skep.domain.engine.Answer.ResourcesDeployed;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.process.deployment.DeployedDecision;
 import io.skep.domain.engine.process.deployment.DeployedProcess;
 import io.skep.domain.engine.process.deployment.DeployedResource;
@@ -70,8 +69,7 @@ public final class DeploymentRoutes implements RouteTable.Source {
   }
 
   private void handleDeployment(Request request, Client client) {
-    DeployResources command = deploy(request, false);
-    send(commands.supports(Feature.RELEASES) ? command.withNotices() : command, request, client);
+    send(deploy(request, false).withNotices(), request, client);
   }
 
   private void handleRelease(Request request, Client client) {

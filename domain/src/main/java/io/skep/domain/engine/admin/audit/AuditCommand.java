@@ -3,7 +3,6 @@ package io.skep.domain.engine.admin.audit;
 import io.skep.domain.cluster.Destination;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.operation.batch.BatchStatus;
 import java.util.List;
 
@@ -17,8 +16,7 @@ public sealed interface AuditCommand extends Command {
             .notAudited()
             .runsWhileSuspended()
             .sizeNotCounted()
-            .endingWork()
-            .needing(Feature.AUDIT_LOG);
+            .endingWork();
 
     @Override
     public CommandKind kind() {
@@ -41,8 +39,7 @@ public sealed interface AuditCommand extends Command {
             .sizeNotCounted()
             .endingWork()
             .byKey()
-            .byPeople()
-            .needing(Feature.AUDIT_LOG);
+            .byPeople();
 
     @Override
     public CommandKind kind() {

@@ -2,7 +2,6 @@ package io.skep.domain.engine.admin.backup;
 
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
-import io.skep.domain.engine.Feature;
 
 /// Commands that mark a backup's position in a partition's log, identify the cluster, and prepare a
 /// restored partition.
@@ -28,8 +27,7 @@ public sealed interface BackupCommand extends Command {
   /// Asks partition 1 for the [ClusterIdentity]. Creates one if the cluster has none, or has been
   /// restored since.
   record IdentifyCluster() implements BackupCommand {
-    private static final CommandKind KIND =
-        CommandKind.ofMembers().endingWork().needing(Feature.CLUSTER_IDENTITY);
+    private static final CommandKind KIND = CommandKind.ofMembers().endingWork();
 
     @Override
     public CommandKind kind() {
@@ -42,8 +40,7 @@ public sealed interface BackupCommand extends Command {
   ///
   /// @param clusterId the shared ID. If the cluster has another one by now, nothing changes
   record SeparateCopy(String clusterId) implements BackupCommand {
-    private static final CommandKind KIND =
-        CommandKind.ofMembers().endingWork().needing(Feature.SEPARATED_COPIES);
+    private static final CommandKind KIND = CommandKind.ofMembers().endingWork();
 
     @Override
     public CommandKind kind() {

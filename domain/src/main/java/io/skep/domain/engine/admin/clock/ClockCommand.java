@@ -2,7 +2,6 @@ package io.skep.domain.engine.admin.clock;
 
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
-import io.skep.domain.engine.Feature;
 
 /// Commands with which process tests and operators control the engine's clock. Every replica
 /// applies a change at the same log position, so the next leader has the same time.
@@ -32,8 +31,7 @@ public sealed interface ClockCommand extends Command {
   /// broker's clock. Stored dates and deadlines stay as they are, except for cycles of start timers
   /// and for job limits. Answered with [io.skep.domain.engine.Answer.TimeReset].
   record ResetTime() implements ClockCommand, OfEngine {
-    private static final CommandKind KIND =
-        CommandKind.ofMembers().endingWork().needing(Feature.TIME_RESET);
+    private static final CommandKind KIND = CommandKind.ofMembers().endingWork();
 
     @Override
     public CommandKind kind() {

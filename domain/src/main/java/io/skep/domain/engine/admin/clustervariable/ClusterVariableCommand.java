@@ -7,7 +7,6 @@ import io.skep.domain.cluster.Destination.Fixed;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.kernel.audit.Act;
 import io.skep.domain.engine.kernel.audit.Subject;
 import io.skep.domain.engine.kernel.audit.Verb;
@@ -53,7 +52,6 @@ public sealed interface ClusterVariableCommand extends Command {
             Verb.CREATE,
             CreateClusterVariable::name,
             CreateClusterVariable::tenantId);
-    private static final CommandKind DESCRIBED = KIND.needing(Feature.SECRETS);
 
     /// Creates a variable without secrets and metadata.
     public CreateClusterVariable(String name, byte[] value, String tenantId) {
@@ -62,7 +60,7 @@ public sealed interface ClusterVariableCommand extends Command {
 
     @Override
     public CommandKind kind() {
-      return holdsSecrets || !metadata.isEmpty() ? DESCRIBED : KIND;
+      return KIND;
     }
   }
 
@@ -87,8 +85,6 @@ public sealed interface ClusterVariableCommand extends Command {
             Verb.UPDATE,
             UpdateClusterVariable::name,
             UpdateClusterVariable::tenantId);
-    private static final CommandKind DESCRIBED = KIND.needing(Feature.SECRETS);
-    private static final CommandKind EXPECTING = KIND.needing(Feature.EXPECTED_VALUES);
 
     /// Replaces the value unconditionally.
     public UpdateClusterVariable(
@@ -103,8 +99,7 @@ public sealed interface ClusterVariableCommand extends Command {
 
     @Override
     public CommandKind kind() {
-      if (!expected.isEmpty()) return EXPECTING;
-      return replacesMetadata ? DESCRIBED : KIND;
+      return KIND;
     }
   }
 

@@ -9,7 +9,6 @@ import io.skep.domain.directory.IdentityType;
 import io.skep.domain.directory.Member;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.admin.audit.DirectoryActs;
 import org.jspecify.annotations.Nullable;
 
@@ -37,8 +36,7 @@ public sealed interface DirectoryCommand extends Command {
         .runsWhileSuspended()
         .size(adds, _ -> 0)
         .endingWork()
-        .byPeople()
-        .needing(Feature.DIRECTORY);
+        .byPeople();
   }
 
   /// The kind of commands that gateways send on their own, and that have no record.
@@ -48,8 +46,7 @@ public sealed interface DirectoryCommand extends Command {
         .notAudited()
         .runsWhileSuspended()
         .sizeNotCounted()
-        .endingWork()
-        .needing(Feature.DIRECTORY);
+        .endingWork();
   }
 
   /// Creates a user, a group, a role, a tenant or a mapping rule.
@@ -169,8 +166,7 @@ public sealed interface DirectoryCommand extends Command {
   /// Turns the resolution of candidate groups by name on or off, and distributes the names. The
   /// leader of partition 1 sends it if [GroupNaming#isOutdated].
   record ConfigureGroupNames(boolean isOn) implements DirectoryCommand {
-    private static final CommandKind KIND =
-        CommandKind.ofMembers().endingWork().needing(Feature.CANDIDATE_GROUP_NAMES);
+    private static final CommandKind KIND = CommandKind.ofMembers().endingWork();
 
     @Override
     public CommandKind kind() {
@@ -181,8 +177,7 @@ public sealed interface DirectoryCommand extends Command {
   /// Moves entries that an earlier release has stored from the state's head into pages. The leader
   /// of partition 1 sends it if [DirectoryTable#awaitsPaging].
   record PageDirectory() implements DirectoryCommand {
-    private static final CommandKind KIND =
-        CommandKind.ofMembers().endingWork().needing(Feature.PAGED_DIRECTORY);
+    private static final CommandKind KIND = CommandKind.ofMembers().endingWork();
 
     @Override
     public CommandKind kind() {

@@ -3,7 +3,6 @@ package io.skep.domain.engine.admin.document;
 import io.skep.domain.cluster.Destination;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
-import io.skep.domain.engine.Feature;
 import java.util.List;
 
 /// Commands that change the documents of a cluster.
@@ -21,8 +20,7 @@ public sealed interface DocumentCommand extends Command {
         .roleOnly()
         .notAudited()
         .runsWhileSuspended()
-        .size(adds, _ -> 0)
-        .needing(Feature.DOCUMENTS);
+        .size(adds, _ -> 0);
   }
 
   @Override

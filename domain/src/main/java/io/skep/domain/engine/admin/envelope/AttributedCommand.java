@@ -1,7 +1,6 @@
 package io.skep.domain.engine.admin.envelope;
 
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.kernel.audit.Subject;
 import io.skep.domain.engine.process.job.JobCommand.JobOutcome;
 import org.jspecify.annotations.Nullable;
@@ -26,15 +25,9 @@ public record AttributedCommand(
     this(command, username, isClient, audited, "");
   }
 
-  /// Wraps a command with a name for the records only, which brokers without an audit log can read.
+  /// Wraps a command with a name for the records only.
   public AttributedCommand(Command command, String username) {
     this(command, username, false, 0);
-  }
-
-  @Override
-  public int sinceLogic() {
-    if (!tool.isEmpty()) return Feature.AUDITED_TOOLS.sinceLogic();
-    return isClient || audited != 0 ? Feature.AUDIT_LOG.sinceLogic() : 1;
   }
 
   /// Adds a name to a command that is a manual change or may lack a permission. Returns any other

@@ -88,15 +88,6 @@ public record CommandContext(
     return at instanceof ReferencedCommand envelope ? envelope.command() : at;
   }
 
-  /// The highest logic version that a command or a part of its context needs; 1 if none of them
-  /// needs a feature. Allocates nothing.
-  public static int logicNeeded(Command command) {
-    int needed = command.kind().sinceLogic();
-    for (Command at = command; at instanceof Envelope envelope; at = envelope.command())
-      needed = Math.max(needed, envelope.sinceLogic());
-    return needed;
-  }
-
   /// Replaces a command's context with this one, using only the envelopes that are needed.
   public Command applyTo(Command command) {
     Command at = ReferencedCommand.of(unwrap(command), operationReference);
@@ -120,21 +111,6 @@ public record CommandContext(
         tenantIds,
         other,
         trace,
-        operationReference);
-  }
-
-  /// The same context without a trace.
-  public CommandContext withoutTrace() {
-    return new CommandContext(
-        number,
-        key,
-        username,
-        isClient,
-        audited,
-        tool,
-        tenantIds,
-        permissions,
-        null,
         operationReference);
   }
 }

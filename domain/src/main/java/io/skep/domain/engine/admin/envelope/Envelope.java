@@ -21,9 +21,6 @@ public sealed interface Envelope extends Command
   /// The command inside, which may be an envelope that comes later in the order.
   Command command();
 
-  /// The logic version of the feature that this envelope needs; 1 if it needs none.
-  int sinceLogic();
-
   /// The kind of the wrapped command.
   @Override
   default CommandKind kind() {

@@ -42,7 +42,7 @@ public final class Envelopes {
     return RestrictedCommand.of(command, tenantIds);
   }
 
-  /// Adds a name for the records only, in a form that brokers without an audit log can read.
+  /// Adds a name for the records only.
   public static Command named(Command command, String username) {
     return new AttributedCommand(command, username);
   }

@@ -1,14 +1,8 @@
 package io.skep.domain.engine.admin.envelope;
 
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.admin.idempotency.KeyedRequest;
 
 /// A command with an idempotency key: its partition runs it once, and answers a repeat with the
 /// first response.
-public record IdempotentCommand(Command command, KeyedRequest request) implements Envelope {
-  @Override
-  public int sinceLogic() {
-    return Feature.IDEMPOTENCY_KEYS.sinceLogic();
-  }
-}
+public record IdempotentCommand(Command command, KeyedRequest request) implements Envelope {}

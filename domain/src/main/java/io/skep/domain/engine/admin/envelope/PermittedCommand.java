@@ -4,7 +4,6 @@ import io.skep.domain.access.Grants;
 import io.skep.domain.access.Permit;
 import io.skep.domain.access.TaskAction;
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.kernel.permission.CommandPermits;
 import io.skep.domain.engine.kernel.permission.Need;
 import io.skep.domain.engine.kernel.permission.Permissions;
@@ -17,16 +16,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Wraps a command with the permissions of a restricted sender. The engine checks them once it has
-/// found the command's target, and does not check the follow-ups of a permitted command. Leaders
-/// refuse this envelope until all brokers have [Feature#PERMISSIONS].
+/// found the command's target, and does not check the follow-ups of a permitted command.
 ///
 /// @param command not another [PermittedCommand]
 public record PermittedCommand(Command command, Permissions permissions) implements Envelope {
-
-  @Override
-  public int sinceLogic() {
-    return Feature.PERMISSIONS.sinceLogic();
-  }
 
   /// Wraps a command with the permissions that it may need, unless the grants allow it for every
   /// possible target.

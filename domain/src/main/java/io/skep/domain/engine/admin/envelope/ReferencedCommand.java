@@ -9,11 +9,6 @@ import io.skep.domain.engine.Command;
 /// @param operationReference any number but 0
 public record ReferencedCommand(Command command, long operationReference) implements Envelope {
 
-  @Override
-  public int sinceLogic() {
-    return 1;
-  }
-
   /// Wraps a command if it has an operation reference.
   ///
   /// @param operationReference 0 if there is none

@@ -10,11 +10,6 @@ import java.util.List;
 /// @param tenantIds one or more
 public record RestrictedCommand(Command command, List<String> tenantIds) implements Envelope {
 
-  @Override
-  public int sinceLogic() {
-    return 1;
-  }
-
   /// Wraps a command that identifies its target by key, unless its sender may access all tenants.
   ///
   /// @param tenantIds empty for all tenants

@@ -1,7 +1,6 @@
 package io.skep.domain.engine.admin.envelope;
 
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.kernel.trace.TraceContext;
 import io.skep.domain.engine.process.condition.ConditionCommand.EvaluateConditional;
 import io.skep.domain.engine.process.instance.InstanceCommand.CreateProcessInstance;
@@ -11,16 +10,10 @@ import io.skep.domain.engine.process.signal.SignalCommand.BroadcastSignal;
 import org.jspecify.annotations.Nullable;
 
 /// Wraps a command with the span of the request that sent it. Instances that the command starts
-/// continue that trace, and a published message stores it. Until all brokers have [Feature#TRACES],
-/// no partition traces, and leaders run the command without this envelope.
+/// continue that trace, and a published message stores it.
 ///
 /// @param command not another [TracedCommand]
 public record TracedCommand(Command command, TraceContext trace) implements Envelope {
-
-  @Override
-  public int sinceLogic() {
-    return Feature.TRACES.sinceLogic();
-  }
 
   /// Wraps a command that can start instances or is a message, if its call has a trace.
   ///

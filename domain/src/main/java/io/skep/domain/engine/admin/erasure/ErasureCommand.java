@@ -2,7 +2,6 @@ package io.skep.domain.engine.admin.erasure;
 
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.admin.document.Document;
 import java.util.HashSet;
 import java.util.List;
@@ -24,8 +23,7 @@ public sealed interface ErasureCommand extends Command {
       List<String> keptIds,
       List<String> tenantIds)
       implements ErasureCommand {
-    private static final CommandKind KIND =
-        CommandKind.ofMembers().endingWork().needing(Feature.ERASURES);
+    private static final CommandKind KIND = CommandKind.ofMembers().endingWork();
 
     @Override
     public CommandKind kind() {
@@ -53,8 +51,7 @@ public sealed interface ErasureCommand extends Command {
   /// @param tenantIds of the caller; empty for all
   record AttachDocuments(List<String> documentIds, long processInstanceKey, List<String> tenantIds)
       implements ErasureCommand {
-    private static final CommandKind KIND =
-        CommandKind.ofMembers().needing(Feature.ERASURE_BY_VALUE);
+    private static final CommandKind KIND = CommandKind.ofMembers();
 
     @Override
     public CommandKind kind() {
@@ -71,8 +68,7 @@ public sealed interface ErasureCommand extends Command {
   /// @param decisionRows decision instances whose values are removed from those responses
   record EraseItems(List<Long> messageKeys, List<Long> processInstanceKeys, List<Long> decisionRows)
       implements ErasureCommand {
-    private static final CommandKind KIND =
-        CommandKind.ofMembers().endingWork().needing(Feature.ERASURE_BY_VALUE);
+    private static final CommandKind KIND = CommandKind.ofMembers().endingWork();
 
     @Override
     public CommandKind kind() {
@@ -85,8 +81,7 @@ public sealed interface ErasureCommand extends Command {
   ///
   /// @param ids as [StateSearch] has found them
   record EraseResponses(List<Long> ids) implements ErasureCommand {
-    private static final CommandKind KIND =
-        CommandKind.ofMembers().endingWork().needing(Feature.ERASED_RESPONSES);
+    private static final CommandKind KIND = CommandKind.ofMembers().endingWork();
 
     @Override
     public CommandKind kind() {
@@ -98,8 +93,7 @@ public sealed interface ErasureCommand extends Command {
   /// with [io.skep.domain.engine.Answer.Done], whose key is the leader's time in epoch
   /// milliseconds.
   record ScrubFiles() implements ErasureCommand {
-    private static final CommandKind KIND =
-        CommandKind.ofMembers("ERASURE", "SCRUB").endingWork().needing(Feature.ERASURES);
+    private static final CommandKind KIND = CommandKind.ofMembers("ERASURE", "SCRUB").endingWork();
 
     @Override
     public CommandKind kind() {
@@ -111,7 +105,7 @@ public sealed interface ErasureCommand extends Command {
   /// a file is closed only when it is full.
   @SuppressWarnings("ArrayRecordComponent") // never compared
   record PadLog(byte[] zeros) implements ErasureCommand {
-    private static final CommandKind KIND = CommandKind.ofMembers().needing(Feature.ERASURES);
+    private static final CommandKind KIND = CommandKind.ofMembers();
 
     @Override
     public CommandKind kind() {

@@ -4,7 +4,6 @@ import io.skep.domain.cluster.Destination;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.kernel.audit.Act;
 import io.skep.domain.engine.kernel.audit.Subject;
@@ -61,8 +60,7 @@ public sealed interface EndedNoteCommand extends Command {
             c -> new Context.OfSetting(c.instance().tenantId(), c.instance().bpmnProcessId()))
         .runsWhileSuspended()
         .sizeNotCounted()
-        .byPeople()
-        .needing(Feature.NOTES_AFTER_THE_END);
+        .byPeople();
   }
 
   /// Appends the event that the history acts on.

@@ -3,7 +3,6 @@ package io.skep.domain.engine.admin.history;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.Turn;
 import java.util.List;
@@ -13,8 +12,7 @@ import java.util.List;
 public sealed interface HistoryCommand extends Command {
   /// Drops the history data that no longer needs to be retained.
   record ExpireHistory(Expiry expiry) implements HistoryCommand {
-    private static final CommandKind KIND =
-        CommandKind.ofMembers().endingWork().needing(Feature.HISTORY_BY_LOG);
+    private static final CommandKind KIND = CommandKind.ofMembers().endingWork();
 
     @Override
     public CommandKind kind() {
@@ -28,8 +26,7 @@ public sealed interface HistoryCommand extends Command {
   /// @param beforeMs the segment takes the root instances that ended before this time and are in no
   ///   segment yet, with the instances that they called; epoch milliseconds
   record CloseHistorySegment(long beforeMs) implements HistoryCommand {
-    private static final CommandKind KIND =
-        CommandKind.ofMembers().needing(Feature.HISTORY_SEGMENTS);
+    private static final CommandKind KIND = CommandKind.ofMembers();
 
     @Override
     public CommandKind kind() {
@@ -44,8 +41,7 @@ public sealed interface HistoryCommand extends Command {
   ///   them runs on this partition, because its counts would overwrite the sums
   @SuppressWarnings("ArrayRecordComponent") // never compared
   record AdoptHistory(byte[] rows, List<Long> batchKeys) implements HistoryCommand {
-    private static final CommandKind KIND =
-        CommandKind.ofMembers().endingWork().needing(Feature.HISTORY_BY_LOG);
+    private static final CommandKind KIND = CommandKind.ofMembers().endingWork();
 
     @Override
     public CommandKind kind() {

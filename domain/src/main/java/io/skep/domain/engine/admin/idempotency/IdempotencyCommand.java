@@ -3,7 +3,6 @@ package io.skep.domain.engine.admin.idempotency;
 import io.skep.domain.cluster.Destination;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
-import io.skep.domain.engine.Feature;
 
 /// Commands that maintain idempotency keys. A client's own command has the key in its
 /// [io.skep.domain.engine.admin.envelope.CommandContext].
@@ -16,8 +15,7 @@ public sealed interface IdempotencyCommand extends Command {
   ///   number: then only this attempt may run the call, and it ends with [StoreResponse]
   record ReserveKey(KeyedRequest request, long attempt) implements IdempotencyCommand {
     // The request itself is subject to backpressure, and may be one that must not be refused.
-    private static final CommandKind KIND =
-        CommandKind.ofMembers().endingWork().needing(Feature.IDEMPOTENCY_KEYS);
+    private static final CommandKind KIND = CommandKind.ofMembers().endingWork();
 
     @Override
     public CommandKind kind() {
@@ -37,8 +35,7 @@ public sealed interface IdempotencyCommand extends Command {
   @SuppressWarnings("ArrayRecordComponent") // never compared
   record StoreResponse(KeyedRequest request, long attempt, byte[] response)
       implements IdempotencyCommand {
-    private static final CommandKind KIND =
-        CommandKind.ofMembers().endingWork().needing(Feature.IDEMPOTENCY_KEYS);
+    private static final CommandKind KIND = CommandKind.ofMembers().endingWork();
 
     @Override
     public CommandKind kind() {
@@ -54,8 +51,7 @@ public sealed interface IdempotencyCommand extends Command {
   /// Sent by a partition that has redirected a command without running it. If the receiver has
   /// redirected the same command before, its slot has returned, and a repeat must run there.
   record ClearRedirection(KeyedRequest request) implements IdempotencyCommand {
-    private static final CommandKind KIND =
-        CommandKind.ofMembers().endingWork().needing(Feature.MOVABLE_SLOTS);
+    private static final CommandKind KIND = CommandKind.ofMembers().endingWork();
 
     @Override
     public CommandKind kind() {

@@ -2,7 +2,6 @@ package io.skep.domain.engine.admin.notification;
 
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.json.JsonObject;
 
 /// The commands with which a broker delivers the events that it has found in the history.
@@ -11,7 +10,7 @@ public sealed interface NotificationCommand extends Command {
   /// Reads a partition's time and its [NotificationProgress]. It goes through the log, so no later
   /// entry of the partition has an earlier time.
   record ReadNotificationProgress() implements NotificationCommand {
-    private static final CommandKind KIND = CommandKind.ofMembers().needing(Feature.NOTIFICATIONS);
+    private static final CommandKind KIND = CommandKind.ofMembers();
 
     @Override
     public CommandKind kind() {
@@ -29,7 +28,7 @@ public sealed interface NotificationCommand extends Command {
   record StartNotification(
       NotificationProgress.Mark mark, long expectedMs, String bpmnProcessId, JsonObject variables)
       implements NotificationCommand {
-    private static final CommandKind KIND = CommandKind.ofMembers().needing(Feature.NOTIFICATIONS);
+    private static final CommandKind KIND = CommandKind.ofMembers();
 
     @Override
     public CommandKind kind() {

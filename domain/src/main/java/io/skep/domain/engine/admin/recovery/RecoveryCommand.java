@@ -2,13 +2,12 @@ package io.skep.domain.engine.admin.recovery;
 
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
-import io.skep.domain.engine.Feature;
 import java.util.List;
 
 /// The commands of [Recoveries]. All but [BeginRecovery] and [RepairRows] are messages between
 /// partitions.
 public sealed interface RecoveryCommand extends Command {
-  CommandKind KIND = CommandKind.ofMembers().endingWork().needing(Feature.FORCED_RECOVERY);
+  CommandKind KIND = CommandKind.ofMembers().endingWork();
 
   @Override
   default CommandKind kind() {

@@ -4,7 +4,6 @@ import io.skep.domain.cluster.Destination;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
-import io.skep.domain.engine.Feature;
 
 /// Commands that change saved views. The gateway checks the caller's role and writes the audit
 /// entry; the engine checks ownership, versions and [ViewLimits].
@@ -25,8 +24,7 @@ public sealed interface SavedViewCommand extends Command {
         .roleOnly()
         .notAudited()
         .runsWhileSuspended()
-        .size(adds, _ -> 0)
-        .needing(Feature.SAVED_VIEWS);
+        .size(adds, _ -> 0);
   }
 
   @Override

@@ -5,7 +5,6 @@ import io.skep.domain.cluster.Routing;
 import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
-import io.skep.domain.engine.Feature;
 
 /// Commands that partitions run when a cluster grows or shrinks.
 public sealed interface ScaleCommand extends Command {
@@ -20,13 +19,10 @@ public sealed interface ScaleCommand extends Command {
             .runsWhileSuspended()
             .sizeNotCounted()
             .endingWork();
-    private static final CommandKind WITH_SLOTS = KIND.needing(Feature.MOVABLE_SLOTS);
-    private static final CommandKind WITH_ZONES = KIND.needing(Feature.ZONES);
 
     @Override
     public CommandKind kind() {
-      if (layout != null && !layout.zones().isEmpty()) return WITH_ZONES;
-      return layout != null && layout.usesSlots() ? WITH_SLOTS : KIND;
+      return KIND;
     }
   }
 

@@ -4,7 +4,6 @@ import io.skep.domain.cluster.Destination;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.kernel.audit.Act;
 import io.skep.domain.engine.kernel.audit.Subject;
 import io.skep.domain.engine.kernel.audit.Verb;
@@ -31,7 +30,6 @@ public sealed interface SettingCommand extends Command {
             .sizeNotCounted()
             .endingWork()
             .byPeople()
-            .needing(Feature.PROCESS_PAUSES)
             .naming("isPaused", "paused");
 
     private Act act() {
@@ -52,8 +50,7 @@ public sealed interface SettingCommand extends Command {
   /// @param value in the setting's stored form
   @SuppressWarnings("ArrayRecordComponent") // never compared
   record DistributeSetting(String id, byte[] value) implements SettingCommand {
-    private static final CommandKind KIND =
-        CommandKind.ofMembers().endingWork().needing(Feature.CLUSTER_SETTINGS);
+    private static final CommandKind KIND = CommandKind.ofMembers().endingWork();
 
     @Override
     public CommandKind kind() {

@@ -2,7 +2,6 @@ package io.skep.domain.engine.admin.slot;
 
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.process.slot.SlotMove;
 import java.util.List;
 
@@ -11,8 +10,7 @@ public sealed interface SlotCommand extends Command {
   /// To partition 1: starts to spread the slots over the partitions 1 to `partitionCount`, unless
   /// that distribution is already reached or in progress.
   record MoveSlots(int partitionCount) implements SlotCommand {
-    private static final CommandKind KIND =
-        CommandKind.ofMembers().endingWork().needing(Feature.MOVABLE_SLOTS);
+    private static final CommandKind KIND = CommandKind.ofMembers().endingWork();
 
     @Override
     public CommandKind kind() {
@@ -22,8 +20,7 @@ public sealed interface SlotCommand extends Command {
 
   /// Does nothing. Its log entry gives the leader the next chance to scan rows.
   record ContinueSlotScan() implements SlotCommand {
-    private static final CommandKind KIND =
-        CommandKind.ofMembers().endingWork().needing(Feature.MOVABLE_SLOTS);
+    private static final CommandKind KIND = CommandKind.ofMembers().endingWork();
 
     @Override
     public CommandKind kind() {
@@ -33,8 +30,7 @@ public sealed interface SlotCommand extends Command {
 
   /// Asks for the slots of the messages that wait in some claims.
   record LocateWaiters(List<Long> claimKeys) implements SlotCommand {
-    private static final CommandKind KIND =
-        CommandKind.ofMembers().endingWork().needing(Feature.MOVABLE_SLOTS);
+    private static final CommandKind KIND = CommandKind.ofMembers().endingWork();
 
     @Override
     public CommandKind kind() {
@@ -46,8 +42,7 @@ public sealed interface SlotCommand extends Command {
   ///
   /// @param rowKeys ascending within each slot, and higher than those of earlier commands
   record HandOverRows(List<Long> rowKeys) implements SlotCommand {
-    private static final CommandKind KIND =
-        CommandKind.ofMembers().endingWork().needing(Feature.MOVABLE_SLOTS);
+    private static final CommandKind KIND = CommandKind.ofMembers().endingWork();
 
     @Override
     public CommandKind kind() {
@@ -57,8 +52,7 @@ public sealed interface SlotCommand extends Command {
 
   /// Sends the oldest parked commands to the new owners, each in a turn of its own.
   record ReleaseParked() implements SlotCommand, OfEngine {
-    private static final CommandKind KIND =
-        CommandKind.ofMembers().endingWork().needing(Feature.MOVABLE_SLOTS);
+    private static final CommandKind KIND = CommandKind.ofMembers().endingWork();
 
     @Override
     public CommandKind kind() {
@@ -82,8 +76,7 @@ public sealed interface SlotCommand extends Command {
   /// @param proposedUpTo the last slot that the round should take
   record FinishSlotPhase(SlotMove.Phase phase, int movedUpTo, int proposedUpTo)
       implements SlotCommand {
-    private static final CommandKind KIND =
-        CommandKind.ofMembers().endingWork().needing(Feature.MOVABLE_SLOTS);
+    private static final CommandKind KIND = CommandKind.ofMembers().endingWork();
 
     @Override
     public CommandKind kind() {
@@ -93,8 +86,7 @@ public sealed interface SlotCommand extends Command {
 
   /// To partition 1: another partition has finished the current phase.
   record SlotPhaseFinished(int partitionId, int proposedUpTo) implements SlotCommand {
-    private static final CommandKind KIND =
-        CommandKind.ofMembers().endingWork().needing(Feature.MOVABLE_SLOTS);
+    private static final CommandKind KIND = CommandKind.ofMembers().endingWork();
 
     @Override
     public CommandKind kind() {

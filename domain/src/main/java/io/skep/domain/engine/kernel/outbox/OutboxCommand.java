@@ -2,7 +2,6 @@ package io.skep.domain.engine.kernel.outbox;
 
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
-import io.skep.domain.engine.Feature;
 import java.util.List;
 
 /// How partitions talk to each other: numbered messages, each of which takes effect once.
@@ -29,8 +28,7 @@ public sealed interface OutboxCommand extends Command {
   /// @param totalBytes the size of the whole message
   record ReceivePiece(int fromPartition, long number, int offset, int totalBytes, byte[] bytes)
       implements OutboxCommand, OfEngine {
-    private static final CommandKind KIND =
-        CommandKind.ofMembers().endingWork().needing(Feature.MESSAGES_IN_PIECES);
+    private static final CommandKind KIND = CommandKind.ofMembers().endingWork();
 
     @Override
     public CommandKind kind() {

@@ -2,7 +2,6 @@ package io.skep.domain.engine.kernel.trace;
 
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.kernel.setting.SettingChanged;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -11,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param sampling `null` switches tracing off
 public record ConfigureTracing(@Nullable Sampling sampling) implements Command {
-  private static final CommandKind KIND = CommandKind.ofMembers().needing(Feature.TRACES);
+  private static final CommandKind KIND = CommandKind.ofMembers();
 
   @Override
   public CommandKind kind() {

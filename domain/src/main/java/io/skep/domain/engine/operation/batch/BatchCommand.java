@@ -7,7 +7,6 @@ import io.skep.domain.cluster.Destination;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.kernel.audit.Act;
 import io.skep.domain.engine.kernel.audit.Subject;
 import io.skep.domain.engine.kernel.audit.Verb;
@@ -47,38 +46,17 @@ public sealed interface BatchCommand extends Command {
             .sizeNotCounted()
             .byKey()
             .byPeople();
-    private static final CommandKind EXTENDED =
-        KIND.needing(Feature.BATCH_SUSPENSIONS_AND_REFERENCES);
-    private static final CommandKind OF_JOBS = KIND.needing(Feature.JOB_LEASES);
-    private static final CommandKind OF_TIMERS = KIND.needing(Feature.TIMER_CONTROL);
-    private static final CommandKind OF_ERASURE = KIND.needing(Feature.ERASURE_BY_VALUE);
-    private static final CommandKind WITH_INPUTS = KIND.needing(Feature.RETRY_WITH_CURRENT_INPUTS);
-    private static final CommandKind OF_VARIABLES = KIND.needing(Feature.BATCH_VARIABLE_UPDATES);
-
-    private static final CommandKind WITH_REASON = KIND.needing(Feature.NOTES);
-    private static final CommandKind RECREATING = KIND.needing(Feature.RECREATED_JOBS);
-    private static final CommandKind DESCRIBED = KIND.needing(Feature.DESCRIBED_BATCHES);
 
     @Override
     public CommandKind kind() {
-      if (work != null && !work.description().isEmpty()) return DESCRIBED;
-      if (work != null && !work.recreatedJobTypes().isEmpty()) return RECREATING;
-      if (work != null && !work.reason().isEmpty()) return WITH_REASON;
-      if (work != null && work.withCurrentInputs()) return WITH_INPUTS;
-      if (work != null && work.isErasure()) return OF_ERASURE;
-      return switch (work == null ? null : work.type()) {
-        case UPDATE_JOB -> OF_JOBS;
-        case UPDATE_VARIABLE -> OF_VARIABLES;
-        case RESCHEDULE_TIMER, TRIGGER_TIMER -> OF_TIMERS;
-        case null, default -> work != null && work.hasReferenceOrSuspension() ? EXTENDED : KIND;
-      };
+      return KIND;
     }
   }
 
   /// Reports what a batch would do for one incident, and changes nothing. Answered with
   /// [io.skep.domain.engine.Answer.VariableUpdateTried].
   ///
-  /// @param showsJob whether the answer has a [NextJob], which gateways up to 0.5 cannot read
+  /// @param showsJob whether the answer has a [NextJob]; a gateway always sends `true`
   record TryVariableUpdate(long incidentKey, VariableUpdate update, boolean showsJob)
       implements BatchCommand {
     private static final CommandKind KIND =
@@ -93,13 +71,11 @@ public sealed interface BatchCommand extends Command {
                 c ->
                     Footprint.of(c.update().value())
                         + Footprint.ofExpression(c.update().expression()))
-            .byKey()
-            .needing(Feature.BATCH_VARIABLE_UPDATES);
-    private static final CommandKind WITH_JOB = KIND.needing(Feature.ATOMIC_REPAIRS);
+            .byKey();
 
     @Override
     public CommandKind kind() {
-      return showsJob ? WITH_JOB : KIND;
+      return KIND;
     }
   }
 

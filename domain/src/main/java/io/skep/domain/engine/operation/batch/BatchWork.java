@@ -243,11 +243,4 @@ public record BatchWork(
               "Expected a migration or a modification, but it is " + type);
     };
   }
-
-  /// Whether brokers before logic version 3 cannot read it.
-  boolean hasReferenceOrSuspension() {
-    return operationReference != 0
-        || type == BatchType.SUSPEND_PROCESS_INSTANCE
-        || type == BatchType.RESUME_PROCESS_INSTANCE;
-  }
 }

@@ -2,9 +2,7 @@ package io.skep.domain.engine.operation.dryrun;
 
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.operation.modification.ModificationCommand;
-import io.skep.domain.engine.operation.modification.ModificationCommand.MigrateProcessInstance;
 import java.util.List;
 
 /// A command that reports what a migration or a modification would do. The engine runs the change
@@ -21,13 +19,11 @@ public record DryRun(Command change) implements Command {
           .notAudited()
           .runsWhileSuspended()
           .variables((c, f) -> new DryRun(f.apply(c.change)))
-          .sizeNotCounted()
-          .needing(Feature.DRY_RUNS);
-  private static final CommandKind RECREATING = KIND.needing(Feature.RECREATED_JOBS);
+          .sizeNotCounted();
 
   @Override
   public CommandKind kind() {
-    return change instanceof MigrateProcessInstance c && c.recreatesJobs() ? RECREATING : KIND;
+    return KIND;
   }
 
   /// The instance that would be changed; 0 if the change is of another kind.

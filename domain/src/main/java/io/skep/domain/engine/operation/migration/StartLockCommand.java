@@ -2,7 +2,6 @@ package io.skep.domain.engine.operation.migration;
 
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.process.message.StartLockTable.Subject;
 
 /// The messages that partitions exchange for [StartLockReservations].
@@ -12,8 +11,7 @@ public sealed interface StartLockCommand extends Command {
   /// @param receiptKey identifies the request on the instance's partition
   record ReserveStartLock(Subject subject, long processInstanceKey, long receiptKey)
       implements StartLockCommand {
-    private static final CommandKind KIND =
-        CommandKind.ofMembers().endingWork().needing(Feature.RESERVED_START_LOCKS);
+    private static final CommandKind KIND = CommandKind.ofMembers().endingWork();
 
     @Override
     public CommandKind kind() {
@@ -23,8 +21,7 @@ public sealed interface StartLockCommand extends Command {
 
   /// The answer to [ReserveStartLock], sent to the instance's partition.
   record AnswerStartLock(long receiptKey, boolean isGranted) implements StartLockCommand {
-    private static final CommandKind KIND =
-        CommandKind.ofMembers().endingWork().needing(Feature.RESERVED_START_LOCKS);
+    private static final CommandKind KIND = CommandKind.ofMembers().endingWork();
 
     @Override
     public CommandKind kind() {

@@ -91,7 +91,6 @@ public sealed interface ModificationCommand extends Command {
                 (c, turn) -> turn.has(Feature.MIGRATION_AT_ANY_STEP) ? 0 : c.processInstanceKey())
             .sizeNotCounted()
             .byPeople();
-    private static final CommandKind RECREATING = KIND.needing(Feature.RECREATED_JOBS);
 
     /// A migration that keeps all jobs.
     public MigrateProcessInstance(
@@ -105,7 +104,7 @@ public sealed interface ModificationCommand extends Command {
 
     @Override
     public CommandKind kind() {
-      return recreatesJobs() ? RECREATING : KIND;
+      return KIND;
     }
   }
 

@@ -3,7 +3,6 @@ package io.skep.domain.engine.operation.restart;
 import io.skep.domain.cluster.Destination;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.kernel.audit.Act;
 import io.skep.domain.engine.kernel.audit.Subject;
@@ -50,8 +49,7 @@ public sealed interface RestartCommand extends Command {
             .runsWhileSuspended()
             .variables((c, f) -> c.filtered(f.allowingOverwrite()))
             .size(Adds.INSTANCES, RestartProcessInstance::footprint)
-            .byPeople()
-            .needing(Feature.RESTARTS);
+            .byPeople();
 
     /// Returns the equivalent plain creation command, without the start event and the correlation
     /// key.
@@ -122,7 +120,7 @@ public sealed interface RestartCommand extends Command {
   ///
   /// @param epoch of the uniqueness setting that the sender knows
   record ReserveForRestart(PendingRestart restart, long epoch) implements RestartCommand {
-    private static final CommandKind KIND = CommandKind.ofMembers().needing(Feature.RESTARTS);
+    private static final CommandKind KIND = CommandKind.ofMembers();
 
     @Override
     public CommandKind kind() {
@@ -133,7 +131,7 @@ public sealed interface RestartCommand extends Command {
   /// The home's answer. If the ID is neither reserved nor in use, the home cannot decide yet.
   record AnswerRestartReservation(PendingRestart restart, boolean isReserved, boolean isInUse)
       implements RestartCommand {
-    private static final CommandKind KIND = CommandKind.ofMembers().needing(Feature.RESTARTS);
+    private static final CommandKind KIND = CommandKind.ofMembers();
 
     @Override
     public CommandKind kind() {

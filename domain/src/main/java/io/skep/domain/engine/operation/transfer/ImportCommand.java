@@ -4,7 +4,6 @@ import io.skep.domain.cluster.Destination;
 import io.skep.domain.engine.Answer.ImportForwarded;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.kernel.audit.Act;
 import io.skep.domain.engine.kernel.audit.Subject;
 import io.skep.domain.engine.kernel.audit.Verb;
@@ -37,8 +36,7 @@ public sealed interface ImportCommand extends Command {
             .audited(_ -> Act.on(Subject.PROCESS_INSTANCE, Verb.CREATE, 0).described("import"))
             .runsWhileSuspended()
             .size(Adds.INSTANCES, c -> Footprint.ofImport(c.instance().text()))
-            .byPeople()
-            .needing(Feature.IMPORTS);
+            .byPeople();
 
     /// Creates the command as a client sends it.
     public ImportInstance(JsonObject instance, ImportOptions options) {
@@ -71,7 +69,7 @@ public sealed interface ImportCommand extends Command {
   /// @param taken the instance's business ID, if the receiver has reserved it; else `null`
   record KeepForward(ImportId id, int hop, int nextPartition, @Nullable UniqueId taken)
       implements ImportCommand {
-    private static final CommandKind KIND = CommandKind.ofMembers().needing(Feature.IMPORTS);
+    private static final CommandKind KIND = CommandKind.ofMembers();
 
     @Override
     public CommandKind kind() {
@@ -85,8 +83,7 @@ public sealed interface ImportCommand extends Command {
   ///
   /// @param route as in [ImportInstance]
   record ConfirmImport(ImportId id, List<Integer> route, UniqueId taken) implements ImportCommand {
-    private static final CommandKind KIND =
-        CommandKind.ofMembers().endingWork().needing(Feature.IMPORTS_CONFIRMED_AT_HOME);
+    private static final CommandKind KIND = CommandKind.ofMembers().endingWork();
 
     @Override
     public CommandKind kind() {
@@ -96,8 +93,7 @@ public sealed interface ImportCommand extends Command {
 
   /// A receipt from a partition that has lost its slot, or that is being removed.
   record TakeOverReceipt(Receipt receipt) implements ImportCommand {
-    private static final CommandKind KIND =
-        CommandKind.ofMembers().endingWork().needing(Feature.MOVABLE_SLOTS);
+    private static final CommandKind KIND = CommandKind.ofMembers().endingWork();
 
     @Override
     public CommandKind kind() {

@@ -2,7 +2,6 @@ package io.skep.domain.engine.process.businessid;
 
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
-import io.skep.domain.engine.Feature;
 import java.util.List;
 
 /// The commands that partitions exchange to keep business IDs unique. Each ID has a **home**: the
@@ -11,7 +10,7 @@ public sealed interface BusinessIdCommand extends Command {
 
   /// From the leader of partition 1: the uniqueness setting in its configuration.
   record ConfigureUniqueness(boolean isOn) implements BusinessIdCommand {
-    private static final CommandKind KIND = CommandKind.ofMembers().needing(Feature.BUSINESS_IDS);
+    private static final CommandKind KIND = CommandKind.ofMembers();
 
     @Override
     public CommandKind kind() {
@@ -25,7 +24,7 @@ public sealed interface BusinessIdCommand extends Command {
   /// @param partitionCount the number of partitions that may have instances from before the switch
   record SwitchUniqueness(boolean isOn, long epoch, int partitionCount)
       implements BusinessIdCommand {
-    private static final CommandKind KIND = CommandKind.ofMembers().needing(Feature.BUSINESS_IDS);
+    private static final CommandKind KIND = CommandKind.ofMembers();
 
     @Override
     public CommandKind kind() {
@@ -47,7 +46,7 @@ public sealed interface BusinessIdCommand extends Command {
 
   /// To all homes: a partition has reported all its existing instances.
   record InstancesCounted(long epoch, int partitionId) implements BusinessIdCommand {
-    private static final CommandKind KIND = CommandKind.ofMembers().needing(Feature.BUSINESS_IDS);
+    private static final CommandKind KIND = CommandKind.ofMembers();
 
     @Override
     public CommandKind kind() {
@@ -57,7 +56,7 @@ public sealed interface BusinessIdCommand extends Command {
 
   /// To the home: one more instance holds the ID, whether or not the ID is free.
   record HoldBusinessId(UniqueId id) implements BusinessIdCommand {
-    private static final CommandKind KIND = CommandKind.ofMembers().needing(Feature.BUSINESS_IDS);
+    private static final CommandKind KIND = CommandKind.ofMembers();
 
     @Override
     public CommandKind kind() {
@@ -67,7 +66,7 @@ public sealed interface BusinessIdCommand extends Command {
 
   /// To the home: an instance no longer holds the ID.
   record ReleaseBusinessId(UniqueId id) implements BusinessIdCommand {
-    private static final CommandKind KIND = CommandKind.ofMembers().needing(Feature.BUSINESS_IDS);
+    private static final CommandKind KIND = CommandKind.ofMembers();
 
     @Override
     public CommandKind kind() {
@@ -79,7 +78,7 @@ public sealed interface BusinessIdCommand extends Command {
   ///
   /// @param epoch the epoch of the setting as the sender knows it
   record ClaimBusinessId(long epoch, MessageStart start) implements BusinessIdCommand {
-    private static final CommandKind KIND = CommandKind.ofMembers().needing(Feature.BUSINESS_IDS);
+    private static final CommandKind KIND = CommandKind.ofMembers();
 
     @Override
     public CommandKind kind() {
@@ -91,7 +90,7 @@ public sealed interface BusinessIdCommand extends Command {
   ///
   /// @param granted those of the start's process ids in which the id was free
   record AnswerClaim(MessageStart start, List<String> granted) implements BusinessIdCommand {
-    private static final CommandKind KIND = CommandKind.ofMembers().needing(Feature.BUSINESS_IDS);
+    private static final CommandKind KIND = CommandKind.ofMembers();
 
     @Override
     public CommandKind kind() {
@@ -101,8 +100,7 @@ public sealed interface BusinessIdCommand extends Command {
 
   /// To the new owner of a slot: a business ID that is in use.
   record TakeOverClaim(Claim claim) implements BusinessIdCommand {
-    private static final CommandKind KIND =
-        CommandKind.ofMembers().endingWork().needing(Feature.MOVABLE_SLOTS);
+    private static final CommandKind KIND = CommandKind.ofMembers().endingWork();
 
     @Override
     public CommandKind kind() {
@@ -113,8 +111,7 @@ public sealed interface BusinessIdCommand extends Command {
   /// To the partition of a message that began to wait before the first slot move: asks for its
   /// slot.
   record LocateWaiter(UniqueId id, long messageKey) implements BusinessIdCommand {
-    private static final CommandKind KIND =
-        CommandKind.ofMembers().endingWork().needing(Feature.MOVABLE_SLOTS);
+    private static final CommandKind KIND = CommandKind.ofMembers().endingWork();
 
     @Override
     public CommandKind kind() {
@@ -124,8 +121,7 @@ public sealed interface BusinessIdCommand extends Command {
 
   /// To the home: the answer to [LocateWaiter].
   record WaiterLocated(UniqueId id, long messageKey, int slot) implements BusinessIdCommand {
-    private static final CommandKind KIND =
-        CommandKind.ofMembers().endingWork().needing(Feature.MOVABLE_SLOTS);
+    private static final CommandKind KIND = CommandKind.ofMembers().endingWork();
 
     @Override
     public CommandKind kind() {
@@ -135,7 +131,7 @@ public sealed interface BusinessIdCommand extends Command {
 
   /// To the partition of a buffered message that waits for an ID: grants the ID.
   record HandOverBusinessId(UniqueId id, long messageKey) implements BusinessIdCommand {
-    private static final CommandKind KIND = CommandKind.ofMembers().needing(Feature.BUSINESS_IDS);
+    private static final CommandKind KIND = CommandKind.ofMembers();
 
     @Override
     public CommandKind kind() {
@@ -150,8 +146,7 @@ public sealed interface BusinessIdCommand extends Command {
   /// @param askedUpTo the last partition that has answered, 0 if none has
   record RecountHolders(UniqueId id, long claimKey, int holders, int found, int askedUpTo)
       implements BusinessIdCommand {
-    private static final CommandKind KIND =
-        CommandKind.ofMembers().endingWork().needing(Feature.RECOUNTED_BUSINESS_IDS);
+    private static final CommandKind KIND = CommandKind.ofMembers().endingWork();
 
     @Override
     public CommandKind kind() {

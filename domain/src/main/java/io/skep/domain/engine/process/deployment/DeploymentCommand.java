@@ -4,7 +4,6 @@ import io.skep.domain.cluster.Destination.Fixed;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.ModelRules;
 import io.skep.domain.engine.kernel.audit.Act;
 import io.skep.domain.engine.kernel.audit.Subject;
@@ -45,9 +44,6 @@ public sealed interface DeploymentCommand extends Command {
             .size(Adds.FILES, c -> Footprint.ofFiles(c.resources()))
             .endingWork()
             .byPeople();
-    private static final CommandKind STAGED = KIND.needing(Feature.ROLLOUTS);
-
-    private static final CommandKind WITH_RELEASES = KIND.needing(Feature.RELEASES);
 
     /// A deployment that does not ask for a release.
     public DeployResources(
@@ -77,8 +73,7 @@ public sealed interface DeploymentCommand extends Command {
 
     @Override
     public CommandKind kind() {
-      if (isRelease || wantsNotices) return WITH_RELEASES;
-      return isStaged ? STAGED : KIND;
+      return KIND;
     }
   }
 
@@ -88,8 +83,7 @@ public sealed interface DeploymentCommand extends Command {
   /// Records that a partition has run these rules before the upgrade: see [UpgradeOrigin]. Also a
   /// message between partitions.
   record RaiseUpgradeOrigin(ModelRules origin) implements DeploymentCommand {
-    private static final CommandKind KIND =
-        CommandKind.ofMembers().endingWork().needing(Feature.VERSION_RULES);
+    private static final CommandKind KIND = CommandKind.ofMembers().endingWork();
 
     @Override
     public CommandKind kind() {
@@ -132,8 +126,8 @@ public sealed interface DeploymentCommand extends Command {
   ///
   /// @param resourceKey the key of the process definition, the decision requirements, the form or
   ///   the file
-  /// @param drains whether to delete a version with running instances also in a cluster that comes
-  ///   from release 0.4
+  /// @param drains whether a version with running instances is deleted also in a cluster that comes
+  ///   from release 0.4; a gateway sends `true` unless it has found none
   record DeleteResource(long resourceKey, boolean drains) implements DeploymentCommand {
     private static final CommandKind KIND =
         CommandKind.toKey("RESOURCE_DELETION", "DELETE", DeleteResource::resourceKey)
@@ -145,7 +139,6 @@ public sealed interface DeploymentCommand extends Command {
             .sizeNotCounted()
             .endingWork()
             .byPeople();
-    private static final CommandKind DRAINING = KIND.needing(Feature.KEPT_DELETION_REFUSAL);
 
     /// A deletion for which the cluster's [UpgradeOrigin] decides about running instances.
     public DeleteResource(long resourceKey) {
@@ -154,7 +147,7 @@ public sealed interface DeploymentCommand extends Command {
 
     @Override
     public CommandKind kind() {
-      return drains ? DRAINING : KIND;
+      return KIND;
     }
   }
 

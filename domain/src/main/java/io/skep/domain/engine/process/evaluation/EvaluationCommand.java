@@ -8,7 +8,6 @@ import io.skep.domain.cluster.Destination.Fixed;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.kernel.permission.CommandPermits;
 import io.skep.domain.engine.process.element.ElementPermissions;
 import io.skep.domain.json.JsonObject;
@@ -41,11 +40,10 @@ public sealed interface EvaluationCommand extends Command {
                 Adds.NOTHING,
                 c -> Footprint.of(c.variables()) + Footprint.ofExpression(c.expression()))
             .evaluating();
-    private static final CommandKind SCOPED = KIND.needing(Feature.SECRETS);
 
     @Override
     public CommandKind kind() {
-      return scopeKey == 0 ? KIND : SCOPED;
+      return KIND;
     }
   }
 }

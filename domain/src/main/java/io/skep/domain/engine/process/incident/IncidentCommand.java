@@ -2,7 +2,6 @@ package io.skep.domain.engine.process.incident;
 
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.kernel.audit.Act;
 import io.skep.domain.engine.kernel.audit.Subject;
 import io.skep.domain.engine.kernel.audit.Verb;
@@ -27,7 +26,6 @@ public sealed interface IncidentCommand extends Command {
             .refusedWhileSuspended(PartKind.INCIDENT)
             .sizeNotCounted()
             .byPeople();
-    private static final CommandKind WITH_INPUTS = KIND.needing(Feature.RETRY_WITH_CURRENT_INPUTS);
 
     /// A job keeps the inputs that its element started with.
     public ResolveIncident(long incidentKey) {
@@ -36,7 +34,7 @@ public sealed interface IncidentCommand extends Command {
 
     @Override
     public CommandKind kind() {
-      return withCurrentInputs ? WITH_INPUTS : KIND;
+      return KIND;
     }
   }
 }

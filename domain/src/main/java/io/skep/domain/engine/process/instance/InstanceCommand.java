@@ -4,7 +4,6 @@ import io.skep.domain.cluster.Destination.Any;
 import io.skep.domain.encoding.Reshaped;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.kernel.audit.Act;
 import io.skep.domain.engine.kernel.audit.Subject;
 import io.skep.domain.engine.kernel.audit.Verb;
@@ -49,9 +48,6 @@ public sealed interface InstanceCommand extends Command
       implements InstanceCommand, Reshaped {
     private static final CommandKind KIND = named("CREATE");
     private static final CommandKind WITH_RESULT = named("CREATE_WITH_AWAITING_RESULT");
-    private static final CommandKind TAGGED = KIND.needing(Feature.ROLLOUTS);
-    private static final CommandKind OF_WEBHOOK = KIND.needing(Feature.RELEASES);
-    private static final CommandKind OF_WEBHOOK_WITH_RESULT = WITH_RESULT.needing(Feature.RELEASES);
 
     private static CommandKind named(String intent) {
       return CommandKind.<CreateProcessInstance>to(
@@ -207,9 +203,9 @@ public sealed interface InstanceCommand extends Command
 
     @Override
     public CommandKind kind() {
-      if (webhook != null) return result == null ? OF_WEBHOOK : OF_WEBHOOK_WITH_RESULT;
-      if (!versionTag.isEmpty()) return TAGGED;
-      return isPlain() && result != null ? WITH_RESULT : KIND;
+      return result != null && (webhook != null || (versionTag.isEmpty() && isPlain()))
+          ? WITH_RESULT
+          : KIND;
     }
 
     @Override
@@ -265,8 +261,6 @@ public sealed interface InstanceCommand extends Command
             .endingWork()
             .byPeople();
 
-    private static final CommandKind WITH_REASON = KIND.needing(Feature.NOTES);
-
     /// A cancellation without a reason.
     public CancelProcessInstance(long processInstanceKey) {
       this(processInstanceKey, "");
@@ -274,7 +268,7 @@ public sealed interface InstanceCommand extends Command
 
     @Override
     public CommandKind kind() {
-      return reason.isEmpty() ? KIND : WITH_REASON;
+      return KIND;
     }
   }
 
@@ -290,8 +284,7 @@ public sealed interface InstanceCommand extends Command
                         .described("businessId"))
             .refusedWhileSuspended()
             .sizeNotCounted()
-            .byPeople()
-            .needing(Feature.BUSINESS_IDS);
+            .byPeople();
 
     @Override
     public CommandKind kind() {

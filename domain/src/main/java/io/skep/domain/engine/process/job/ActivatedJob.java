@@ -35,11 +35,10 @@ public record ActivatedJob(
     Extras extras) {
 
   /// The name among an activation's `fetchVariables` that asks for [#rules] and
-  /// [#typeHasRetryPolicy]. Gateways up to 0.5 cannot read these, and do not ask. Brokers up to 0.5
-  /// find no such variable, so the same command works throughout a rolling upgrade.
+  /// [#typeHasRetryPolicy].
   public static final String FETCH_RULES = "skep:rules";
 
-  /// What few jobs have. Gateways before schema version 7 cannot read it.
+  /// What few jobs have.
   ///
   /// @param leaseToken empty without a lease
   /// @param businessId empty if there is none
@@ -111,8 +110,7 @@ public record ActivatedJob(
         new Extras(priority(), leaseToken(), businessId(), secrets, rules(), typeHasRetryPolicy()));
   }
 
-  /// The effective rules of its process version; `null` without [#FETCH_RULES], or from a broker
-  /// before 0.6.
+  /// The effective rules of its process version; `null` without [#FETCH_RULES].
   public @Nullable ModelRules rules() {
     return extras == null ? null : extras.rules();
   }

@@ -3,7 +3,6 @@ package io.skep.domain.engine.process.job;
 import io.skep.domain.encoding.Reshaped;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Tenants;
 import io.skep.domain.engine.kernel.audit.Act;
 import io.skep.domain.engine.kernel.audit.Subject;
@@ -89,8 +88,6 @@ public sealed interface JobCommand extends Command {
       implements HandOutJobs {
     private static final CommandKind KIND =
         CommandKind.ofMembers("JOB_BATCH", "ACTIVATE").naming("maxJobs", "maxJobsToActivate");
-    private static final CommandKind LIMITED = KIND.needing(Feature.PERMISSIONS);
-    private static final CommandKind LEASING = KIND.needing(Feature.JOB_LEASES);
 
     /// For the jobs of all processes.
     public ActivateJobs(
@@ -127,8 +124,7 @@ public sealed interface JobCommand extends Command {
 
     @Override
     public CommandKind kind() {
-      if (withLease) return LEASING;
-      return processes == null ? KIND : LIMITED;
+      return KIND;
     }
 
     /// The same request for the jobs of other processes, `null` for all.
@@ -163,8 +159,8 @@ public sealed interface JobCommand extends Command {
   }
 
   /// Waits for jobs that a worker wants pushed. A gateway sends it without keys; the partition's
-  /// leader keeps it until there are jobs, puts in their keys, and only then has it run. With
-  /// [Feature#JOBS_BY_KEY], a gateway can name the keys itself; the request then runs at once.
+  /// leader keeps it until there are jobs, puts in their keys, and only then has it run. A gateway
+  /// can also name the keys itself; the request then runs at once.
   ///
   /// @param streamId by which the gateway tells its streams apart, or [#NO_STREAM]
   /// @param tenantIds one; whoever wants the jobs of several opens a stream for each
@@ -189,13 +185,10 @@ public sealed interface JobCommand extends Command {
     public static final int MOST_FETCHED = 32;
 
     private static final CommandKind KIND = CommandKind.ofMembers("JOB_BATCH", "ACTIVATE");
-    private static final CommandKind LIMITED = KIND.needing(Feature.PERMISSIONS);
-    private static final CommandKind LEASING = KIND.needing(Feature.JOB_LEASES);
 
     @Override
     public CommandKind kind() {
-      if (withLease) return LEASING;
-      return processes == null ? KIND : LIMITED;
+      return KIND;
     }
 
     /// The same request for the jobs of other processes, `null` for all.
@@ -274,7 +267,6 @@ public sealed interface JobCommand extends Command {
                 c -> Footprint.of(c.variables()) + Footprint.ofResult(c.result()),
                 InstanceSizeLimit::refusesCompletion)
             .endingWork();
-    private static final CommandKind LATER = KIND.needing(Feature.JOB_LEASES);
 
     /// Without a lease token and a business id.
     public CompleteJob(long jobKey, JsonObject variables, JobResult result) {
@@ -286,7 +278,7 @@ public sealed interface JobCommand extends Command {
       this(jobKey, variables, null);
     }
 
-    /// Whether it has a component that needs [Feature#JOB_LEASES].
+    /// Whether it has a component that its short stored forms lack.
     public boolean hasLeaseOrBusinessId() {
       return !leaseToken.isEmpty() || !businessId.isEmpty();
     }
@@ -316,7 +308,7 @@ public sealed interface JobCommand extends Command {
 
     @Override
     public CommandKind kind() {
-      return hasLeaseOrBusinessId() ? LATER : KIND;
+      return KIND;
     }
   }
 
@@ -349,7 +341,6 @@ public sealed interface JobCommand extends Command {
                 c -> Footprint.of(c.variables()) + Footprint.of(c.errorMessage()),
                 (c, turn) -> InstanceSizeLimit.refusesJob(c.jobKey(), c.variables(), true, turn))
             .endingWork();
-    private static final CommandKind LEASED = KIND.needing(Feature.JOB_LEASES);
 
     /// Without a lease token.
     public FailJob(
@@ -359,7 +350,7 @@ public sealed interface JobCommand extends Command {
 
     @Override
     public CommandKind kind() {
-      return leaseToken.isEmpty() ? KIND : LEASED;
+      return KIND;
     }
   }
 
@@ -381,7 +372,6 @@ public sealed interface JobCommand extends Command {
             .size(
                 c -> Footprint.of(c.variables()) + Footprint.of(c.errorMessage()),
                 (c, turn) -> InstanceSizeLimit.refusesJob(c.jobKey(), c.variables(), false, turn));
-    private static final CommandKind LEASED = KIND.needing(Feature.JOB_LEASES);
 
     /// Without a lease token.
     public ThrowError(long jobKey, String errorCode, String errorMessage, JsonObject variables) {
@@ -390,7 +380,7 @@ public sealed interface JobCommand extends Command {
 
     @Override
     public CommandKind kind() {
-      return leaseToken.isEmpty() ? KIND : LEASED;
+      return KIND;
     }
   }
 

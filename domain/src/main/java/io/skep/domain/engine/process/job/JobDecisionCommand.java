@@ -2,7 +2,6 @@ package io.skep.domain.engine.process.job;
 
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
-import io.skep.domain.engine.Feature;
 
 /// Commands that update a job or end its backoff. They are separate from [JobCommand], whose wire
 /// format is fixed.
@@ -24,8 +23,7 @@ public sealed interface JobDecisionCommand extends Command {
   /// Ends a job's backoff, so that it can be activated now.
   record EndBackoff(long jobKey) implements JobDecisionCommand {
     private static final CommandKind KIND =
-        JobCommand.ofUpdate("RECUR_AFTER_BACKOFF", EndBackoff::jobKey, "retried now")
-            .needing(Feature.RETRY_POLICIES);
+        JobCommand.ofUpdate("RECUR_AFTER_BACKOFF", EndBackoff::jobKey, "retried now");
 
     @Override
     public CommandKind kind() {
@@ -38,8 +36,7 @@ public sealed interface JobDecisionCommand extends Command {
   /// @param leaseToken has to be that of the job's lease; empty for no such check
   record ChangeJob(long jobKey, JobChanges changes, String leaseToken)
       implements JobDecisionCommand {
-    private static final CommandKind KIND =
-        JobCommand.ofUpdate("UPDATE", ChangeJob::jobKey, "").needing(Feature.JOB_LEASES);
+    private static final CommandKind KIND = JobCommand.ofUpdate("UPDATE", ChangeJob::jobKey, "");
 
     @Override
     public CommandKind kind() {

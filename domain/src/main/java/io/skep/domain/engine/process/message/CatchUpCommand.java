@@ -2,7 +2,6 @@ package io.skep.domain.engine.process.message;
 
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
-import io.skep.domain.engine.Feature;
 import org.jspecify.annotations.NullMarked;
 
 /// The commands of [CatchUps].
@@ -13,7 +12,7 @@ public sealed interface CatchUpCommand extends Command {
   /// report arrives after the buffered message that the subscription gets, if there is one.
   record QueryBuffer(long processInstanceKey, long catchUpKey, long subscriptionKey)
       implements CatchUpCommand {
-    private static final CommandKind KIND = CommandKind.ofMembers().needing(Feature.CATCH_UP);
+    private static final CommandKind KIND = CommandKind.ofMembers();
 
     @Override
     public CommandKind kind() {
@@ -32,7 +31,7 @@ public sealed interface CatchUpCommand extends Command {
       long messageKey,
       long publishedAtMs)
       implements CatchUpCommand {
-    private static final CommandKind KIND = CommandKind.ofMembers().needing(Feature.CATCH_UP);
+    private static final CommandKind KIND = CommandKind.ofMembers();
 
     @Override
     public CommandKind kind() {

@@ -3,7 +3,6 @@ package io.skep.domain.engine.process.message;
 import io.skep.domain.cluster.Destination.OfCorrelationKey;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.kernel.permission.CommandPermits;
 import io.skep.domain.engine.kernel.trace.TraceContext;
 import io.skep.domain.engine.process.element.EventDelivery;
@@ -48,9 +47,6 @@ public sealed interface CorrelationCommand extends Command {
                         c.businessId,
                         c.skipsStartEvents))
             .size(Adds.MESSAGES, c -> Footprint.of(c.variables()));
-    private static final CommandKind WITH_BUSINESS_ID = KIND.needing(Feature.BUSINESS_IDS);
-    private static final CommandKind WITHOUT_STARTS =
-        KIND.needing(Feature.CORRELATIONS_WITHOUT_STARTS);
 
     /// A message that also starts processes.
     public CorrelateAtOnce(
@@ -70,8 +66,7 @@ public sealed interface CorrelationCommand extends Command {
 
     @Override
     public CommandKind kind() {
-      if (skipsStartEvents) return WITHOUT_STARTS;
-      return businessId.isEmpty() ? KIND : WITH_BUSINESS_ID;
+      return KIND;
     }
   }
 

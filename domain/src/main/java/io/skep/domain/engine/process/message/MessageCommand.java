@@ -3,7 +3,6 @@ package io.skep.domain.engine.process.message;
 import io.skep.domain.cluster.Destination.OfCorrelationKey;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.kernel.permission.CommandPermits;
 import io.skep.domain.engine.kernel.trace.TraceContext;
 import io.skep.domain.engine.process.element.EventDelivery;
@@ -52,7 +51,6 @@ public sealed interface MessageCommand extends Command {
                         c.tenantId,
                         c.businessId))
             .size(Adds.MESSAGES, c -> Footprint.of(c.variables()));
-    private static final CommandKind WITH_BUSINESS_ID = KIND.needing(Feature.BUSINESS_IDS);
 
     /// A message without a business id.
     public PublishMessage(
@@ -67,7 +65,7 @@ public sealed interface MessageCommand extends Command {
 
     @Override
     public CommandKind kind() {
-      return businessId.isEmpty() ? KIND : WITH_BUSINESS_ID;
+      return KIND;
     }
   }
 
@@ -107,8 +105,7 @@ public sealed interface MessageCommand extends Command {
                         c.tenantId,
                         c.businessId,
                         c.takers))
-            .size(Adds.MESSAGES, c -> Footprint.of(c.variables()))
-            .needing(Feature.IMPORTED_MESSAGES);
+            .size(Adds.MESSAGES, c -> Footprint.of(c.variables()));
 
     @Override
     public CommandKind kind() {
@@ -160,8 +157,7 @@ public sealed interface MessageCommand extends Command {
 
   /// The instance is suspended: messages pass it over until its subscription is opened again.
   record PauseSubscription(long subscriptionKey) implements MessageCommand {
-    private static final CommandKind KIND =
-        CommandKind.ofMembers().needing(Feature.PAUSED_SUBSCRIPTIONS);
+    private static final CommandKind KIND = CommandKind.ofMembers();
 
     @Override
     public CommandKind kind() {
@@ -182,7 +178,7 @@ public sealed interface MessageCommand extends Command {
   /// The instance was migrated to a process with another id.
   record MigrateSubscription(long subscriptionKey, String bpmnProcessId) implements MessageCommand {
     private static final CommandKind KIND =
-        CommandKind.ofMembers("MESSAGE_SUBSCRIPTION", "MIGRATE").needing(Feature.MIGRATED_MESSAGES);
+        CommandKind.ofMembers("MESSAGE_SUBSCRIPTION", "MIGRATE");
 
     @Override
     public CommandKind kind() {

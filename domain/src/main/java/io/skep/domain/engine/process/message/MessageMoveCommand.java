@@ -3,7 +3,6 @@ package io.skep.domain.engine.process.message;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -18,8 +17,7 @@ public sealed interface MessageMoveCommand extends Command {
   /// @param lastKey the sender's last key. The receiver's next keys have higher counters
   record TakeOverMessage(long messageKey, MessageContent content, List<String> takers, long lastKey)
       implements MessageMoveCommand {
-    private static final CommandKind KIND =
-        CommandKind.ofMembers().endingWork().needing(Feature.MOVABLE_SLOTS);
+    private static final CommandKind KIND = CommandKind.ofMembers().endingWork();
 
     @Override
     public CommandKind kind() {
@@ -32,8 +30,7 @@ public sealed interface MessageMoveCommand extends Command {
   /// @param lastKey as in [TakeOverMessage]
   record TakeOverSubscription(MovedSubscription subscription, long lastKey)
       implements MessageMoveCommand {
-    private static final CommandKind KIND =
-        CommandKind.ofMembers().endingWork().needing(Feature.MOVABLE_SLOTS);
+    private static final CommandKind KIND = CommandKind.ofMembers().endingWork();
 
     @Override
     public CommandKind kind() {
@@ -43,8 +40,7 @@ public sealed interface MessageMoveCommand extends Command {
 
   /// To the new owner: the next message in the queue of a subscription that it has taken over.
   record TakeOverQueued(long subscriptionKey, QueuedMessage message) implements MessageMoveCommand {
-    private static final CommandKind KIND =
-        CommandKind.ofMembers().endingWork().needing(Feature.MOVABLE_SLOTS);
+    private static final CommandKind KIND = CommandKind.ofMembers().endingWork();
 
     @Override
     public CommandKind kind() {
@@ -58,8 +54,7 @@ public sealed interface MessageMoveCommand extends Command {
   record HoldStartLock(
       StartLockTable.Subject subject, long processInstanceKey, String formerProcessId)
       implements MessageMoveCommand {
-    private static final CommandKind KIND =
-        CommandKind.ofMembers().endingWork().needing(Feature.MOVABLE_SLOTS);
+    private static final CommandKind KIND = CommandKind.ofMembers().endingWork();
 
     @Override
     public CommandKind kind() {
@@ -70,8 +65,7 @@ public sealed interface MessageMoveCommand extends Command {
   /// To the home of a correlation key: an instance no longer holds a start lock.
   record ReleaseStartLock(StartLockTable.Subject subject, long processInstanceKey)
       implements MessageMoveCommand {
-    private static final CommandKind KIND =
-        CommandKind.ofMembers().endingWork().needing(Feature.MOVABLE_SLOTS);
+    private static final CommandKind KIND = CommandKind.ofMembers().endingWork();
 
     @Override
     public CommandKind kind() {
@@ -85,8 +79,7 @@ public sealed interface MessageMoveCommand extends Command {
   record AnswerCorrelation(
       long request, Answer.@Nullable MessageTaken taken, @Nullable Rejection rejection)
       implements MessageMoveCommand {
-    private static final CommandKind KIND =
-        CommandKind.ofMembers().endingWork().needing(Feature.MOVABLE_SLOTS);
+    private static final CommandKind KIND = CommandKind.ofMembers().endingWork();
 
     @Override
     public CommandKind kind() {

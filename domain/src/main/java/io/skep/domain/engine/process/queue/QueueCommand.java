@@ -2,13 +2,12 @@ package io.skep.domain.engine.process.queue;
 
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
-import io.skep.domain.engine.Feature;
 import java.util.List;
 
 /// The choices of a leader about whose work runs next. They depend on its clock and its heap, so
 /// they reach the replicas through the log.
 public sealed interface QueueCommand extends Command {
-  CommandKind KIND = CommandKind.ofMembers().endingWork().needing(Feature.PROCESS_QUEUES);
+  CommandKind KIND = CommandKind.ofMembers().endingWork();
 
   @Override
   default CommandKind kind() {

@@ -4,7 +4,6 @@ import io.skep.domain.cluster.Destination.Any;
 import io.skep.domain.cluster.Destination.Fixed;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.kernel.permission.CommandPermits;
 import io.skep.domain.engine.kernel.permission.OnlyProcesses;
 import io.skep.domain.engine.process.element.EventDelivery;
@@ -43,8 +42,7 @@ public sealed interface SignalCommand extends Command {
             .roleOnly()
             .notAudited()
             .runsWhileSuspended()
-            .sizeNotCounted()
-            .needing(Feature.PERMISSIONS);
+            .sizeNotCounted();
 
     @Override
     public CommandKind kind() {

@@ -4,7 +4,6 @@ import io.skep.domain.cluster.Destination.Fixed;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.kernel.audit.Act;
 import io.skep.domain.engine.kernel.audit.Subject;
 import io.skep.domain.engine.kernel.audit.Verb;
@@ -62,8 +61,7 @@ public sealed interface TimerCommand extends Command {
                 (c, state) -> TimerActs.contextOf(c.timerKey(), state))
             .refusedWhileSuspended(PartKind.TIMER)
             .sizeNotCounted()
-            .byPeople()
-            .needing(Feature.TIMER_CONTROL);
+            .byPeople();
 
     @Override
     public CommandKind kind() {
@@ -85,8 +83,7 @@ public sealed interface TimerCommand extends Command {
             .runsWhileSuspended()
             .sizeNotCounted()
             .naming("dueAtMs", "dueDate")
-            .byPeople()
-            .needing(Feature.TIMER_CONTROL);
+            .byPeople();
 
     @Override
     public CommandKind kind() {
@@ -133,8 +130,7 @@ public sealed interface TimerCommand extends Command {
             c -> new Context.OfSetting(tenantId.apply(c), processId.apply(c)))
         .runsWhileSuspended()
         .sizeNotCounted()
-        .byPeople()
-        .needing(Feature.TIMER_CONTROL);
+        .byPeople();
   }
 
   /// Something due met a fault in the engine and is tried again later. Never comes from outside.

@@ -3,7 +3,6 @@ package io.skep.domain.engine.process.usertask;
 import io.skep.domain.access.TaskAction;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.kernel.audit.Act;
 import io.skep.domain.engine.kernel.audit.AuditActions;
 import io.skep.domain.engine.kernel.audit.Subject;
@@ -102,8 +101,7 @@ public sealed interface UserTaskCommand extends Command {
             .notAudited()
             .refusedWhileSuspended(SuspensionGate::elementOfTask)
             .variables((c, f) -> new SaveTaskDraft(c.userTaskKey, f.filter(c.variables)))
-            .sizeNotCounted()
-            .needing(Feature.TASK_DRAFTS_AND_JOB_ASSIGNEES);
+            .sizeNotCounted();
 
     @Override
     public String action() {
@@ -127,8 +125,7 @@ public sealed interface UserTaskCommand extends Command {
             .permission(TaskAction.COMPLETE.permits(), TaskPermissions::check)
             .notAudited()
             .refusedWhileSuspended(SuspensionGate::elementOfTask)
-            .sizeNotCounted()
-            .needing(Feature.PERSONAL_POSTPONEMENTS);
+            .sizeNotCounted();
 
     @Override
     public String action() {

@@ -2,7 +2,6 @@ package io.skep.domain.engine.process.variable;
 
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.kernel.audit.AuditActions;
 import io.skep.domain.engine.kernel.audit.Subject;
 import io.skep.domain.engine.kernel.permission.CommandPermits;
@@ -39,7 +38,6 @@ public sealed interface VariableCommand extends Command {
                     InstanceSizeLimit.refuses(
                         c.elementInstanceKey(), c.variables(), c.local(), turn))
             .byPeople();
-    private static final CommandKind EXPECTING = KIND.needing(Feature.EXPECTED_VALUES);
 
     /// Sets the variables whatever their values are.
     public SetVariables(long elementInstanceKey, JsonObject variables, boolean local) {
@@ -48,7 +46,7 @@ public sealed interface VariableCommand extends Command {
 
     @Override
     public CommandKind kind() {
-      return expected == null ? KIND : EXPECTING;
+      return KIND;
     }
   }
 }

@@ -1,6 +1,5 @@
 package io.skep.domain.engine.admin.envelope;
 
-import static io.skep.domain.engine.admin.envelope.CommandContext.logicNeeded;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -14,7 +13,6 @@ import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.admin.envelope.CommandContext.GatewayNumber;
 import io.skep.domain.engine.admin.idempotency.KeyedRequest;
-import io.skep.domain.engine.admin.slot.SlotCommand.MoveSlots;
 import io.skep.domain.engine.kernel.permission.Permissions;
 import io.skep.domain.engine.kernel.trace.TraceContext;
 import io.skep.domain.engine.process.instance.InstanceCommand.CancelProcessInstance;
@@ -76,21 +74,6 @@ class CommandContextTest {
 
     // then
     assertEquals(List.of(Envelope.class.getPermittedSubclasses()), written);
-  }
-
-  @Test
-  void shouldNeedTheHighestLogicVersionOfTheCommandAndItsContext() {
-    Command plain = Envelopes.restricted(Envelopes.referenced(CANCEL, 7), List.of("a"));
-    Command traced = new TracedCommand(CANCEL, TRACE);
-
-    assertEquals(1, logicNeeded(Envelopes.named(plain, "ada")));
-    assertEquals(6, logicNeeded(new PermittedCommand(CANCEL, Permissions.NONE)));
-    assertEquals(6, logicNeeded(Envelopes.attributed(plain, "ada", false, "", false)));
-    assertEquals(7, logicNeeded(Envelopes.attributed(plain, "ada", false, "cancel", false)));
-    assertEquals(8, logicNeeded(Envelopes.attributed(traced, "ada", false, "cancel", false)));
-    assertEquals(11, logicNeeded(Envelopes.keyed(traced, KEY)));
-    assertEquals(11, logicNeeded(Envelopes.numbered(CANCEL, 5, 6)));
-    assertEquals(13, logicNeeded(Envelopes.numbered(new MoveSlots(2), 5, 6)));
   }
 
   @Test

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.skep.domain.encoding.RecordForm;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.FakeDecisions;
 import io.skep.domain.engine.ModelBuilder;
@@ -85,23 +84,6 @@ class ReleaseCommandsTest {
                             each.version().otherVersion(),
                             each.isChanged()))
             .toList());
-  }
-
-  @Test
-  void shouldWriteAStatusThatAGatewayOfRelease05CanRead() {
-    long key = shop.stage(second);
-    cluster.change(rollOut(key, 500));
-    stop(key);
-
-    Rollout former =
-        ReleaseStatus.of("order", TENANT, cluster.first().state())
-            .getFirst()
-            .withoutReleases()
-            .rollout();
-
-    // The first byte is the number of components plus one.
-    assertEquals(11, RecordForm.of(Rollout.class).toBytes(former)[0]);
-    assertEquals(3, RecordForm.of(Rollout.GuardStop.class).toBytes(former.stop())[0]);
   }
 
   @Test

@@ -3,7 +3,6 @@ package io.skep.domain.engine.admin.rollout;
 import static io.skep.domain.engine.EngineFixture.START_MS;
 import static io.skep.domain.engine.EngineFixture.TENANT;
 import static io.skep.domain.engine.EngineFixture.assertRejected;
-import static io.skep.domain.engine.EngineFixture.createCommand;
 import static io.skep.domain.engine.admin.rollout.Releases.ID;
 import static io.skep.domain.engine.admin.rollout.Releases.guarded;
 import static io.skep.domain.engine.admin.rollout.Releases.order;
@@ -18,7 +17,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.EngineFixture.Step;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.admin.audit.AuditEvent;
@@ -39,7 +37,6 @@ import io.skep.domain.engine.process.deployment.rollout.RolloutCommand.RollOutVe
 import io.skep.domain.engine.process.deployment.rollout.RolloutFigures;
 import io.skep.domain.engine.process.deployment.rollout.RolloutGuard;
 import io.skep.domain.engine.process.deployment.rollout.Rollouts;
-import io.skep.domain.engine.process.instance.InstanceCommand.CreateProcessInstance;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -340,18 +337,6 @@ class RolloutChangesTest {
 
   private static RollOutVersion ofProcess(int number, String condition) {
     return new RollOutVersion(TENANT, "p" + number, 0, 0, 500, condition, false, null, false);
-  }
-
-  @Test
-  void shouldNeedTheFeatureOnlyForCommandsThatUseIt() {
-    int needed = Feature.ROLLOUTS.sinceLogic();
-    CreateProcessInstance create = createCommand(ID, "{}");
-    var stage = new DeployResources(List.of(), TENANT, true);
-
-    for (Command command : List.of(stage, create.tagged("a"), rollOut(1), promote(0), rollBack(0)))
-      assertEquals(needed, command.kind().sinceLogic(), command::toString);
-    for (Command command : List.of(new DeployResources(List.of(), TENANT), create.tagged("")))
-      assertEquals(1, command.kind().sinceLogic(), command::toString);
   }
 
   @ParameterizedTest

@@ -10,11 +10,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Answer.ChangeTried;
 import io.skep.domain.engine.EngineFixture;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.ModelBuilder;
 import io.skep.domain.engine.Rejection;
-import io.skep.domain.engine.operation.batch.BatchCommand.CreateBatch;
-import io.skep.domain.engine.operation.batch.BatchWork;
 import io.skep.domain.engine.operation.dryrun.DryRun;
 import io.skep.domain.engine.operation.dryrun.OutdatedJob;
 import io.skep.domain.engine.operation.modification.ModificationCommand.MigrateProcessInstance;
@@ -210,18 +207,5 @@ class MigratedJobsTest {
     model.userTask("task", NOBODY);
     for (String type : types.split(" ", -1)) if (!type.isEmpty()) model.heardBy(kind, type);
     return model;
-  }
-
-  @Test
-  void shouldWaitUntilAllBrokersCanRecreateJobs() {
-    int needed = Feature.RECREATED_JOBS.sinceLogic();
-    var command = new MigrateProcessInstance(1, 2, List.of(), List.of("typo"));
-    var batch =
-        new CreateBatch(1, 0, BatchWork.migrating(2, List.of(), List.of("typo")), List.of());
-
-    assertEquals(needed, command.kind().sinceLogic());
-    assertEquals(needed, new DryRun(command).kind().sinceLogic());
-    assertEquals(needed, batch.kind().sinceLogic());
-    assertEquals(1, new MigrateProcessInstance(1, 2, List.of()).kind().sinceLogic());
   }
 }

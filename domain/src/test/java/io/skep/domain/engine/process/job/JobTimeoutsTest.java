@@ -132,14 +132,6 @@ class JobTimeoutsTest {
     partition.assertNothingLeft();
   }
 
-  @Test
-  void shouldNeedLogicVersion11OnlyForAPolicyWithALimit() {
-    var withoutLimit = RetryPolicy.parse("PT1S", "", "", "", List.of());
-
-    assertEquals(11, new SetRetryPolicy(TENANT, "pay", maxTimeouts("1")).kind().sinceLogic());
-    assertTrue(new SetRetryPolicy(TENANT, "pay", withoutLimit).kind().sinceLogic() < 11);
-  }
-
   @ParameterizedTest
   @ValueSource(strings = {"0", "-1", "1.5", "1000001", "99999999999", "many"})
   void shouldRejectAnInvalidLimit(String count) {

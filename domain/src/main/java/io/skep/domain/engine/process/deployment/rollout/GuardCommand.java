@@ -2,7 +2,6 @@ package io.skep.domain.engine.process.deployment.rollout;
 
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
-import io.skep.domain.engine.Feature;
 import org.jspecify.annotations.Nullable;
 
 /// The commands with which partitions report their counts for the guard of a rollout.
@@ -16,8 +15,7 @@ public sealed interface GuardCommand extends Command {
   record ReportGuardSample(
       long rolloutId, RolloutFigures figures, GuardSample sample, @Nullable GuardFinding stop)
       implements GuardCommand {
-    private static final CommandKind KIND =
-        CommandKind.ofMembers().endingWork().needing(Feature.COMPARING_GUARD);
+    private static final CommandKind KIND = CommandKind.ofMembers().endingWork();
 
     @Override
     public CommandKind kind() {

@@ -87,28 +87,6 @@ public record ReleaseStatus(
         tenantId, bpmnProcessId, defaultVersion, withheld, rollout, figures, all);
   }
 
-  /// A copy that a gateway of release 0.5 can read.
-  public ReleaseStatus withoutReleases() {
-    if (rollout == null) return this;
-    Rollout.GuardStop stop = rollout.stop();
-    var former =
-        new Rollout(
-            rollout.id(),
-            rollout.version(),
-            rollout.candidateKey(),
-            rollout.defaultKey(),
-            rollout.share(),
-            rollout.condition(),
-            rollout.guard(),
-            rollout.startedAtMs(),
-            rollout.audited(),
-            stop == null ? null : new Rollout.GuardStop(stop.atMs(), stop.figures()),
-            0,
-            List.of());
-    return new ReleaseStatus(
-        tenantId, bpmnProcessId, defaultVersion, withheld, former, figures, warnings);
-  }
-
   static RolloutFigures figuresOf(@Nullable Rollout rollout, State state) {
     if (rollout == null) return RolloutFigures.NONE;
     Rollout.GuardStop stop = rollout.stop();

@@ -4,7 +4,6 @@ import io.skep.domain.cluster.Destination;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.State;
 import io.skep.domain.engine.kernel.audit.Act;
 import io.skep.domain.engine.kernel.audit.Subject;
@@ -149,10 +148,9 @@ public sealed interface RolloutCommand extends Command {
       implements RolloutCommand {
     private static final CommandKind KIND =
         ofDeployers(
-                (SetStagingPolicy c, State _) -> c.act(),
-                SetStagingPolicy::act,
-                (c, _) -> new Context.OfSetting(c.tenantId, c.bpmnProcessId))
-            .needing(Feature.RELEASES);
+            (SetStagingPolicy c, State _) -> c.act(),
+            SetStagingPolicy::act,
+            (c, _) -> new Context.OfSetting(c.tenantId, c.bpmnProcessId));
 
     private Act act() {
       return Act.on(Subject.RESOURCE, Verb.UPDATE, bpmnProcessId)
@@ -168,8 +166,7 @@ public sealed interface RolloutCommand extends Command {
   /// Reports the totals of one partition to partition 1, which then checks the guard.
   record ReportRolloutFigures(long rolloutId, int partitionId, RolloutFigures figures)
       implements RolloutCommand {
-    private static final CommandKind KIND =
-        CommandKind.ofMembers().endingWork().needing(Feature.ROLLOUTS);
+    private static final CommandKind KIND = CommandKind.ofMembers().endingWork();
 
     @Override
     public CommandKind kind() {
@@ -180,8 +177,7 @@ public sealed interface RolloutCommand extends Command {
   /// Reports the [MappingFallbacks] of one partition to partition 1.
   record ReportMappingFallbacks(long rolloutId, int partitionId, long count)
       implements RolloutCommand {
-    private static final CommandKind KIND =
-        CommandKind.ofMembers().endingWork().needing(Feature.RELEASES);
+    private static final CommandKind KIND = CommandKind.ofMembers().endingWork();
 
     @Override
     public CommandKind kind() {
@@ -191,11 +187,10 @@ public sealed interface RolloutCommand extends Command {
 
   private static CommandKind ofClients(String action) {
     return ofDeployers(
-            (ChangeRelease c, State state) ->
-                act(c.bpmnProcessId(), action + ReleaseChoices.describe(c, state)),
-            c -> act(c.bpmnProcessId(), action),
-            (c, _) -> new Context.OfSetting(c.tenantId(), c.bpmnProcessId()))
-        .needing(Feature.ROLLOUTS);
+        (ChangeRelease c, State state) ->
+            act(c.bpmnProcessId(), action + ReleaseChoices.describe(c, state)),
+        c -> act(c.bpmnProcessId(), action),
+        (c, _) -> new Context.OfSetting(c.tenantId(), c.bpmnProcessId()));
   }
 
   private static CommandKind ofReleases(String action) {
@@ -204,8 +199,7 @@ public sealed interface RolloutCommand extends Command {
                 act("" + c.deploymentKey(), action + ReleaseChoices.describe(c, state)),
             c -> act("" + c.deploymentKey(), action),
             (c, state) -> new Context.OfSetting(ReleaseChoices.tenantOf(c, state), ""))
-        .byKey()
-        .needing(Feature.RELEASES);
+        .byKey();
   }
 
   /// A caller who may deploy decides the default version anyway. These commands are accepted under

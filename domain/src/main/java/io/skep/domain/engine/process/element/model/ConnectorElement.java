@@ -58,8 +58,7 @@ public record ConnectorElement(
     return "";
   }
 
-  /// The same element with the rules of its version, as its first property. Gateways up to 0.5
-  /// ignore that property, whereas they could not read a new component.
+  /// The same element with the rules of its version, as its first property.
   public ConnectorElement with(ModelRules rules) {
     var all = new ArrayList<>(properties);
     all.addFirst(new Property(ModelRules.PROPERTY, rules.release()));
@@ -67,7 +66,7 @@ public record ConnectorElement(
   }
 
   /// The same element with a property that says that its version is the candidate of a running
-  /// rollout. Gateways up to 0.5 ignore that property too.
+  /// rollout.
   public ConnectorElement asOfCandidate() {
     var all = new ArrayList<>(properties);
     all.add(CANDIDATE);
@@ -79,7 +78,7 @@ public record ConnectorElement(
     return properties.contains(CANDIDATE);
   }
 
-  /// The rules that [#with] has added; `null` for an element from a broker before 0.6.
+  /// The rules that [#with] has added; `null` if it has added none.
   public @Nullable ModelRules rules() {
     return ModelRules.named(property(ModelRules.PROPERTY));
   }

@@ -3,7 +3,6 @@ package io.skep.domain.engine.process.instance.note;
 import io.skep.domain.access.TaskAction;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.kernel.audit.Act;
 import io.skep.domain.engine.kernel.audit.Subject;
 import io.skep.domain.engine.kernel.audit.Verb;
@@ -24,8 +23,7 @@ public sealed interface NoteCommand extends Command {
                 c -> auditEntry(Subject.PROCESS_INSTANCE, c.processInstanceKey(), "note added"))
             .runsWhileSuspended()
             .size(Adds.OTHER_STATE, _ -> 0)
-            .byPeople()
-            .needing(Feature.NOTES);
+            .byPeople();
 
     @Override
     public CommandKind kind() {
@@ -41,8 +39,7 @@ public sealed interface NoteCommand extends Command {
             .audited(c -> auditEntry(Subject.INCIDENT, c.incidentKey(), "note added"))
             .runsWhileSuspended()
             .size(Adds.OTHER_STATE, _ -> 0)
-            .byPeople()
-            .needing(Feature.NOTES);
+            .byPeople();
 
     @Override
     public CommandKind kind() {
@@ -60,8 +57,7 @@ public sealed interface NoteCommand extends Command {
             .audited(c -> auditEntry(Subject.USER_TASK, c.userTaskKey(), "note added"))
             .runsWhileSuspended()
             .size(Adds.OTHER_STATE, _ -> 0)
-            .byPeople()
-            .needing(Feature.NOTES);
+            .byPeople();
 
     @Override
     public CommandKind kind() {
@@ -78,8 +74,7 @@ public sealed interface NoteCommand extends Command {
                 c -> auditEntry(Subject.PROCESS_INSTANCE, c.processInstanceKey(), "note deleted"))
             .runsWhileSuspended()
             .sizeNotCounted()
-            .byPeople()
-            .needing(Feature.NOTES);
+            .byPeople();
 
     @Override
     public CommandKind kind() {
@@ -97,8 +92,7 @@ public sealed interface NoteCommand extends Command {
             .audited(c -> auditEntry(Subject.USER_TASK, c.userTaskKey(), "note deleted"))
             .runsWhileSuspended()
             .sizeNotCounted()
-            .byPeople()
-            .needing(Feature.NOTES);
+            .byPeople();
 
     @Override
     public CommandKind kind() {

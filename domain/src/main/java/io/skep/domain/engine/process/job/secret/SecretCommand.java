@@ -4,7 +4,6 @@ import io.skep.domain.cluster.Destination;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
-import io.skep.domain.engine.Feature;
 import java.util.List;
 
 /// Commands with which gateways report jobs whose secrets they could not resolve.
@@ -20,8 +19,7 @@ public sealed interface SecretCommand extends Command {
             .runsWhileSuspended()
             .sizeNotCounted()
             .byKey()
-            .endingWork()
-            .needing(Feature.SECRETS);
+            .endingWork();
 
     @Override
     public CommandKind kind() {

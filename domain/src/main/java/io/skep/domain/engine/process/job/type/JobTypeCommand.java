@@ -5,7 +5,6 @@ import io.skep.domain.cluster.Destination;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.kernel.audit.Act;
 import io.skep.domain.engine.kernel.audit.Subject;
 import io.skep.domain.engine.kernel.audit.Verb;
@@ -51,7 +50,6 @@ public sealed interface JobTypeCommand extends Command {
   record SetRetryPolicy(String tenantId, String type, @Nullable RetryPolicy policy)
       implements ChangeJobType {
     private static final CommandKind KIND = ofType("SET_RETRY_POLICY", SetRetryPolicy::act);
-    private static final CommandKind WITH_TIMEOUTS = KIND.needing(Feature.JOB_TIMEOUTS);
 
     private Act act() {
       return policy == null
@@ -61,7 +59,7 @@ public sealed interface JobTypeCommand extends Command {
 
     @Override
     public CommandKind kind() {
-      return policy != null && policy.maxTimeouts() != 0 ? WITH_TIMEOUTS : KIND;
+      return KIND;
     }
   }
 
@@ -137,8 +135,7 @@ public sealed interface JobTypeCommand extends Command {
         .runsWhileSuspended()
         .sizeNotCounted()
         .endingWork()
-        .byPeople()
-        .needing(Feature.JOB_LIMITS);
+        .byPeople();
   }
 
   /// A type has jobs in any process, so the permission is needed on all of them.

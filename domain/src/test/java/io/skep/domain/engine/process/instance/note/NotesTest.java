@@ -15,7 +15,6 @@ import io.skep.domain.engine.Command;
 import io.skep.domain.engine.EngineFixture;
 import io.skep.domain.engine.EngineSurvey;
 import io.skep.domain.engine.Event;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.ModelBuilder;
 import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.admin.envelope.AttributedCommand;
@@ -244,17 +243,6 @@ class NotesTest {
         reasons.stream()
             .map(note -> note.kind() + " " + note.author() + " " + note.text())
             .toList());
-  }
-
-  @Test
-  void shouldNeedTheFeatureOnlyWithAReason() {
-    int logic = Feature.NOTES.sinceLogic();
-
-    assertEquals(1, new CancelProcessInstance(1).kind().sinceLogic());
-    assertEquals(logic, new CancelProcessInstance(1, "Why").kind().sinceLogic());
-    assertEquals(1, new CreateBatch(1, 0, BatchWork.canceling(""), List.of()).kind().sinceLogic());
-    assertEquals(
-        logic, new CreateBatch(1, 0, BatchWork.canceling("Why"), List.of()).kind().sinceLogic());
   }
 
   @Test
