@@ -93,6 +93,7 @@
     <awaitility.version>4.4.1</awaitility.version>
     <awssdk.version>2.61.10</awssdk.version>
     <camunda.client.version>8.9.0</camunda.client.version>
+    <commons-io.version>2.22.0</commons-io.version>
     <dagger.version>2.61</dagger.version>
     <dmn.version>1.12.2</dmn.version>
     <feel.version>1.22.1</feel.version>
@@ -150,6 +151,11 @@
         <version>${junit.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>commons-io</groupId>
+        <artifactId>commons-io</artifactId>
+        <version>${commons-io.version}</version>
       </dependency>
       <dependency>
         <groupId>org.apache.commons</groupId>

@@ -71,6 +71,10 @@
       <artifactId>slf4j-api</artifactId>
     </dependency>
     <dependency>
+      <groupId>commons-io</groupId>
+      <artifactId>commons-io</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.skep</groupId>
       <artifactId>domain</artifactId>
       <type>test-jar</type>

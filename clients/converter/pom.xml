@@ -22,6 +22,10 @@
       <groupId>org.snakeyaml</groupId>
       <artifactId>snakeyaml-engine</artifactId>
     </dependency>
+    <dependency>
+      <groupId>commons-io</groupId>
+      <artifactId>commons-io</artifactId>
+    </dependency>
     <!-- Tests run the results in the engine, and compare expressions with JUEL itself. -->
     <dependency>
       <groupId>io.skep</groupId>

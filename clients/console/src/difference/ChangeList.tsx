@@ -36,7 +36,7 @@ function summaryOf(changes: Change[], before: string, after: string) {
     return length ? `${length} ${kind === 'moved' ? 'only moved' : kind}` : [];
   });
   if (counts.length) return `${counted(changes.length, 'difference')}: ${counts.join(', ')}.`;
-  const plain = (text: string) => text.replace(/^\uFEFF/, '').replaceAll('\r\n', '\n');
+  const plain = (text: string) => text.replaceAll('\r\n', '\n');
   return plain(before) === plain(after)
     ? 'The files are identical.'
     : 'The files differ only in layout, formatting, comments, internal IDs or the order of their elements.';

@@ -11,7 +11,7 @@ const titleOf = ({ label, key, path, id }: Component) => String(label || key || 
 
 /** Throws if the text is not a JSON object. */
 export function formItems(text: string): Map<string, Item> {
-  const form = parse(text.replace(/^\uFEFF/, ''));
+  const form = parse(text);
   if (!isObject(form)) throw new Error('The form is not a JSON object.');
   const items = new Map<string, Item>();
 

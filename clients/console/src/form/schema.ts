@@ -42,7 +42,7 @@ export interface Component {
 }
 
 export function readSchema(text: string, readOnly: boolean): Component {
-  const schema: Component = { type: 'default', components: [], ...JSON.parse(text.replace(/^\uFEFF/, '')) };
+  const schema: Component = { type: 'default', components: [], ...JSON.parse(text) };
   if (readOnly) forLooking(schema);
   return schema;
 }

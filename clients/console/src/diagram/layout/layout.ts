@@ -39,7 +39,7 @@ const reference = (element: Element, name: string) =>
 
 /** The file with a diagram for each process that has none. Returns the same text if it needs none, or is not XML. */
 export function withLayout(xml: string): string {
-  const file = new DOMParser().parseFromString(xml.replace(/^\uFEFF/, ''), 'text/xml');
+  const file = new DOMParser().parseFromString(xml, 'text/xml');
   if (file.querySelector('parsererror')) return xml;
   const root = file.documentElement;
   const byId = new Map([...file.querySelectorAll('[id]')].map((one) => [one.id, one]));

@@ -71,12 +71,10 @@ export function graphOf(root: Element, ids: string[] = []) {
 
 /** What a viewer shows is the same in all versions. */
 const asVersion13 = (xml: string) =>
-  xml
-    .replace(/^\uFEFF/, '')
-    .replace(
-      /(?<=xmlns(?::[\w.-]+)?\s*=\s*["'])https?:\/\/www\.omg\.org\/spec\/DMN\/\d+\/(MODEL|DMNDI|dmn\d*\.xsd)\/?(?=["'])/g,
-      (_, part) => (part === 'DMNDI' ? DMNDI : MODEL),
-    );
+  xml.replace(
+    /(?<=xmlns(?::[\w.-]+)?\s*=\s*["'])https?:\/\/www\.omg\.org\/spec\/DMN\/\d+\/(MODEL|DMNDI|dmn\d*\.xsd)\/?(?=["'])/g,
+    (_, part) => (part === 'DMNDI' ? DMNDI : MODEL),
+  );
 
 /** dmn-js needs an id on each rule, cell and arrow, and drops elements whose id is not ASCII or comes twice. */
 function renumber(root: Element) {

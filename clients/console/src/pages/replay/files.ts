@@ -1,4 +1,5 @@
 // The changed files that the user has chosen.
+import { decode, toBase64 } from '../../api/encoding';
 import { executableProcessIds } from '../../diagram/model';
 
 export interface ChangedFile {
@@ -12,11 +13,10 @@ export interface ChangedFile {
 
 export async function readFile(file: File): Promise<ChangedFile> {
   const bytes = new Uint8Array(await file.arrayBuffer());
-  const xml = new TextDecoder().decode(bytes);
-  const content = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
+  const xml = decode(bytes).text;
   return {
     name: file.name,
-    content,
+    content: toBase64(bytes),
     xml,
     processIds: /\.(dmn|form)$/i.test(file.name) ? [] : executableProcessIds(xml),
   };

@@ -29,7 +29,7 @@ function parse({ text, problem }: TemplateFile): Template[] {
   if (text === null) throw new Error(problem!);
   let content: unknown;
   try {
-    content = JSON.parse(text.replace(/^\uFEFF/, ''));
+    content = JSON.parse(text);
   } catch (error) {
     throw new Error(`It is not valid JSON. ${explain(error)}`, { cause: error });
   }

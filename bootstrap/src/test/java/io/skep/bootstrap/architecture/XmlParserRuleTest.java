@@ -29,8 +29,6 @@ class XmlParserRuleTest {
   private static final List<String> ALLOWED =
       List.of(
           "adapters/bpmn/",
-          // It reads only the encoding in the declaration, of DMN files too.
-          "adapters/history/src/main/java/io/skep/adapter/history/index/XmlText.java",
           // It rewrites Camunda 7 files, and preserves their formatting.
           "clients/converter/src/main/java/io/skep/converter/xml/",
           // It reads the files of other engines, before they are deployed.

@@ -82,11 +82,11 @@ public final class Converter {
   private static Neighbours offerOf(Resource resource) {
     try {
       if (resource.kind() == Resource.Kind.DMN) {
-        var document = Document.parse(DecodedText.of(resource.content()).text());
+        var document = Document.parse(DecodedText.of(resource.content()));
         return new Neighbours(ResultShape.of(document.root()), Map.of());
       }
       if (resource.kind() == Resource.Kind.FORM) {
-        var form = FormFile.parse(DecodedText.of(resource.content()).text());
+        var form = FormFile.parse(DecodedText.of(resource.content()));
         return new Neighbours(Map.of(), Map.of(resource.fileName(), form.id(resource.fileName())));
       }
     } catch (UnreadableException _) {
@@ -114,18 +114,18 @@ public final class Converter {
 
   private Conversion read(Resource resource, Neighbours neighbours) throws UnreadableException {
     var report = new Report();
-    DecodedText decoded = DecodedText.of(resource.content());
+    String text = DecodedText.of(resource.content());
     String name = resource.name().replaceFirst("(?i)(\\.bpmn|\\.dmn)(20|11)\\.xml$", "$1");
     Resource result = new Resource(name, resource.content());
     List<Resource> forms = List.of();
     Set<String> messages = Set.of();
     boolean isChanged;
     if (resource.kind() == Resource.Kind.FORM) {
-      var form = FormFile.parse(decoded.text());
+      var form = FormFile.parse(text);
       isChanged = form.convert(resource.fileName(), report);
       if (isChanged) result = new Resource(name, form.toBytes());
     } else {
-      var document = Document.parse(decoded.text());
+      var document = Document.parse(text);
       if (resource.kind() == Resource.Kind.DMN) {
         isChanged = new DmnConversion(document.root(), report).convert(options);
       } else {
@@ -140,16 +140,6 @@ public final class Converter {
       }
       if (isChanged) result = new Resource(name, document.toBytes());
       check.refusalOf(result).ifPresent(refusal -> Refusals.add(refusal, document.root(), report));
-    }
-    if (isChanged && !decoded.guess().isEmpty()) {
-      report.add(
-          new Finding(
-              Severity.REVIEW,
-              "",
-              1,
-              "The file is not in its declared encoding, and was read as %s."
-                  .formatted(decoded.guess()),
-              "Check non-ASCII characters in the result."));
     }
     return new Conversion(result, isChanged, forms, report.findings(), messages);
   }

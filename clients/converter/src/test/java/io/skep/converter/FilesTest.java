@@ -100,8 +100,11 @@ class FilesTest {
 
   @ParameterizedTest
   @CsvSource({
-    "UTF-8, UTF-8, true", "UTF-16LE, UTF-8, true", "UTF-16BE, UTF-16, false",
-    "windows-1252, UTF-8, false", "ISO-8859-1, ISO-8859-1, false", "UTF-8, ISO-8859-1, false"
+    "UTF-8, UTF-8, true",
+    "UTF-16LE, UTF-16, true",
+    "UTF-16BE, UTF-16, false",
+    "windows-1252, windows-1252, false",
+    "ISO-8859-1, ISO-8859-1, false"
   })
   void shouldReadAnyEncoding(String actual, String declared, boolean isMarked) {
     // given

@@ -61,10 +61,19 @@ public final class SavedText {
   /// Like [#decode(byte[])], for formats that begin with an ASCII character. A zero byte next to it
   /// identifies UTF-16 without a byte order mark.
   public static String decodeDocument(byte[] content) throws Undecodable {
-    if (markedCharset(content) != null
-        || content.length < 2
-        || (content[0] == 0) == (content[1] == 0)) return decode(content);
-    return decode(content, content[0] == 0 ? UTF_16BE : UTF_16LE);
+    Charset charset = documentCharset(content);
+    return decode(afterMark(content, charset), charset);
+  }
+
+  /// Like [#decodeDocument], but replaces invalid bytes.
+  public static String lenient(byte[] content) {
+    Charset charset = documentCharset(content);
+    return new String(afterMark(content, charset), charset);
+  }
+
+  /// Returns JSON in UTF-8, which the JSON parser reads: the same array if it is in UTF-8 already.
+  public static byte[] jsonInUtf8(byte[] content) {
+    return documentCharset(content).equals(UTF_8) ? content : lenient(content).getBytes(UTF_8);
   }
 
   /// Converts content that has a byte order mark to UTF-8 without one. Returns other content as it
@@ -76,13 +85,22 @@ public final class SavedText {
         : new String(afterMark(content, marked), marked).getBytes(UTF_8);
   }
 
+  private static Charset documentCharset(byte[] content) {
+    Charset marked = markedCharset(content);
+    if (marked != null) return marked;
+    if (content.length < 2 || (content[0] == 0) == (content[1] == 0)) return UTF_8;
+    return content[0] == 0 ? UTF_16BE : UTF_16LE;
+  }
+
   private static @Nullable Charset markedCharset(byte[] content) {
-    for (Charset charset : MARKED) {
-      byte[] mark = MARK.getBytes(charset);
-      if (Arrays.equals(mark, Arrays.copyOf(content, mark.length)) && content.length >= mark.length)
-        return charset;
-    }
+    for (Charset charset : MARKED) if (markLength(content, charset) > 0) return charset;
     return null;
+  }
+
+  private static int markLength(byte[] content, Charset charset) {
+    byte[] mark = MARK.getBytes(charset);
+    int end = Math.min(mark.length, content.length);
+    return Arrays.equals(mark, 0, mark.length, content, 0, end) ? mark.length : 0;
   }
 
   private static String decode(byte[] content, Charset charset) throws Undecodable {
@@ -97,6 +115,6 @@ public final class SavedText {
   }
 
   private static byte[] afterMark(byte[] content, Charset charset) {
-    return Arrays.copyOfRange(content, MARK.getBytes(charset).length, content.length);
+    return Arrays.copyOfRange(content, markLength(content, charset), content.length);
   }
 }

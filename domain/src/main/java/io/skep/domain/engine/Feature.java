@@ -631,6 +631,10 @@ public enum Feature {
 
   /// The history's live file has checksums of its tables, which earlier releases would not update.
   HISTORY_CHECKSUMS(19),
+
+  /// A form may be in UTF-16, a model must not contradict its declared encoding, and an imported
+  /// time may have an offset without a colon.
+  INPUT_FORMATS(19),
   ;
 
   /// What decides whether a feature applies.

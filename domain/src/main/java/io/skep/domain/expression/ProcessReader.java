@@ -1,5 +1,6 @@
 package io.skep.domain.expression;
 
+import io.skep.domain.encoding.SavedText;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.HeapLimits;
 import io.skep.domain.engine.ModelRules;
@@ -46,6 +47,12 @@ public interface ProcessReader {
   ///   process may have inbound connectors, or if only [#read] can tell
   default Optional<String> scanVersionTag(Resource file, String bpmnProcessId) {
     return Optional.empty();
+  }
+
+  /// Decodes a file as [#read] does, and replaces invalid bytes. The text has no byte order mark,
+  /// and an XML declaration in it names UTF-8.
+  default String text(Resource file) {
+    return SavedText.lenient(file.content());
   }
 
   /// Finds the start form of a deployed process at a fraction of the cost of [#read].
@@ -164,7 +171,12 @@ public interface ProcessReader {
   /// @param text as in [Unreadable]
   record Objection(int sinceLogic, String text) {}
 
-  record Decisions(DecisionModel model) implements Reading {}
+  /// @param objections as in [Readable]
+  record Decisions(DecisionModel model, List<Objection> objections) implements Reading {
+    public Decisions(DecisionModel model) {
+      this(model, List.of());
+    }
+  }
 
   /// A file that the engine keeps without running it.
   ///

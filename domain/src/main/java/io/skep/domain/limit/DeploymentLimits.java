@@ -1,5 +1,6 @@
 package io.skep.domain.limit;
 
+import io.skep.domain.encoding.SavedText;
 import io.skep.domain.engine.process.deployment.Resource;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -25,7 +26,7 @@ public final class DeploymentLimits {
     long rules = 0;
     long terms = 0;
     for (Resource file : files) {
-      if (hasEnding(file, ".form", ".rpa")) JsonLimits.check(file.content());
+      if (hasEnding(file, ".form", ".rpa")) JsonLimits.check(SavedText.jsonInUtf8(file.content()));
       if (!isXml(file)) continue;
       var counts = new XmlCounts(file.content());
       elements += counts.elements;

@@ -10,12 +10,13 @@ import io.skep.adapter.bpmn.feel.Feel;
 import io.skep.adapter.bpmn.feel.RuleEffects;
 import io.skep.adapter.bpmn.feel.syntax.FeelSyntaxException;
 import io.skep.adapter.bpmn.model.BpmnFile;
-import io.skep.adapter.bpmn.model.PositionScan;
 import io.skep.adapter.bpmn.model.ReferenceScan;
 import io.skep.adapter.bpmn.model.RuleEffectScan;
 import io.skep.adapter.bpmn.model.SketchScan;
 import io.skep.adapter.bpmn.model.VersionTagScan;
+import io.skep.adapter.bpmn.model.xml.SourceLines;
 import io.skep.adapter.bpmn.model.xml.UnreadableModelException;
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.HeapLimits;
 import io.skep.domain.engine.ModelRules;
 import io.skep.domain.engine.admin.document.Document;
@@ -35,12 +36,12 @@ import io.skep.domain.expression.StartForm;
 import io.skep.domain.expression.StaticText;
 import io.skep.domain.expression.VariableRead;
 import jakarta.inject.Inject;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /// Picks the language by the ending of the file's name.
 final class ResourceReader implements ProcessReader {
@@ -66,11 +67,37 @@ final class ResourceReader implements ProcessReader {
     if (resourceName.isBlank())
       return new Unreadable("Expected a resource to have a name, but it has none");
     return switch (ResourceNames.ending(resourceName)) {
-      case "bpmn", "xml" -> bpmn.apply(content);
-      case "dmn" -> decisions(content);
+      case "bpmn", "xml" -> withEncodingChecked(bpmn.apply(content), content);
+      case "dmn" -> withEncodingChecked(decisions(content), content);
       case "form" -> JsonDocument.read(ResourceKind.FORM, content);
       case "rpa" -> JsonDocument.read(ResourceKind.FILE, content);
       default -> new Document(ResourceKind.FILE, resourceName, "");
+    };
+  }
+
+  /// A file that earlier logic versions accepted still loads, and only its deployment is refused.
+  private static Reading withEncodingChecked(Reading reading, byte[] content) {
+    String problem = XmlText.contradiction(content);
+    if (problem.isEmpty()) return reading;
+    var objection = new Objection(Feature.INPUT_FORMATS.sinceLogic(), problem);
+    return switch (reading) {
+      case Unreadable(_, int sinceLogic) -> new Unreadable(problem, sinceLogic);
+      case Readable(var processes, var others, int sinceLogic, var underRules) ->
+          new Readable(
+              processes,
+              Stream.concat(Stream.of(objection), others.stream()).toList(),
+              sinceLogic,
+              underRules);
+      case Decisions(var model, _) -> new Decisions(model, List.of(objection));
+      case Document _ -> reading;
+    };
+  }
+
+  @Override
+  public String text(Resource file) {
+    return switch (ResourceNames.ending(file.name())) {
+      case "bpmn", "xml", "dmn" -> XmlText.of(file.content());
+      default -> ProcessReader.super.text(file);
     };
   }
 
@@ -120,16 +147,15 @@ final class ResourceReader implements ProcessReader {
   @Override
   public Map<String, SourcePosition> positions(Resource file) {
     return switch (ResourceNames.ending(file.name())) {
-      case "bpmn", "xml", "dmn" -> PositionScan.of(file.content());
+      case "bpmn", "xml", "dmn" -> SourceLines.of(file.content()).positions();
       default -> Map.of();
     };
   }
 
   @Override
   public Optional<StartForm> startForm(Resource file, String bpmnProcessId) {
-    // Most files have no form. A file in UTF-16 has zero bytes, and cannot be searched in this way.
-    String text = new String(file.content(), StandardCharsets.ISO_8859_1);
-    if (!text.contains("formDefinition") && text.indexOf(0) < 0) return Optional.empty();
+    // Most files have no form, and a release asks for those of many processes.
+    if (!text(file).contains("formDefinition")) return Optional.empty();
     return describe(file.content()).startForm(bpmnProcessId);
   }
 

@@ -148,12 +148,31 @@ class ResourceReaderTest {
   }
 
   @Test
-  void shouldSayThatAFormIsInUtf16() {
+  void shouldTakeAFormInUtf16FromLogic19() {
     // when
     var reading = reader.read("a.form", "{\"id\":\"ask\"}".getBytes(UTF_16));
 
     // then
-    assertTrue(assertInstanceOf(Unreadable.class, reading).problems().contains("save it as UTF-8"));
+    assertEquals(new Document(ResourceKind.FORM, "ask", "", 19), reading);
+  }
+
+  @Test
+  void shouldStillLoadAModelWhoseMarkContradictsItsDeclaration() {
+    // given
+    String model =
+        """
+        \uFEFF<?xml version="1.0" encoding="ISO-8859-1"?>
+        <definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" targetNamespace="t">
+          <process id="p" isExecutable="true"><startEvent id="start" name="Größe"/></process>
+        </definitions>""";
+
+    // when
+    var reading = reader.read("a.bpmn", model.getBytes(UTF_8));
+
+    // then
+    var readable = assertInstanceOf(ProcessReader.Readable.class, reading);
+    assertEquals(1, readable.sinceLogic());
+    assertEquals(19, readable.objections().getFirst().sinceLogic());
   }
 
   @Test

@@ -1,6 +1,5 @@
 package io.skep.adapter.connector;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
@@ -64,7 +63,7 @@ public final class ConnectorWarnings implements DeploymentWarnings {
 
   @Override
   public CompletionStage<List<Warning>> of(List<Resource> files, ResourcesDeployed deployed) {
-    List<Resource> concerned = files.stream().filter(ConnectorWarnings::mayHaveConnectors).toList();
+    List<Resource> concerned = files.stream().filter(this::mayHaveConnectors).toList();
     if (concerned.isEmpty() || deployed.processes().isEmpty()) return completedFuture(List.of());
     return CompletableFuture.supplyAsync(
             () -> logged(find(concerned, deployed)),
@@ -78,8 +77,8 @@ public final class ConnectorWarnings implements DeploymentWarnings {
   }
 
   /// Spares most deployments a second reading of their models.
-  private static boolean mayHaveConnectors(Resource file) {
-    String text = new String(file.content(), ISO_8859_1);
+  private boolean mayHaveConnectors(Resource file) {
+    String text = reader.text(file);
     return text.contains("io.camunda") || text.contains("inbound.type");
   }
 

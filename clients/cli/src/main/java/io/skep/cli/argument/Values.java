@@ -1,18 +1,13 @@
 package io.skep.cli.argument;
 
-import static java.nio.charset.StandardCharsets.UTF_16;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.api.ClientException;
 import io.skep.api.Json;
 import io.skep.cli.output.Problem;
+import io.skep.mover.source.SavedFile;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -84,7 +79,7 @@ public final class Values {
   /// @throws Problem if the file is unreadable or has something else
   public static JsonNode valueIn(Path file) {
     try {
-      return JsonText.parse(text(Files.readAllBytes(file)));
+      return JsonText.parse(text(file));
     } catch (JsonText.Broken e) {
       throw new Problem("Cannot read the JSON value: " + e.getMessage(), e);
     } catch (IOException e) {
@@ -120,18 +115,17 @@ public final class Values {
 
   private static String file(String name) {
     try {
-      return text(Files.readAllBytes(Path.of(name)));
+      return text(Path.of(name));
     } catch (IOException e) {
       throw new Problem.Misuse(
           "Cannot read the variables in '%s': %s".formatted(name, ClientException.reason(e)));
     }
   }
 
-  /// Editors on Windows begin a file with a byte-order mark, and PowerShell writes UTF-16.
-  private static String text(byte[] file) throws CharacterCodingException {
-    boolean isUtf16 = file.length > 1 && (file[0] == (byte) 0xff || file[0] == (byte) 0xfe);
-    String text = (isUtf16 ? UTF_16 : UTF_8).newDecoder().decode(ByteBuffer.wrap(file)).toString();
-    return text.startsWith("\uFEFF") ? text.substring(1) : text;
+  private static String text(Path file) throws IOException {
+    try (var text = SavedFile.open(file)) {
+      return text.readAllAsString();
+    }
   }
 
   /// What is no JSON is a text, unless it is meant as an object or a list.

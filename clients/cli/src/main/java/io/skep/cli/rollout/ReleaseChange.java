@@ -1,6 +1,6 @@
 package io.skep.cli.rollout;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.skep.api.Json;
 import io.skep.api.model.Release;
@@ -81,9 +81,8 @@ final class ReleaseChange {
   /// In doubt they may, because a migration between equal models does no harm.
   private static boolean keepsOtherFiles(Direction direction, ReleaseMember member, Server server) {
     try {
-      byte[] file = server.file("/deployed-files/%s/content".formatted(member.key()));
-      // Without its zero bytes, the markup of a UTF-16 file reads like ASCII.
-      String xml = new String(file, ISO_8859_1).replace("\0", "");
+      String xml =
+          new String(server.file("/process-definitions/%s/xml".formatted(member.key())), UTF_8);
       return (direction == Direction.PROMOTION ? BOUND_TO_DEPLOYMENT : USES_FILES)
           .matcher(xml)
           .find();

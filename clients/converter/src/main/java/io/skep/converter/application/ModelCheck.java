@@ -168,7 +168,7 @@ final class ModelCheck {
     if (model.kind() != Resource.Kind.BPMN) return;
     if (!conversion.isChanged() && !conversion.has(Severity.ERROR)) items.add(CONVERTED, file, 0);
     try {
-      Element definitions = Document.parse(DecodedText.of(model.content()).text()).root();
+      Element definitions = Document.parse(DecodedText.of(model.content())).root();
       for (Element each : definitions.tree()) elements.check(file, each);
       processes.addAll(SourceProcess.in(file, definitions));
     } catch (UnreadableException _) {

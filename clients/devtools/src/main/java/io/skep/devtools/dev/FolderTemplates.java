@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import io.skep.api.ClientException;
+import io.skep.domain.encoding.SavedText;
 import io.skep.port.in.dev.DevFolder;
 import io.skep.port.in.dev.DevFolder.TemplateFile;
 import io.skep.port.in.dev.DevFolder.Templates;
@@ -98,7 +99,7 @@ final class FolderTemplates {
   private static TemplateFile readFile(Path file, String name) {
     try (InputStream in = Files.newInputStream(file, NOFOLLOW_LINKS)) {
       return new TemplateFile(
-          name, new String(in.readNBytes(DevFolder.MAX_FILE_BYTES), UTF_8), null);
+          name, SavedText.lenient(in.readNBytes(DevFolder.MAX_FILE_BYTES)), null);
     } catch (IOException e) {
       return unread(name, ClientException.reason(e));
     }

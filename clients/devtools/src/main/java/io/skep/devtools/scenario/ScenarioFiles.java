@@ -1,14 +1,10 @@
 package io.skep.devtools.scenario;
 
-import static java.nio.charset.StandardCharsets.UTF_16;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.skep.api.ClientException;
 import io.skep.cli.argument.ModelFolder;
+import io.skep.domain.encoding.SavedText;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -66,16 +62,11 @@ public final class ScenarioFiles {
   }
 
   private static String decode(byte[] bytes) {
-    // Windows PowerShell redirects output as UTF-16 with a byte order mark.
-    boolean isUtf16 = bytes.length >= 2 && (bytes[0] & 0xFE) == 0xFE && (bytes[0] ^ bytes[1]) == 1;
-    if (isUtf16) return new String(bytes, UTF_16);
-    CharBuffer decoded = CharBuffer.allocate(bytes.length);
-    boolean isBroken = UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes), decoded, true).isError();
-    String text = decoded.flip().toString();
-    if (isBroken)
+    try {
+      return SavedText.decodeDocument(bytes);
+    } catch (SavedText.Undecodable e) {
       throw new MalformedScenario(
-          (int) text.chars().filter(c -> c == '\n').count() + 1,
-          "This line is not UTF-8. Save the file as UTF-8");
-    return text.startsWith("\uFEFF") ? text.substring(1) : text;
+          e.line(), "This line is not %s. Save the file as UTF-8".formatted(e.charset()));
+    }
   }
 }

@@ -158,7 +158,7 @@ final class TestModels {
       case ProcessReader.Unreadable(String problems, _) -> SyntaxMessages.explain(problems);
       case ProcessReader.Readable model ->
           model.objections().isEmpty() ? null : model.objections().getFirst().text();
-      case ProcessReader.Decisions(var model) ->
+      case ProcessReader.Decisions(var model, _) ->
           model.objections().isEmpty() ? null : model.objections();
       case ProcessReader.Document _ -> null;
     };

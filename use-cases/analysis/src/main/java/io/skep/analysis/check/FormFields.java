@@ -3,6 +3,7 @@ package io.skep.analysis.check;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.skep.analysis.form.FormComponent;
+import io.skep.domain.encoding.SavedText;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.json.JsonSyntaxException;
 import java.util.ArrayList;
@@ -34,7 +35,7 @@ record FormFields(List<Field> fields, Set<String> mentioned) {
   /// Returns `null` if the content is not a form whose fields are all known.
   static @Nullable FormFields of(byte[] content) {
     try {
-      JsonObject form = JsonObject.parse(content);
+      JsonObject form = JsonObject.parse(SavedText.jsonInUtf8(content));
       var result = new FormFields(new ArrayList<>(), new HashSet<>());
       for (FormComponent component : FormComponent.allOf(form)) {
         // The variable of a list is the list as a whole.

@@ -168,7 +168,7 @@ public final class ModelCheck {
       switch (reading) {
         case ProcessReader.Readable readable ->
             readable.processes().forEach(each -> of(Kind.PROCESS).add(each.bpmnProcessId()));
-        case ProcessReader.Decisions(var model) ->
+        case ProcessReader.Decisions(var model, _) ->
             model.decisions().forEach(each -> of(Kind.DECISION).add(each.id()));
         case ProcessReader.Document document -> {
           if (document.kind() == ResourceKind.FORM) of(Kind.FORM).add(document.id());

@@ -79,7 +79,7 @@ final class RuleFindings {
     if (reading instanceof ProcessReader.Readable file && file.objections().isEmpty())
       for (ProcessModel model : file.processes())
         rules.put(model.bpmnProcessId(), requireNonNullElse(model.rules(), ModelRules.CURRENT));
-    if (reading instanceof ProcessReader.Decisions(var model))
+    if (reading instanceof ProcessReader.Decisions(var model, _))
       for (var decision : model.decisions())
         rules.put(decision.id(), requireNonNullElse(model.rules(), ModelRules.CURRENT));
     return rules;

@@ -1,7 +1,5 @@
 package io.skep.analysis.replay;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
 import io.skep.analysis.memory.AnalysisMemory.Share;
 import io.skep.analysis.past.HistoryReader;
 import io.skep.analysis.past.NotReplayable;
@@ -9,6 +7,7 @@ import io.skep.analysis.sandbox.ParsedModels;
 import io.skep.analysis.sandbox.Sandbox;
 import io.skep.analysis.scenario.InheritedRules;
 import io.skep.domain.access.MaskedVariables;
+import io.skep.domain.encoding.SavedText;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.process.deployment.Resource;
 import io.skep.domain.engine.process.deployment.ResourceKind;
@@ -80,8 +79,7 @@ record ChangedFiles(List<Resource> files, List<Reading> readings, boolean namesC
     boolean namesClusterVariables = false;
     for (Resource file : files) {
       readings.add(parsed.read(file.name(), file.content()));
-      namesClusterVariables |=
-          ModelLibrary.namesClusterVariables(new String(file.content(), ISO_8859_1));
+      namesClusterVariables |= ModelLibrary.namesClusterVariables(reader.text(file));
     }
     var changes = new ChangedFiles(files, readings, namesClusterVariables);
     if (rejection == null) return changes;
@@ -119,7 +117,7 @@ record ChangedFiles(List<Resource> files, List<Reading> readings, boolean namesC
   List<DecisionModel> decisions() {
     var models = new ArrayList<DecisionModel>();
     for (Reading reading : readings)
-      if (reading instanceof ProcessReader.Decisions(DecisionModel model)) models.add(model);
+      if (reading instanceof ProcessReader.Decisions(DecisionModel model, _)) models.add(model);
     return models;
   }
 
@@ -143,7 +141,7 @@ record ChangedFiles(List<Resource> files, List<Reading> readings, boolean namesC
     var forms = new LinkedHashMap<String, byte[]>();
     for (int i = 0; i < files.size(); i++)
       if (readings.get(i) instanceof ProcessReader.Document form)
-        forms.put(form.id(), files.get(i).content());
+        forms.put(form.id(), SavedText.jsonInUtf8(files.get(i).content()));
     return forms;
   }
 

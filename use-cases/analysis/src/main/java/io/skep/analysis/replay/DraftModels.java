@@ -80,7 +80,7 @@ public final class DraftModels implements ProcessReader {
     boolean isInvalid =
         reading instanceof Unreadable
             || (reading instanceof Readable model && !model.objections().isEmpty())
-            || (reading instanceof Decisions(var decisions)
+            || (reading instanceof Decisions(var decisions, _)
                 && !decisions.objections().isEmpty()
                 && !inheritsRules(file, reading));
     if (isInvalid && !isDraft)
@@ -132,7 +132,7 @@ public final class DraftModels implements ProcessReader {
           file.processes().stream()
               .map(one -> new Definition("process", one.bpmnProcessId()))
               .toList();
-      case Decisions(var model) ->
+      case Decisions(var model, _) ->
           model.decisions().stream().map(one -> new Definition("decision", one.id())).toList();
       case Document file ->
           List.of(

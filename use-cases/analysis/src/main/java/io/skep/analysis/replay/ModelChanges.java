@@ -88,7 +88,7 @@ final class ModelChanges {
           List<ModelPart> parts = reader.parts(content);
           for (ProcessModel process : file.processes()) addProcess(process.bpmnProcessId(), parts);
         }
-        case ProcessReader.Decisions(DecisionModel model) ->
+        case ProcessReader.Decisions(DecisionModel model, _) ->
             addDecisions(model, reader.parts(content), files.decisionIds());
         case ProcessReader.Document form -> addForm(form.id(), content);
         case ProcessReader.Unreadable _ -> {}

@@ -558,7 +558,7 @@ public final class ModelLibrary {
           Hit hit = history.find(Entity.DECISION_REQUIREMENTS, key);
           return hit != null
                   && parse("model.dmn", text(DecisionRequirementsFields.XML, hit))
-                      instanceof ProcessReader.Decisions(DecisionModel model)
+                      instanceof ProcessReader.Decisions(DecisionModel model, _)
               ? Optional.of(remember(withRules(model, hit), key, 0))
               : Optional.empty();
         });

@@ -100,7 +100,7 @@ final class ModelSet implements ProcessReader {
   }
 
   private static DecisionModel.@Nullable Decision decisionIn(Reading reading, String id) {
-    if (reading instanceof Decisions(DecisionModel model))
+    if (reading instanceof Decisions(DecisionModel model, _))
       for (DecisionModel.Decision decision : model.decisions())
         if (decision.id().equals(id)) return decision;
     return null;
@@ -111,7 +111,7 @@ final class ModelSet implements ProcessReader {
     var models = new ArrayList<Object>();
     for (Reading reading : readings.values()) {
       if (reading instanceof Readable file) models.addAll(file.processes());
-      if (reading instanceof Decisions(DecisionModel model)) models.add(model);
+      if (reading instanceof Decisions(DecisionModel model, _)) models.add(model);
     }
     return models;
   }

@@ -70,7 +70,7 @@ final class NewModels {
           add(name, Kind.PROCESS, id, isUsual, Set.of(Place.ofModel(PartKind.PROCESS, id)));
         }
       }
-      case ProcessReader.Decisions(DecisionModel model) -> {
+      case ProcessReader.Decisions(DecisionModel model, _) -> {
         List<String> ids = model.decisions().stream().map(DecisionModel.Decision::id).toList();
         boolean isUsual =
             !Collections.disjoint(ids, calledIds) || defaults.isDeployed(Kind.DECISION, ids);

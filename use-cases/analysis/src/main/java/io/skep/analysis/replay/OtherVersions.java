@@ -65,7 +65,7 @@ final class OtherVersions {
                 if (Collections.disjoint(ids, idsOf(models.read(file.name(), file.content()))))
                   deployment.add(file);
               if (sandbox.deploy(deployment) instanceof Rejection) return;
-              if (reading instanceof ProcessReader.Decisions(DecisionModel model))
+              if (reading instanceof ProcessReader.Decisions(DecisionModel model, _))
                 for (DecisionModel.Decision each : model.decisions())
                   sandboxKeys.put(new Version(key, each.id()), latestDecision(sandbox, each.id()));
               if (reading instanceof ProcessReader.Readable file) {
@@ -80,7 +80,7 @@ final class OtherVersions {
     var ids = new ArrayList<String>();
     if (reading instanceof ProcessReader.Readable file)
       file.processes().forEach(each -> ids.add("process " + each.bpmnProcessId()));
-    if (reading instanceof ProcessReader.Decisions(DecisionModel model)) {
+    if (reading instanceof ProcessReader.Decisions(DecisionModel model, _)) {
       ids.add("requirements " + model.id());
       model.decisions().forEach(each -> ids.add("decision " + each.id()));
     }

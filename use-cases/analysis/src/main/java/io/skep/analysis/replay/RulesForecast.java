@@ -96,8 +96,8 @@ final class RulesForecast {
       if (reading instanceof ProcessReader.Readable file)
         for (ProcessModel model : file.processes())
           if (model.rules() == null) processes.put(model.bpmnProcessId(), content);
-      if (reading instanceof ProcessReader.Decisions(DecisionModel model) && model.rules() == null)
-        decisions.put(model.id(), content);
+      if (reading instanceof ProcessReader.Decisions(DecisionModel model, _)
+          && model.rules() == null) decisions.put(model.id(), content);
     }
     var forecast = new RulesForecast(history, tenantId);
     forecast.add(PROCESS, List.copyOf(processes.keySet()), processes);

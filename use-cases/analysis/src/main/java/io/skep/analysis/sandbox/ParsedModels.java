@@ -50,6 +50,11 @@ public final class ParsedModels implements ProcessReader {
   }
 
   @Override
+  public String text(Resource file) {
+    return reader.text(file);
+  }
+
+  @Override
   public ModelDescription describe(byte[] file) {
     return reader.describe(file);
   }

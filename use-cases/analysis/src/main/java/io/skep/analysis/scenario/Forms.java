@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.skep.analysis.form.FormComponent;
 import io.skep.analysis.sandbox.Sandbox;
+import io.skep.domain.encoding.SavedText;
 import io.skep.domain.engine.Tenants;
 import io.skep.domain.engine.process.deployment.DeployedResource;
 import io.skep.domain.engine.process.deployment.ResourceKind;
@@ -91,7 +92,7 @@ public record Forms(Sandbox sandbox, ModelNames names) {
   private static void require(String owner, byte[] schema, List<String> wanted) {
     JsonObject form;
     try {
-      form = JsonObject.parse(new String(schema, UTF_8).replace("\uFEFF", "").getBytes(UTF_8));
+      form = JsonObject.parse(SavedText.jsonInUtf8(schema));
     } catch (JsonSyntaxException _) {
       // In a replay, a placeholder stands for a deployed form.
       return;

@@ -49,9 +49,10 @@ public record InheritedRules(String modelId, String checksum, ModelRules rules) 
           objections,
           sinceLogic,
           underRules);
-    if (reading instanceof Decisions(DecisionModel model) && model.rules() == null) {
+    if (reading instanceof Decisions(DecisionModel model, var objections)
+        && model.rules() == null) {
       ModelRules rules = find(all, model.id(), content);
-      if (rules != null) return new Decisions(new DecisionsWithRules(model, rules));
+      if (rules != null) return new Decisions(new DecisionsWithRules(model, rules), objections);
     }
     return reading;
   }
@@ -74,7 +75,7 @@ public record InheritedRules(String modelId, String checksum, ModelRules rules) 
           case Readable file ->
               file.processes().stream()
                   .anyMatch(each -> each.bpmnProcessId().equals(modelId) && each.rules() == null);
-          case Decisions(DecisionModel model) ->
+          case Decisions(DecisionModel model, _) ->
               model.id().equals(modelId) && model.rules() == null;
           default -> false;
         };

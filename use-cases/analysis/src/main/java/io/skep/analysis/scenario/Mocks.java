@@ -51,7 +51,7 @@ public final class Mocks implements ProcessReader {
         if (readable.processes().isEmpty()) continue;
         processes.addAll(readable.processes());
       }
-      if (reading instanceof Decisions(DecisionModel model))
+      if (reading instanceof Decisions(DecisionModel model, _))
         model.decisions().forEach(decision -> missingDecisions.remove(decision.id()));
       files.add(file);
     }
@@ -94,7 +94,8 @@ public final class Mocks implements ProcessReader {
               objections,
               sinceLogic,
               underRules);
-      case Decisions(DecisionModel model) -> new Decisions(new MockedDecisions(model));
+      case Decisions(DecisionModel model, var objections) ->
+          new Decisions(new MockedDecisions(model), objections);
       case Document _, Unreadable _ -> reading;
     };
   }

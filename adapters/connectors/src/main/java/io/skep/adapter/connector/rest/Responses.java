@@ -1,7 +1,5 @@
 package io.skep.adapter.connector.rest;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -27,8 +25,7 @@ import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Locale;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import org.apache.commons.io.input.XmlStreamReader;
 import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.apache.hc.core5.http.ContentType;
 import org.apache.hc.core5.http.Header;
@@ -39,9 +36,6 @@ import org.jspecify.annotations.Nullable;
 final class Responses {
   /// A value takes some hundred bytes as a tree, and again in FEEL.
   private static final long MOST_VALUES = Runtime.getRuntime().maxMemory() / 1_000;
-
-  private static final Pattern XML_ENCODING =
-      Pattern.compile("<\\?xml\\s[^>]*\\bencoding\\s*=\\s*[\"']([A-Za-z][\\w.-]*)[\"']");
 
   private enum Format {
     /// JSON if it is an object or a list, else text.
@@ -154,9 +148,7 @@ final class Responses {
   }
 
   private JsonNode body(ClassicHttpResponse response, Format as) throws IOException {
-    byte[] bytes = bytes(response);
-    String text = new String(bytes, charset(response, bytes));
-    if (text.startsWith("\uFEFF")) text = text.substring(1);
+    String text = text(response, bytes(response));
     if (as == Format.TEXT) return TextNode.valueOf(text);
     String content = text.strip();
     if (content.isEmpty()) return NullNode.instance;
@@ -169,22 +161,20 @@ final class Responses {
         "Expected a response in JSON, but it is none: choose the format TEXT or DOCUMENT");
   }
 
-  private Charset charset(ClassicHttpResponse response, byte[] body) {
-    if (encoding != null) return encoding;
+  private String text(ClassicHttpResponse response, byte[] body) {
     ContentType type = RequestBodies.typeOf(typeOf(response), ContentType.DEFAULT_BINARY);
-    if (type.getCharset() != null) return type.getCharset();
-    return type.getMimeType().matches("(?i).*[/+]xml") ? charsetOfXml(body) : UTF_8;
-  }
-
-  /// By the byte order mark or the declaration (RFC 7303, 3.2).
-  private static Charset charsetOfXml(byte[] body) {
-    String start = new String(body, 0, Math.min(body.length, 200), ISO_8859_1);
-    if (start.startsWith("\u00FE\u00FF") || start.startsWith("\u00FF\u00FE")) return UTF_16;
-    Matcher declaration = XML_ENCODING.matcher(start);
-    if (!declaration.lookingAt()) return UTF_8;
-    Charset declared = Charset.forName(declaration.group(1), UTF_8);
-    // A declaration that is readable as ASCII is not in UTF-16, whatever it says.
-    return new String(body, 0, 2, declared).equals("<?") ? declared : UTF_8;
+    Charset named = encoding != null ? encoding : type.getCharset();
+    if (named == null && type.getMimeType().matches("(?i).*[/+]xml")) {
+      try (var xml = XmlStreamReader.builder().setByteArray(body).get()) {
+        String text = xml.readAllAsString();
+        // Some servers declare UTF-16, and send UTF-8.
+        if (text.stripLeading().startsWith("<")) return text;
+      } catch (IOException _) {
+        // The declared encoding is unknown.
+      }
+    }
+    String text = new String(body, named == null ? UTF_8 : named);
+    return text.startsWith("\uFEFF") ? text.substring(1) : text;
   }
 
   private static String typeOf(ClassicHttpResponse response) {

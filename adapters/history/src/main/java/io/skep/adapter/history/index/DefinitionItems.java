@@ -7,12 +7,14 @@ import io.skep.adapter.history.store.DefinitionFiles;
 import io.skep.adapter.history.store.EventProperties;
 import io.skep.adapter.history.store.Row;
 import io.skep.adapter.history.store.Table;
+import io.skep.domain.encoding.SavedText;
 import io.skep.domain.engine.ModelRules;
 import io.skep.domain.engine.process.deployment.DeployedDecision;
 import io.skep.domain.engine.process.deployment.DeployedResource;
 import io.skep.domain.engine.process.deployment.DeploymentEvent;
 import io.skep.domain.engine.process.deployment.ProcessDefinition;
 import io.skep.domain.engine.process.deployment.Resource;
+import io.skep.domain.engine.process.deployment.ResourceNames;
 import io.skep.domain.expression.ModelDescription;
 import io.skep.domain.expression.ProcessReader;
 import io.skep.domain.view.DecisionDefinitionFields;
@@ -94,7 +96,7 @@ final class DefinitionItems {
           "Could not read the names of elements in '{}': {}",
           resource.name(),
           description.problem());
-    String xml = XmlText.of(content);
+    String xml = reader.text(resource);
     String bytes = DeploymentFacts.bytesUnless(xml, content);
     last =
         new ReadFile(
@@ -154,7 +156,7 @@ final class DefinitionItems {
   }
 
   private void deployed(DeployedResource resource) {
-    String content = new String(resource.resource().content(), UTF_8);
+    Resource file = resource.resource();
     switch (resource.kind()) {
       case DECISION_REQUIREMENTS ->
           batch
@@ -166,7 +168,7 @@ final class DefinitionItems {
               .set(DecisionRequirementsFields.TENANT_ID, resource.tenantId())
               .set(DecisionRequirementsFields.DEPLOYMENT_KEY, resource.deploymentKey())
               .set(DecisionRequirementsFields.RULES, nameOf(resource.rules()))
-              .set(DecisionRequirementsFields.XML, XmlText.of(resource.resource().content()));
+              .set(DecisionRequirementsFields.XML, reader.text(file));
       case FORM ->
           batch
               .begin(Entity.FORM, resource.key())
@@ -175,9 +177,7 @@ final class DefinitionItems {
               .set(FormFields.RESOURCE_NAME, resource.resource().name())
               .set(FormFields.TENANT_ID, resource.tenantId())
               .set(FormFields.DEPLOYMENT_KEY, resource.deploymentKey())
-              // Clients parse the schema as JSON, which allows no byte order mark.
-              .set(
-                  FormFields.SCHEMA, content.startsWith("\uFEFF") ? content.substring(1) : content);
+              .set(FormFields.SCHEMA, reader.text(file));
       case FILE ->
           batch
               .begin(Entity.RESOURCE, resource.key())
@@ -189,8 +189,14 @@ final class DefinitionItems {
                   resource.versionTag().isEmpty() ? null : resource.versionTag())
               .set(ResourceFields.TENANT_ID, resource.tenantId())
               .set(ResourceFields.DEPLOYMENT_KEY, resource.deploymentKey())
-              .set(ResourceFields.CONTENT, content);
+              .set(ResourceFields.CONTENT, contentOf(file));
     }
+  }
+
+  /// Only a robot script is known to be text.
+  private static String contentOf(Resource file) {
+    boolean isScript = ResourceNames.ending(file.name()).equals("rpa");
+    return new String(isScript ? SavedText.jsonInUtf8(file.content()) : file.content(), UTF_8);
   }
 
   private static @Nullable String nameOf(@Nullable ModelRules rules) {

@@ -112,7 +112,9 @@ final class DeploymentFiles {
           processes.add(new NewProcess(model, cached, Deployments.shareFile(models, turn)));
         }
       }
-      case Decisions(var model) -> {
+      case Decisions(var model, var objections) -> {
+        for (Objection objection : objections)
+          if (turn.logicVersion() >= objection.sinceLogic()) refuse(file, objection.text());
         for (var decision : model.decisions()) take("decision", decision.id(), file);
         add(new NewResource(ResourceKind.DECISION_REQUIREMENTS, model.id(), "", model, file));
       }

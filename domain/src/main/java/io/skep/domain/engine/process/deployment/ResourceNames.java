@@ -1,10 +1,10 @@
 package io.skep.domain.engine.process.deployment;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
+import io.skep.domain.encoding.SavedText;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.json.JsonSyntaxException;
 import io.skep.domain.limit.JsonLimits;
+import java.util.Arrays;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -42,12 +42,9 @@ public final class ResourceNames {
   }
 
   private static String endingFor(byte[] content) {
-    // Without zero bytes and byte order marks, ASCII reads the same in UTF-8 and UTF-16.
     String head =
-        new String(content, 0, Math.min(content.length, HEAD_BYTES), ISO_8859_1)
-            .replaceAll("[\\x00\\x80-\\xff]", "")
-            .strip();
-    if (head.startsWith("{")) return isForm(content) ? ".form" : "";
+        SavedText.lenient(Arrays.copyOf(content, Math.min(content.length, HEAD_BYTES))).strip();
+    if (head.startsWith("{")) return isForm(SavedText.jsonInUtf8(content)) ? ".form" : "";
     String root = fromRoot(head);
     var definitions = DEFINITIONS.matcher(root);
     if (!definitions.lookingAt()) return "";
@@ -76,7 +73,7 @@ public final class ResourceNames {
 
   private static boolean isForm(byte[] content) {
     // Other JSON is not held to the limits of forms.
-    String text = new String(content, ISO_8859_1);
+    String text = SavedText.lenient(content);
     if (!text.contains("\"components\"") || !text.contains("\"schemaVersion\"")) return false;
     JsonLimits.check(content);
     try {

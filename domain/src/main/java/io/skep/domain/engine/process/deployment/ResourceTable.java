@@ -194,7 +194,7 @@ public final class ResourceTable implements IndexedTable {
 
   private DecisionModel read(DeployedResource requirements) {
     Resource file = requirements.resource();
-    if (reader.read(file.name(), file.content()) instanceof ProcessReader.Decisions(var model))
+    if (reader.read(file.name(), file.content()) instanceof ProcessReader.Decisions(var model, _))
       return model;
     throw new CorruptStateException(
         "Expected resource '%s' to hold the decisions that were deployed from it as version %d of '%s', but it does not"

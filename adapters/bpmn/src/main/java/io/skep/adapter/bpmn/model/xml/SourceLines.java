@@ -1,5 +1,6 @@
 package io.skep.adapter.bpmn.model.xml;
 
+import io.skep.domain.expression.SourcePosition;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -8,6 +9,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import javax.xml.XMLConstants;
 import javax.xml.parsers.ParserConfigurationException;
 import javax.xml.parsers.SAXParserFactory;
@@ -17,13 +19,15 @@ import org.xml.sax.Locator;
 import org.xml.sax.SAXException;
 import org.xml.sax.ext.DefaultHandler2;
 
-/// Finds the line numbers of a file's elements. A document does not know that, so the file is read
-/// once more: only if something is wrong with it.
+/// Finds the line numbers of a file's elements. A document does not know them, so the file is read
+/// once more.
 public final class SourceLines {
   /// @param children by their local names
   private record Tag(int line, Map<String, List<Tag>> children) {}
 
   private final Tag document = new Tag(0, new HashMap<>());
+
+  private final Map<String, SourcePosition> positions = new HashMap<>();
 
   private SourceLines() {}
 
@@ -36,13 +40,18 @@ public final class SourceLines {
       factory.setFeature("http://apache.org/xml/features/disallow-doctype-decl", true);
       var parser = factory.newSAXParser();
       XmlLimits.set(parser);
-      var handler = new Collector(lines.document);
+      var handler = new Collector(lines.document, lines.positions);
       parser.setProperty("http://xml.org/sax/properties/lexical-handler", handler);
       parser.parse(new ByteArrayInputStream(content), handler);
     } catch (SAXException | IOException | ParserConfigurationException e) {
       // The model's problems are reported anyway, with the line numbers that are known.
     }
     return lines;
+  }
+
+  /// See [io.skep.domain.expression.ProcessReader#positions].
+  public Map<String, SourcePosition> positions() {
+    return positions;
   }
 
   /// The line in which an element begins.
@@ -67,12 +76,14 @@ public final class SourceLines {
 
   private static final class Collector extends DefaultHandler2 {
     private final Deque<Tag> open = new ArrayDeque<>();
+    private final Map<String, SourcePosition> positions;
     private Locator locator;
 
     /// The parser reports only where a tag ends. A tag begins where the preceding content ended.
     private int lastLine;
 
-    Collector(Tag document) {
+    Collector(Tag document, Map<String, SourcePosition> positions) {
+      this.positions = positions;
       open.push(document);
     }
 
@@ -87,6 +98,9 @@ public final class SourceLines {
       var tag = new Tag(line, new HashMap<>());
       open.element().children().computeIfAbsent(name, _ -> new ArrayList<>()).add(tag);
       open.push(tag);
+      String id = attributes.getValue("", "id");
+      String label = Objects.requireNonNullElse(attributes.getValue("", "name"), "");
+      if (id != null) positions.putIfAbsent(id, new SourcePosition(line, label));
       lastLine = locator.getLineNumber();
     }
 

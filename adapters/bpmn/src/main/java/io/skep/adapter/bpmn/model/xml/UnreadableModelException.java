@@ -1,7 +1,5 @@
 package io.skep.adapter.bpmn.model.xml;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
 import io.skep.domain.encoding.SavedText;
 import io.skep.domain.expression.ProcessReader.Unreadable;
 import java.util.regex.Pattern;
@@ -34,7 +32,7 @@ public final class UnreadableModelException extends Exception {
   /// @param e what the XML parser threw: its innermost cause knows the line
   /// @param language what the file should contain, such as `BPMN`
   public static UnreadableModelException of(Throwable e, String language, byte[] content) {
-    var text = new String(SavedText.unmarked(content), ISO_8859_1);
+    var text = SavedText.lenient(content);
     if (WITHOUT_ELEMENTS.matcher(text).matches())
       return new UnreadableModelException(
           "Error: Line=1: Expected a %s model, but the file %s"

@@ -1,9 +1,12 @@
-package io.skep.adapter.history.index;
+package io.skep.adapter.bpmn;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.charset.Charset;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,6 +40,7 @@ class XmlTextTest {
 
     // then
     assertEquals(file("UTF-8"), text);
+    assertEquals("", XmlText.contradiction(bytes));
   }
 
   @ParameterizedTest
@@ -53,5 +57,26 @@ class XmlTextTest {
   @Test
   void shouldTakeUtf8ForAnUnknownEncoding() {
     assertEquals(file("none"), XmlText.of(file("none").getBytes(UTF_8)));
+  }
+
+  @Test
+  void shouldNameTheLineOfAByteThatContradictsTheDeclaration() {
+    String message = XmlText.contradiction(file("UTF-8").getBytes(ISO_8859_1));
+
+    assertTrue(message.startsWith("Error: Line=2: Expected a file in its declared"), message);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"ISO-8859-1, <task/>", "utf8, <ü/>"})
+  void shouldAcceptAMarkThatChangesNoCharacter(String declared, String body) {
+    byte[] file = ("\uFEFF" + file(declared).replace(BODY, body)).getBytes(UTF_8);
+
+    assertEquals("", XmlText.contradiction(file));
+  }
+
+  @Test
+  void shouldLeaveOtherErrorsToTheParser() {
+    for (String text : List.of("", "<", "<?xml", "text", file("none"), file("a b")))
+      assertEquals("", XmlText.contradiction(text.getBytes(UTF_8)), text);
   }
 }
