@@ -68,6 +68,10 @@
     </dependency>
     <dependency>
       <groupId>io.skep</groupId>
+      <artifactId>skep-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.skep</groupId>
       <artifactId>domain</artifactId>
       <type>test-jar</type>
     </dependency>

@@ -1,20 +1,19 @@
 package io.skep.cli.argument;
 
+import io.skep.api.DurationText;
 import io.skep.cli.output.Problem;
 import java.math.BigDecimal;
 import java.time.Duration;
-import java.time.format.DateTimeParseException;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /// Spans of time as people type and read them.
 public final class TimeSpans {
-  private static final Pattern PART = Pattern.compile("(\\d{1,9})(ms|s|m|h|d)");
-  private static final Pattern PARTS = Pattern.compile("(" + PART.pattern() + "){1,5}");
+  /// Far beyond any use, and small enough that a time plus this duration fits into milliseconds.
+  private static final Duration LONGEST = Duration.ofDays(10_000_000_000L);
 
   /// Milliseconds by unit, falling.
   private static final Map<String, Long> UNITS = new LinkedHashMap<>();
@@ -49,18 +48,12 @@ public final class TimeSpans {
     }
   }
 
-  /// Reads a duration such as `30s`, `1h30m` or `PT1H30M`; `null` if the text is none.
+  /// Reads a duration such as `30s`, `1h 30m` or `PT1H30M`; `null` if the text is none.
   public static @Nullable Duration read(String text) {
-    if (PARTS.matcher(text).matches())
-      return Duration.ofMillis(
-          PART.matcher(text)
-              .results()
-              .mapToLong(
-                  part -> Long.parseLong(part.group(1)) * UNITS.getOrDefault(part.group(2), 0L))
-              .sum());
     try {
-      return text.matches("P(\\d{1,9}D)?(T([\\d.]{1,9}[HMS])+)?") ? Duration.parse(text) : null;
-    } catch (DateTimeParseException _) {
+      Duration duration = DurationText.parse(text);
+      return duration.compareTo(LONGEST) <= 0 ? duration : null;
+    } catch (IllegalArgumentException _) {
       return null;
     }
   }
