@@ -77,6 +77,7 @@ module io.skep.domain {
   exports io.skep.domain.problem;
   exports io.skep.domain.protocol;
   exports io.skep.domain.search;
+  exports io.skep.domain.time;
   exports io.skep.domain.view;
   exports io.skep.domain.view.field;
   exports io.skep.domain.view.note;

@@ -1,5 +1,6 @@
 package io.skep.http;
 
+import io.skep.domain.time.TimeFormats;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -40,14 +41,7 @@ public final class IsoTime {
     int zone = Math.max(text.indexOf('Z'), Math.max(text.lastIndexOf('+'), text.lastIndexOf('-')));
     boolean hasOffset = zone > text.indexOf('T');
     return hasOffset
-        ? OffsetDateTime.parse(withColon(text, zone)).toInstant().toEpochMilli()
+        ? OffsetDateTime.parse(text, TimeFormats.WITH_OFFSET).toInstant().toEpochMilli()
         : LocalDateTime.parse(text).toInstant(ZoneOffset.UTC).toEpochMilli();
-  }
-
-  /// Some write the offset as `+0100`.
-  private static String withColon(String text, int zone) {
-    return text.length() - zone == 5 && text.indexOf(':', zone) < 0
-        ? text.substring(0, zone + 3) + ":" + text.substring(zone + 3)
-        : text;
   }
 }

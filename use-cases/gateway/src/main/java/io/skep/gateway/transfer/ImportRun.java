@@ -72,8 +72,7 @@ final class ImportRun {
                 "Expected the value of the variable '%s', but it is masked in the export. Export it from a source that does not mask it"
                     .formatted(masked)));
       else if (problem == null)
-        unsent.add(
-            new Item(i, new ImportInstance(ImportTimes.withColons(instances.get(i)), options)));
+        unsent.add(new Item(i, new ImportInstance(instances.get(i), options)));
       else
         results.set(
             i,

@@ -1,5 +1,6 @@
 package io.skep.adapter.rest.camunda7;
 
+import io.skep.domain.time.TimeFormats;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
@@ -30,7 +31,7 @@ final class EngineDates {
   static @Nullable OffsetDateTime parse(String text) {
     if (text.length() > 50 || text.startsWith("+") || text.startsWith("-")) return null;
     try {
-      return OffsetDateTime.parse(text.replaceFirst("(?:UTC)?([+-]\\d\\d):?(\\d\\d)$", "$1:$2"));
+      return OffsetDateTime.parse(text.replaceFirst("UTC(?=[+-])", ""), TimeFormats.WITH_OFFSET);
     } catch (DateTimeParseException _) {
       return null;
     }

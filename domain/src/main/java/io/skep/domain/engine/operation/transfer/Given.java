@@ -2,12 +2,16 @@ package io.skep.domain.engine.operation.transfer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.HeapLimits;
+import io.skep.domain.engine.Turn;
 import io.skep.domain.json.Json;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.json.JsonReader;
+import io.skep.domain.time.TimeFormats;
 import java.time.DateTimeException;
 import java.time.OffsetDateTime;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -49,15 +53,21 @@ final class Given {
   private boolean isRead;
   private boolean isSkipped;
 
+  /// Whether an offset may lack its colon.
+  private boolean isLenient;
+
   private Given(Findings findings, @Nullable Given parent, @Nullable String name, int index) {
     this.findings = findings;
     this.parent = parent;
     this.name = name;
     this.index = index;
+    isLenient = parent != null && parent.isLenient;
   }
 
-  static Given parse(JsonObject instance, HeapLimits limits, Findings findings) {
+  static Given parse(JsonObject instance, Turn turn, Findings findings) {
     var root = new Given(findings, null, "$", 0);
+    root.isLenient = turn.has(Feature.INPUT_FORMATS);
+    HeapLimits limits = turn.limits();
     int most = limits.scaled(MAX_VALUES);
     if (root.read(instance.text(), new JsonReader(instance.text()), 1, most) < 0)
       root.fault("Expected at most %d values other than variables, but there are more", most);
@@ -176,11 +186,17 @@ final class Given {
     Long number = number();
     if (number != null) return number;
     try {
-      if (kind() == '"') return OffsetDateTime.parse(text("")).toInstant().toEpochMilli();
+      var format = isLenient ? TimeFormats.WITH_OFFSET : DateTimeFormatter.ISO_OFFSET_DATE_TIME;
+      if (kind() == '"') return OffsetDateTime.parse(text(""), format).toInstant().toEpochMilli();
     } catch (DateTimeException | ArithmeticException e) {
       // Reported below, with the value.
     }
     return otherwise("a time such as 2026-01-01T09:00:00Z, or epoch milliseconds", fallback);
+  }
+
+  /// The format of a time that may name its zone.
+  DateTimeFormatter zonedFormat() {
+    return isLenient ? TimeFormats.WITH_ZONE : DateTimeFormatter.ISO_ZONED_DATE_TIME;
   }
 
   /// Reads a time from 1970 to 9999, in epoch milliseconds.

@@ -45,7 +45,7 @@ public final class Imports {
     this.command = command;
     this.turn = turn;
     id = ImportId.of(command.instance());
-    root = Given.parse(command.instance(), turn.limits(), findings);
+    root = Given.parse(command.instance(), turn, findings);
   }
 
   public static void process(ImportCommand command, Turn turn) {

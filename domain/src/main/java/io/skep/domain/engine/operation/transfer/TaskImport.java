@@ -93,7 +93,7 @@ final class TaskImport {
   private static String date(Given given) {
     String text = given.text("");
     try {
-      return text.isEmpty() ? "" : ZonedDateTime.parse(text).toString();
+      return text.isEmpty() ? "" : ZonedDateTime.parse(text, given.zonedFormat()).toString();
     } catch (DateTimeException e) {
       given.expected("a date and time such as 2026-01-01T09:00:00Z");
       return "";

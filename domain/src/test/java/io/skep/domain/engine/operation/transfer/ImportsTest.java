@@ -65,6 +65,22 @@ class ImportsTest {
   }
 
   @Test
+  void shouldReadAnOffsetWithoutAColonOnlyFromLogic19() {
+    // given
+    partition.deploy(heard());
+    String members = "'startedAt':'1970-01-01T01:00:00.001+0100','children':[{'elementId':'work'}]";
+
+    // when
+    InstanceImported now = target.send("1", members);
+    partition.follow(18);
+    InstanceImported before = target.send("2", members);
+
+    // then
+    assertEquals(ImportStatus.IMPORTED, now.status());
+    assertEquals(ImportStatus.REFUSED, before.status());
+  }
+
+  @Test
   void shouldRunNeitherMappingsNorListenersOfAnActiveElement() {
     // given
     partition.deploy(heard());
