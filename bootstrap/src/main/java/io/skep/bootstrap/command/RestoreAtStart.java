@@ -10,6 +10,7 @@ import io.skep.adapter.raft.RestoredData;
 import io.skep.adapter.raft.StartGate;
 import io.skep.domain.cluster.admission.EmptyStart;
 import io.skep.domain.cluster.layout.ClusterLayout;
+import io.skep.domain.time.Backoff;
 import io.skep.gateway.backup.Lineages;
 import io.skep.gateway.backup.RestoreRequest;
 import io.skep.gateway.backup.StoreContents;
@@ -37,11 +38,10 @@ import org.slf4j.LoggerFactory;
 /// them.
 public final class RestoreAtStart implements StartGate {
   private static final Logger LOG = LoggerFactory.getLogger("skep");
-  private static final long FIRST_PAUSE_MS = 500;
   private static final long STORE_PAUSE_MS = 5_000;
 
   /// An attempt that fails may have read several backups.
-  private static final long LONGEST_PAUSE_MS = 300_000;
+  private static final Backoff BACKOFF = new Backoff(500, 300_000);
 
   private final Configuration configuration;
   private final BrokerConfig config;
@@ -57,7 +57,7 @@ public final class RestoreAtStart implements StartGate {
   private @Nullable CompletableFuture<Outcome> attempt;
   private @Nullable EmptyStart attempted;
   private long nextAttemptNanos = System.nanoTime();
-  private long pauseMs = FIRST_PAUSE_MS;
+  private long pauseMs = BACKOFF.firstMs();
   private boolean mayWait = true;
   private volatile String reason = "";
 
@@ -67,7 +67,7 @@ public final class RestoreAtStart implements StartGate {
 
     record Wait(String reason, long longestPauseMs) implements Outcome {
       Wait(String reason) {
-        this(reason, LONGEST_PAUSE_MS);
+        this(reason, BACKOFF.longestMs());
       }
     }
 
@@ -173,7 +173,7 @@ public final class RestoreAtStart implements StartGate {
         throw new IllegalStateException(
             "An embedded broker fails to start where another broker would wait: " + why);
       report(why);
-      pauseMs = Math.min(2 * pauseMs, longestPauseMs);
+      pauseMs = Math.min(BACKOFF.after(pauseMs), longestPauseMs);
       nextAttemptNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(pauseMs);
     }
     if (isNews(start) || System.nanoTime() - nextAttemptNanos >= 0) {

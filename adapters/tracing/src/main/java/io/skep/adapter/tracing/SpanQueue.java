@@ -2,6 +2,7 @@ package io.skep.adapter.tracing;
 
 import io.skep.domain.engine.kernel.trace.Sampling;
 import io.skep.domain.engine.process.trace.EndedSpan;
+import io.skep.domain.time.Backoff;
 import io.skep.port.out.CallSpan;
 import io.skep.port.out.SpanSink;
 import java.time.Duration;
@@ -16,8 +17,7 @@ import org.slf4j.LoggerFactory;
 /// no room are dropped and counted, so no partition ever waits.
 final class SpanQueue implements SpanSink {
   private static final Logger LOG = LoggerFactory.getLogger(SpanQueue.class);
-  private static final long FIRST_PAUSE_MS = 100;
-  private static final long LONGEST_PAUSE_MS = 5_000;
+  private static final Backoff BACKOFF = new Backoff(100, 5_000);
   private static final Duration STOP_GRACE = Duration.ofSeconds(3);
 
   /// @param spans how many may wait, those on their way included
@@ -114,17 +114,17 @@ final class SpanQueue implements SpanSink {
   }
 
   private void run() {
-    long pauseMs = FIRST_PAUSE_MS;
+    long pauseMs = BACKOFF.firstMs();
     try {
       for (List<QueuedSpan> batch = next(); !batch.isEmpty(); batch = next()) {
         Failure failed = send(batch);
         if (failed == null || !failed.isPassing()) {
           settle(batch.size(), failed);
-          pauseMs = FIRST_PAUSE_MS;
+          pauseMs = BACKOFF.firstMs();
         } else {
           Duration asked = failed.feedback().pause();
           if (!pause(asked == null ? pauseMs : Math.max(pauseMs, asked.toMillis()))) return;
-          pauseMs = Math.min(2 * pauseMs, LONGEST_PAUSE_MS);
+          pauseMs = BACKOFF.after(pauseMs);
         }
       }
     } catch (InterruptedException _) {

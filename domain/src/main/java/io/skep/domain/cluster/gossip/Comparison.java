@@ -7,6 +7,7 @@ import io.skep.domain.cluster.gossip.GossipMessage.Want;
 import io.skep.domain.cluster.gossip.GossipOutput.Destination;
 import io.skep.domain.cluster.gossip.GossipOutput.Destination.ToAddress;
 import io.skep.domain.cluster.gossip.GossipOutput.Destination.ToMember;
+import io.skep.domain.time.Backoff;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -62,7 +63,7 @@ final class Comparison {
           compareWith(Standpoint.to(lost), List.of(lost));
       }
       nextAtMs = nowMs + joinRetryMs;
-      joinRetryMs = Math.min(2 * joinRetryMs, MOST_JOIN_RETRY_MS);
+      joinRetryMs = new Backoff(settings.joinRetryMs(), MOST_JOIN_RETRY_MS).after(joinRetryMs);
       return;
     }
     joinRetryMs = settings.joinRetryMs();

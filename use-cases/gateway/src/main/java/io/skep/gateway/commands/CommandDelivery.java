@@ -11,6 +11,7 @@ import io.skep.domain.engine.process.instance.InstanceCommand.CreateProcessInsta
 import io.skep.domain.engine.process.job.JobCommand;
 import io.skep.domain.engine.process.usertask.UserTaskCommand;
 import io.skep.domain.protocol.PartitionRequest;
+import io.skep.domain.time.Backoff;
 import io.skep.port.out.Clock;
 import io.skep.port.out.Membership;
 import io.skep.port.out.Reply;
@@ -23,8 +24,7 @@ import io.skep.port.out.Reply.Refused;
 ///
 /// It is in one place at a time, on its way to a broker or waiting, so that it needs no lock.
 final class CommandDelivery {
-  private static final long FIRST_BACKOFF_MS = 5;
-  private static final long LONGEST_BACKOFF_MS = 200;
+  private static final Backoff BACKOFF = new Backoff(5, 200);
 
   /// How often a leader that was just learned of is asked at once. Two brokers that take each other
   /// for the leader would be asked for ever.
@@ -326,7 +326,7 @@ final class CommandDelivery {
 
   /// Tries again a little later; at once if more has become known since a broker was asked.
   private void backOff(long leftMs) {
-    long fullMs = Math.min(LONGEST_BACKOFF_MS, FIRST_BACKOFF_MS << Math.min(retries, 16));
+    long fullMs = BACKOFF.afterPauses(retries);
     long backoffMs = Math.clamp(leftMs, 0, fullMs);
     retries++;
     watch.await(retries <= MOST_AT_ONCE ? asked : membership.topology(), backoffMs, this::attempt);

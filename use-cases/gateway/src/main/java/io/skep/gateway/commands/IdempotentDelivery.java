@@ -11,6 +11,7 @@ import io.skep.domain.engine.admin.idempotency.IdempotencyCommand;
 import io.skep.domain.engine.admin.idempotency.IdempotencyCommand.ReserveKey;
 import io.skep.domain.engine.admin.idempotency.IdempotencyCommand.StoreResponse;
 import io.skep.domain.engine.admin.idempotency.KeyedRequest;
+import io.skep.domain.time.Backoff;
 import io.skep.port.out.Clock;
 import io.skep.port.out.Membership;
 import io.skep.port.out.Reply;
@@ -19,10 +20,9 @@ import io.skep.port.out.Reply;
 /// key's home partition. For any other command the key is first reserved there, so that a different
 /// request with the same key is refused whichever partition it is for.
 final class IdempotentDelivery {
-  private static final long FIRST_PAUSE_MS = 20;
 
   /// Each poll is a log entry, so a waiting duplicate request backs off to this interval.
-  private static final long MAX_PAUSE_MS = 500;
+  private static final Backoff BACKOFF = new Backoff(20, 500);
 
   private static final Reply NOT_UPGRADED =
       new Reply.Refused(
@@ -72,16 +72,16 @@ final class IdempotentDelivery {
           case Destination.OfCorrelationKey(String key) -> new PartitionChoice.OfHash(key);
         };
     if (isAtHome(command.destination(), request)) {
-      call.send(keyed, target, FIRST_PAUSE_MS, listener);
+      call.send(keyed, target, BACKOFF.firstMs(), listener);
       return;
     }
     call.send(
         new ReserveKey(request, 0),
         home,
-        FIRST_PAUSE_MS,
+        BACKOFF.firstMs(),
         reply -> {
           if (reply instanceof Reply.Answered(Answer.KeyReserved _))
-            call.send(keyed, target, FIRST_PAUSE_MS, listener);
+            call.send(keyed, target, BACKOFF.firstMs(), listener);
           else listener.onReply(reply);
         });
   }
@@ -95,7 +95,7 @@ final class IdempotentDelivery {
       command = new StoreResponse(request.keptFor(retentionMs), attempt, response);
     var home = (Destination.OfHash) command.destination();
     new Call(timeoutMs)
-        .send(command, new PartitionChoice.OfHash(home.text()), FIRST_PAUSE_MS, listener);
+        .send(command, new PartitionChoice.OfHash(home.text()), BACKOFF.firstMs(), listener);
   }
 
   /// `false` also while the topology is unknown: a needless reservation does no harm.
@@ -137,7 +137,7 @@ final class IdempotentDelivery {
               watch.await(
                   membership.topology(),
                   pauseMs,
-                  () -> send(command, choice, Math.min(2 * pauseMs, MAX_PAUSE_MS), listener));
+                  () -> send(command, choice, BACKOFF.after(pauseMs), listener));
           });
     }
 

@@ -29,7 +29,7 @@ final class DelegateWaitsUseCase implements DelegateWaits {
       TenantScope scope, String tenantId, String signalName, List<Long> among, long waitMs) {
     return CompletableFuture.supplyAsync(
         () -> {
-          var backoff = new Backoff(clock, waitMs);
+          var backoff = new SearchPauses(clock, waitMs);
           Set<Long> busy =
               among.isEmpty()
                   ? work.withDelegatesIn(scope, tenantId, model -> mayCatch(model, signalName))
@@ -49,7 +49,7 @@ final class DelegateWaitsUseCase implements DelegateWaits {
     TenantScope all = PermissionBypass.toFindTarget(scope);
     return CompletableFuture.runAsync(
         () -> {
-          var backoff = new Backoff(clock, waitMs);
+          var backoff = new SearchPauses(clock, waitMs);
           Collection<Long> busy =
               work.instances(all, instances).stream().map(OpenWork::rootOfInstance).toList();
           do busy = work.withDelegatesSince(all, busy, clock.nowMs() - waitMs);
@@ -59,7 +59,7 @@ final class DelegateWaitsUseCase implements DelegateWaits {
   }
 
   /// Returns the root instances that are still busy.
-  private Set<Long> await(TenantScope scope, Set<Long> roots, Backoff backoff) {
+  private Set<Long> await(TenantScope scope, Set<Long> roots, SearchPauses backoff) {
     Set<Long> busy = roots;
     while (!busy.isEmpty() && backoff.pause()) busy = work.withDelegates(scope, busy);
     return busy;

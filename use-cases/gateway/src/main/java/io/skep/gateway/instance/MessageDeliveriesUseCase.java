@@ -67,7 +67,7 @@ final class MessageDeliveriesUseCase implements MessageDeliveries {
     return CompletableFuture.supplyAsync(
         () -> {
           var search = new ReceiverSearch(work, scope, selection);
-          Result plan = search.plan(new Backoff(clock, waitMs));
+          Result plan = search.plan(new SearchPauses(clock, waitMs));
           // Gateways of 0.5 refuse the option, so it is offered only where it has an effect.
           return plan instanceof Found found
                   && selection.mode() == Mode.ALL
@@ -90,7 +90,7 @@ final class MessageDeliveriesUseCase implements MessageDeliveries {
     return CompletableFuture.supplyAsync(
         () -> {
           var search = new ReceiverSearch(work, scope, selection);
-          Result plan = search.plan(new Backoff(clock, waitMs));
+          Result plan = search.plan(new SearchPauses(clock, waitMs));
           return plan instanceof Found found
               ? new Delivery(search, selection, variables, envelope).run(found)
               : plan;
@@ -220,7 +220,7 @@ final class MessageDeliveriesUseCase implements MessageDeliveries {
 
     /// Waits until a message has arrived in each process, or its planned receivers no longer wait.
     private List<Receiver> awaitTakers(long messageKey, List<Receiver> planned) {
-      var backoff = new Backoff(clock, TRANSIT_MS);
+      var backoff = new SearchPauses(clock, TRANSIT_MS);
       while (true) {
         boolean isOver = search.countWaiting(planned) == 0;
         List<Receiver> takers =
@@ -254,7 +254,7 @@ final class MessageDeliveriesUseCase implements MessageDeliveries {
     /// @param receivers all at the message's address. The engine chooses the subscription that has
     ///   reached it first, which need not be the planned one
     private Reply send(Message message, List<Receiver> receivers) {
-      var backoff = new Backoff(clock, TRANSIT_MS);
+      var backoff = new SearchPauses(clock, TRANSIT_MS);
       while (true) {
         Reply reply = correlate(message.correlationKey(), message.businessId());
         if (!isNotFound(reply) || search.countWaiting(receivers) == 0) return reply;

@@ -123,7 +123,7 @@ final class ReceiverSearch {
   }
 
   /// Waits while more receivers are wanted and may come, and returns the plan.
-  Result plan(Backoff backoff) {
+  Result plan(SearchPauses backoff) {
     if (selection.mode() == Mode.START) return decide(List.of(), start(), List.of());
     while (true) {
       List<Hit> waiting = selected();

@@ -1,6 +1,7 @@
 package io.skep.gateway.jobs;
 
 import io.skep.domain.cluster.Topology.Leadership;
+import io.skep.domain.time.Backoff;
 import io.skep.port.out.Scheduler;
 import io.skep.port.out.Scheduler.Cancellable;
 
@@ -12,9 +13,7 @@ final class PartitionNews {
   /// After which time a partition that could not be asked is asked again, if nothing is heard of it
   /// before. Each failure in a row doubles it: a broker that had too much to do has room again
   /// soon, one that is gone stays away.
-  private static final long FIRST_RETRY_MS = 20;
-
-  private static final long LAST_RETRY_MS = 500;
+  private static final Backoff BACKOFF = new Backoff(20, 500);
 
   private Leadership leadership;
 
@@ -31,7 +30,7 @@ final class PartitionNews {
   private boolean failed;
 
   /// How long the next retry is to wait.
-  private long retryMs = FIRST_RETRY_MS;
+  private long retryMs = BACKOFF.firstMs();
 
   /// The retry that is arranged, or `null`.
   private Cancellable retry;
@@ -45,7 +44,7 @@ final class PartitionNews {
       return false;
     }
     leadership = now;
-    retryMs = FIRST_RETRY_MS;
+    retryMs = BACKOFF.firstMs();
     disturb();
     return true;
   }
@@ -81,7 +80,7 @@ final class PartitionNews {
 
   private void answered() {
     asking--;
-    retryMs = FIRST_RETRY_MS;
+    retryMs = BACKOFF.firstMs();
     tryAgain();
   }
 
@@ -101,7 +100,7 @@ final class PartitionNews {
   /// @param retry to call [#tryAgain]
   void arrangeRetry(Scheduler scheduler, Runnable retry) {
     this.retry = scheduler.schedule(retryMs, retry);
-    retryMs = Math.min(LAST_RETRY_MS, retryMs * 2);
+    retryMs = BACKOFF.after(retryMs);
   }
 
   /// No longer minds that it has failed.

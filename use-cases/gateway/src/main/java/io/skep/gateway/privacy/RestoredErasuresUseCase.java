@@ -8,6 +8,7 @@ import io.skep.domain.cluster.layout.BrokerId;
 import io.skep.domain.engine.admin.erasure.ErasureRecord;
 import io.skep.domain.engine.admin.erasure.ErasureRecord.Item;
 import io.skep.domain.engine.admin.erasure.SearchedValues;
+import io.skep.domain.time.Backoff;
 import io.skep.domain.view.DecisionInstanceFields;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.MessageFields;
@@ -38,8 +39,7 @@ import java.util.stream.Collectors;
 /// find nothing to do. An erased instance that is running in the backup is erased when it ends.
 @Singleton
 final class RestoredErasuresUseCase implements RestoredErasures {
-  private static final long FIRST_PAUSE_MS = 1_000;
-  private static final long MAX_PAUSE_MS = 30_000;
+  private static final Backoff BACKOFF = new Backoff(1_000, 30_000);
 
   /// Brokers begin this far apart, so that they rarely erase the same data twice.
   private static final long STAGGER_MS = 3_000;
@@ -91,7 +91,8 @@ final class RestoredErasuresUseCase implements RestoredErasures {
     problem = "The erasures since the restored backup have not been applied again yet";
     // With zones, node IDs end with the broker's index in its zone.
     int index = plan.nodeId() % (BrokerId.MAX_INDEX + 1);
-    schedule(FIRST_PAUSE_MS + Math.min(index * STAGGER_MS, MAX_PAUSE_MS), FIRST_PAUSE_MS);
+    schedule(
+        BACKOFF.firstMs() + Math.min(index * STAGGER_MS, BACKOFF.longestMs()), BACKOFF.firstMs());
   }
 
   private void schedule(long delayMs, long pauseMs) {
@@ -114,7 +115,7 @@ final class RestoredErasuresUseCase implements RestoredErasures {
     if (stopped) return;
     if (!now.isEmpty() && !now.equals(problem)) log.warn(now);
     problem = now;
-    if (!now.isEmpty()) schedule(pauseMs, Math.min(2 * pauseMs, MAX_PAUSE_MS));
+    if (!now.isEmpty()) schedule(pauseMs, BACKOFF.after(pauseMs));
   }
 
   /// @return why it is not finished; empty if it is

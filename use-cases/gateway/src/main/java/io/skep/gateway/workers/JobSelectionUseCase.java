@@ -13,6 +13,7 @@ import io.skep.domain.engine.process.job.JobCommand.StreamJobs;
 import io.skep.domain.engine.process.job.JobCommand.YieldJobs;
 import io.skep.domain.search.Page;
 import io.skep.domain.search.Search;
+import io.skep.domain.time.Backoff;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.JobFields;
 import io.skep.domain.view.ProcessInstanceFields;
@@ -52,8 +53,7 @@ final class JobSelectionUseCase implements JobSelection {
   /// More than one search finds, because the first one does not leave out paused jobs.
   private static final int MAX_MISSED = 5 * MAX_KEYS;
 
-  private static final long FIRST_PAUSE_MS = 50;
-  private static final long LONGEST_PAUSE_MS = 1_000;
+  private static final Backoff BACKOFF = new Backoff(50, 1_000);
 
   private static final Condition AVAILABLE =
       Condition.all(
@@ -177,7 +177,7 @@ final class JobSelectionUseCase implements JobSelection {
     }
 
     private void poll(long waitMs) throws InterruptedException {
-      for (long pauseMs = FIRST_PAUSE_MS; ; pauseMs = Math.min(2 * pauseMs, LONGEST_PAUSE_MS)) {
+      for (long pauseMs = BACKOFF.firstMs(); ; pauseMs = BACKOFF.after(pauseMs)) {
         pass();
         long leftMs = leftOf(waitMs);
         if (delivered > 0 || leftMs <= 0 || ended.await(Math.min(pauseMs, leftMs), MILLISECONDS))

@@ -2,6 +2,7 @@ package io.skep.partition.backup;
 
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.cluster.layout.ClusterLayout;
+import io.skep.domain.time.Backoff;
 import io.skep.port.in.backup.Backups;
 import io.skep.port.in.backup.Backups.BackupException;
 import java.io.IOException;
@@ -18,13 +19,12 @@ final class BackupRenewal {
   /// One backup serves all partitions, so the others wait this long for partition 1 to start it.
   private static final long OTHERS_DELAY_MS = 5_000;
 
-  private static final long FIRST_PAUSE_MS = 2_000;
-  private static final long LONGEST_PAUSE_MS = 600_000;
+  private static final Backoff BACKOFF = new Backoff(2_000, 600_000);
 
   private final ShippingParts parts;
   private boolean isNeeded;
   private long notBeforeNanos;
-  private long pauseMs = FIRST_PAUSE_MS;
+  private long pauseMs = BACKOFF.firstMs();
 
   /// Why the last attempt has failed; `null` if it has not.
   private @Nullable IOException failure;
@@ -58,7 +58,7 @@ final class BackupRenewal {
   void succeeded() {
     isNeeded = false;
     failure = null;
-    pauseMs = FIRST_PAUSE_MS;
+    pauseMs = BACKOFF.firstMs();
   }
 
   /// Starts a backup, unless one is in progress or the last attempt was too recent.
@@ -96,11 +96,11 @@ final class BackupRenewal {
     } catch (BackupException e) {
       if (e.reason() != Backups.Reason.ID_TAKEN) throw new IOException(e.getMessage(), e);
       // Another leader has been faster.
-      pause(FIRST_PAUSE_MS);
+      pause(BACKOFF.firstMs());
       return;
     }
     // Each backup that fails leaves files in the store.
-    pauseMs = Math.min(2 * pauseMs, LONGEST_PAUSE_MS);
+    pauseMs = BACKOFF.after(pauseMs);
     parts
         .operatorLog()
         .info(

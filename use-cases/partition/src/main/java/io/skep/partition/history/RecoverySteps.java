@@ -1,5 +1,6 @@
 package io.skep.partition.history;
 
+import io.skep.domain.time.Backoff;
 import io.skep.port.out.Scheduler;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -78,7 +79,7 @@ final class RecoverySteps {
 
   /// Runs a step after a pause that doubles each time, until the attempts have [#succeeded].
   void retry(long longestMs, Runnable step) {
-    later(Math.min(longestMs, FIRST_PAUSE_MS << Math.min(retries++, 10)), step);
+    later(new Backoff(FIRST_PAUSE_MS, longestMs).afterPauses(retries++), step);
   }
 
   void succeeded() {

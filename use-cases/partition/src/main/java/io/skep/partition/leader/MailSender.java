@@ -13,6 +13,7 @@ import io.skep.domain.engine.kernel.outbox.OutboxCommand.AcknowledgeMessages;
 import io.skep.domain.engine.kernel.outbox.OutboxCommand.ReceiveMessages;
 import io.skep.domain.engine.kernel.outbox.SplitMessage;
 import io.skep.domain.engine.process.slot.Homes;
+import io.skep.domain.time.Backoff;
 import io.skep.partition.log.Effect;
 import io.skep.port.in.LeaderCalls;
 import io.skep.port.in.NodeStatus.OutboxReport;
@@ -42,8 +43,7 @@ public final class MailSender implements LeaderDuty {
   public static final int FULL = 20_000;
 
   private static final long TIMEOUT_MS = 5_000;
-  private static final long FIRST_RETRY_MS = 50;
-  private static final long LAST_RETRY_MS = 2_000;
+  private static final Backoff BACKOFF = new Backoff(50, 2_000);
 
   private final int partitionId;
   private final LogCodec codec;
@@ -73,7 +73,7 @@ public final class MailSender implements LeaderDuty {
     final MailAge age = new MailAge();
     boolean busy;
     boolean complained;
-    long retryMs = FIRST_RETRY_MS;
+    long retryMs = BACKOFF.firstMs();
 
     /// The last backup that the other partition is known to have marked.
     long backupId;
@@ -308,7 +308,7 @@ public final class MailSender implements LeaderDuty {
 
   private void acknowledge(Parcel parcel, long upToNumber) {
     Delivery delivery = parcel.delivery;
-    delivery.retryMs = FIRST_RETRY_MS;
+    delivery.retryMs = BACKOFF.firstMs();
     // Once this is applied there may be more to send.
     propose(
         parcel,
@@ -335,7 +335,7 @@ public final class MailSender implements LeaderDuty {
   private void retry(Parcel parcel) {
     Delivery delivery = parcel.delivery;
     long delayMs = delivery.retryMs;
-    delivery.retryMs = Math.min(LAST_RETRY_MS, delayMs * 2);
+    delivery.retryMs = BACKOFF.after(delayMs);
     scheduler.schedule(delayMs, () -> deliver(parcel));
   }
 }

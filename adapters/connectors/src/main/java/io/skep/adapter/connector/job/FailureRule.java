@@ -13,6 +13,7 @@ import io.skep.crypto.digest.ContentDigest;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.ModelRules;
 import io.skep.domain.engine.process.job.ActivatedJob;
+import io.skep.domain.time.Backoff;
 import io.skep.port.out.ConnectorMetrics;
 import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
@@ -37,8 +38,7 @@ public final class FailureRule {
   /// The sum of a job's delays from which a refusal uses a retry.
   static final long PATIENCE_MS = Duration.ofMinutes(10).toMillis();
 
-  private static final long FIRST_DELAY_MS = 500;
-  private static final long LONGEST_DELAY_MS = 60_000;
+  private static final Backoff BACKOFF = new Backoff(500, 60_000);
 
   /// A provider that names a delay knows its limit, so the delay grows only by this factor.
   private static final int MOST_GROWTH_OF_NAMED = 4;
@@ -214,7 +214,7 @@ public final class FailureRule {
     Verdict verdict = progress.verdict();
     long namedMs = progress.retryAfterMs();
     if (verdict == null || !verdict.isTemporary() || namedMs > LONGEST_NAMED_MS) return false;
-    long grownMs = Math.min(LONGEST_DELAY_MS, FIRST_DELAY_MS << Math.min(waited.refusals(), 16));
+    long grownMs = BACKOFF.afterPauses(waited.refusals());
     if (verdict == Verdict.BUSY) {
       long pauseMs = namedMs > 0 ? namedMs : Math.min(grownMs, LONGEST_GUESSED_PAUSE_MS);
       refusals.pause(credential, ticker.nowMs(), pauseMs, progress.code());
@@ -244,7 +244,7 @@ public final class FailureRule {
 
   /// Only adds, so that no request is sent before the time that the provider has named.
   private static long withJitter(long ms) {
-    return ms + ThreadLocalRandom.current().nextLong(Math.min(ms, LONGEST_DELAY_MS) / 4 + 1);
+    return ms + ThreadLocalRandom.current().nextLong(Math.min(ms, BACKOFF.longestMs()) / 4 + 1);
   }
 
   /// Spends a delay within the job if it ends in time, and otherwise leaves it to the backoff.

@@ -39,7 +39,7 @@ final class ExporterRun implements Controller {
   private final ExporterStates states;
   private final ExporterCalls calls;
   private final Thread thread;
-  private final Backoff backoff = new Backoff();
+  private final RetryTimer backoff = new RetryTimer();
   private final DueTasks tasks = new DueTasks();
   private final CountDownLatch ended = new CountDownLatch(1);
 

@@ -1,5 +1,6 @@
 package io.skep.adapter.history.postgres;
 
+import io.skep.domain.time.Backoff;
 import io.skep.port.out.TrustedClock;
 import java.sql.SQLException;
 import java.util.concurrent.TimeUnit;
@@ -11,8 +12,7 @@ import org.slf4j.LoggerFactory;
 final class DeletionWatch {
   private static final Logger LOG = LoggerFactory.getLogger(DeletionWatch.class);
   private static final long WATCH_MS = TimeUnit.DAYS.toMillis(1);
-  private static final long FIRST_PAUSE_MS = 1_000;
-  private static final long LONGEST_PAUSE_MS = 60_000;
+  private static final Backoff BACKOFF = new Backoff(1_000, 60_000);
 
   /// Runs work after a delay in milliseconds, unless the partition is closed by then.
   @FunctionalInterface
@@ -39,7 +39,7 @@ final class DeletionWatch {
   void start() {
     var own = new Object();
     current = own;
-    checkLater(own, clock.nowMs() - WATCH_MS, FIRST_PAUSE_MS, WATCH_MS);
+    checkLater(own, clock.nowMs() - WATCH_MS, BACKOFF.firstMs(), WATCH_MS);
   }
 
   private void checkLater(Object own, long sinceMs, long pauseMs, long leftMs) {
@@ -48,8 +48,7 @@ final class DeletionWatch {
         () -> {
           if (!own.equals(current)) return;
           check(sinceMs);
-          if (leftMs > 0)
-            checkLater(own, sinceMs, Math.min(2 * pauseMs, LONGEST_PAUSE_MS), leftMs - pauseMs);
+          if (leftMs > 0) checkLater(own, sinceMs, BACKOFF.after(pauseMs), leftMs - pauseMs);
         });
   }
 

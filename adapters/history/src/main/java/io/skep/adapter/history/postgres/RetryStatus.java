@@ -1,5 +1,6 @@
 package io.skep.adapter.history.postgres;
 
+import io.skep.domain.time.Backoff;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -7,8 +8,7 @@ import org.slf4j.LoggerFactory;
 /// reason of failure and the recovery, and remembers both for the broker's health.
 final class RetryStatus {
   private static final Logger LOG = LoggerFactory.getLogger(RetryStatus.class);
-  private static final long FIRST_RETRY_MS = 500;
-  private static final long LAST_RETRY_MS = 15_000;
+  private static final Backoff BACKOFF = new Backoff(500, 15_000);
 
   private final int partitionId;
   private final String what;
@@ -28,7 +28,7 @@ final class RetryStatus {
   synchronized long failed(Exception cause) {
     String now = "cannot " + what + ": " + PostgresConnections.reason(cause);
     if (problem.isEmpty()) sinceNanos = System.nanoTime();
-    retryMs = problem.isEmpty() ? FIRST_RETRY_MS : Math.min(2 * retryMs, LAST_RETRY_MS);
+    retryMs = problem.isEmpty() ? BACKOFF.firstMs() : BACKOFF.after(retryMs);
     if (!now.equals(problem))
       LOG.warn("Partition {} {}. No data is lost; retrying", partitionId, now);
     problem = now;

@@ -1,6 +1,7 @@
 package io.skep.adapter.rest.camunda7;
 
 import io.skep.domain.problem.ProblemCode;
+import io.skep.domain.time.Backoff;
 import io.skep.http.Problem;
 import java.time.Duration;
 
@@ -8,8 +9,7 @@ import java.time.Duration;
 /// do not expect that, because its listeners end before the task becomes visible.
 final class TaskListeners {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
-  private static final long FIRST_PAUSE_MS = 20;
-  private static final long LONGEST_PAUSE_MS = 500;
+  private static final Backoff BACKOFF = new Backoff(20, 500);
 
   private TaskListeners() {}
 
@@ -22,7 +22,7 @@ final class TaskListeners {
 
   static void runAfter(Duration timeout, Runnable command) {
     long began = System.nanoTime();
-    for (long pauseMs = FIRST_PAUSE_MS; ; pauseMs = Math.min(2 * pauseMs, LONGEST_PAUSE_MS)) {
+    for (long pauseMs = BACKOFF.firstMs(); ; pauseMs = BACKOFF.after(pauseMs)) {
       try {
         command.run();
         return;

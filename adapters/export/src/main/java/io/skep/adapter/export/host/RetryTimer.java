@@ -1,18 +1,18 @@
 package io.skep.adapter.export.host;
 
+import io.skep.domain.time.Backoff;
 import java.util.concurrent.TimeUnit;
 
 /// The exponential backoff of a failing exporter: 50 ms, doubled with each further failure, up to
 /// 10 s. Not thread-safe.
-final class Backoff {
-  private static final long FIRST_MS = 50;
-  private static final long LAST_MS = 10_000;
+final class RetryTimer {
+  private static final Backoff BACKOFF = new Backoff(50, 10_000);
 
   private long pauseMs;
   private long untilNanos;
 
   void failed() {
-    pauseMs = pauseMs == 0 ? FIRST_MS : Math.min(2 * pauseMs, LAST_MS);
+    pauseMs = pauseMs == 0 ? BACKOFF.firstMs() : BACKOFF.after(pauseMs);
     untilNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(pauseMs);
   }
 

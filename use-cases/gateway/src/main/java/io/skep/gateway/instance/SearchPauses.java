@@ -1,18 +1,19 @@
 package io.skep.gateway.instance;
 
+import io.skep.domain.time.Backoff;
 import io.skep.port.out.Clock;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /// Growing pauses between repeated searches, up to a deadline. For one virtual thread.
-final class Backoff {
-  private static final long LONGEST_PAUSE_MS = 250;
+final class SearchPauses {
+  private static final Backoff BACKOFF = new Backoff(10, 250);
 
   private final Clock clock;
   private final long deadlineNanos;
-  private long pauseMs = 10;
+  private long pauseMs = BACKOFF.firstMs();
 
-  Backoff(Clock clock, long waitMs) {
+  SearchPauses(Clock clock, long waitMs) {
     this.clock = clock;
     deadlineNanos = clock.nanoTime() + TimeUnit.MILLISECONDS.toNanos(waitMs);
   }
@@ -22,7 +23,7 @@ final class Backoff {
     long leftNanos = deadlineNanos - clock.nanoTime();
     if (leftNanos <= 0) return false;
     LockSupport.parkNanos(Math.min(leftNanos, TimeUnit.MILLISECONDS.toNanos(pauseMs)));
-    pauseMs = Math.min(2 * pauseMs, LONGEST_PAUSE_MS);
+    pauseMs = BACKOFF.after(pauseMs);
     return true;
   }
 }
