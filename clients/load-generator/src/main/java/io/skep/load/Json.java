@@ -1,43 +1,50 @@
 package io.skep.load;
 
-import static java.util.Locale.ROOT;
-
+import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
+import com.fasterxml.jackson.core.util.Separators;
+import com.fasterxml.jackson.core.util.Separators.Spacing;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectWriter;
 import io.skep.load.Options.Pace;
-import java.util.ArrayList;
-import java.util.List;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.TreeMap;
 
 /// All figures of a run as JSON. Latencies are in milliseconds.
 final class Json {
-  private final StringBuilder text = new StringBuilder();
+  private static final ObjectWriter WRITER =
+      new ObjectMapper()
+          .writer(
+              new DefaultPrettyPrinter(
+                  Separators.createDefaultInstance().withObjectFieldValueSpacing(Spacing.AFTER)));
 
   private Json() {}
 
-  static String of(Options options, Result result) {
-    var json = new Json();
-    var fields = new ArrayList<>(fields(options, result));
-    if (options.scenario() == Scenario.LASTING) fields.addAll(lasting(options, result));
-    json.fields("{\n  ", ",\n  ", "\n}\n", fields);
-    return json.text.toString();
+  static String of(Options options, Result result) throws IOException {
+    Map<String, Object> all = fields(options, result);
+    if (options.scenario() == Scenario.LASTING) all.putAll(lasting(options, result));
+    return WRITER.writeValueAsString(all) + "\n";
   }
 
-  private static List<Object> fields(Options options, Result result) {
+  private static Map<String, Object> fields(Options options, Result result) {
     Pace pace = options.pace();
-    var failures = new ArrayList<Object>();
-    new TreeMap<>(result.failures())
+    var failures = new TreeMap<String, Object>();
+    result
+        .failures()
         .forEach(
-            (what, failure) -> {
-              failures.add(what);
-              failures.add(object("count", failure.count(), "example", failure.example()));
-            });
-    return List.of(
+            (what, failure) ->
+                failures.put(what, object("count", failure.count(), "example", failure.example())));
+    return object(
         "scenario", options.scenario().text(),
         "address", options.target().address(),
         "protocol", options.target().protocol().text(),
         "connections", options.target().connections(),
         "loop", pace instanceof Pace.Open ? "open" : "closed",
         "inFlight", pace.inFlight(),
-        "ratePerSecond", pace instanceof Pace.Open(double rate, _) ? (Object) rate : new Absent(),
+        "ratePerSecond", pace instanceof Pace.Open(double rate, _) ? rate : null,
         "jobs", options.streaming() ? "stream" : "poll",
         "variablesBytes", options.variablesBytes(),
         "warmUpSeconds", options.warmUp().toSeconds(),
@@ -51,27 +58,27 @@ final class Json {
         "failed", result.lost(),
         "notEnded", result.unfinished(),
         "refused", result.refused(),
-        "failures", new Fields(failures),
+        "failures", failures,
         "generatorBusy", result.generatorBusy(),
         "seconds", result.seconds().stream().map(Json::second).toList());
   }
 
-  private static List<Object> lasting(Options options, Result result) {
-    return List.of(
+  private static Map<String, Object> lasting(Options options, Result result) {
+    return object(
         "waiting", options.waiting(),
         "ordersPerSecond", result.ordersPerSecond(),
         "searchers", options.searchers(),
         "searches", result.searches().stream().map(Json::searches).toList());
   }
 
-  private static Fields searches(Result.Searches searches) {
+  private static Map<String, Object> searches(Result.Searches searches) {
     return object(
         "search", searches.search().text(),
         "count", searches.count(),
         "latencyMs", latency(searches.latency()));
   }
 
-  private static Fields latency(Result.Latency latency) {
+  private static Map<String, Object> latency(Result.Latency latency) {
     return object(
         "min", latency.min(),
         "mean", latency.mean(),
@@ -83,7 +90,7 @@ final class Json {
         "max", latency.max());
   }
 
-  private static Fields second(Measurement.Second second) {
+  private static Map<String, Object> second(Measurement.Second second) {
     return object(
         "atSecond", second.atSecond(),
         "endedPerSecond", second.perSecond(),
@@ -96,52 +103,20 @@ final class Json {
         "inFlight", second.inFlight());
   }
 
-  /// Names and values in turns.
-  private record Fields(List<Object> content) {}
-
-  private record Absent() {}
-
-  private static Fields object(Object... content) {
-    return new Fields(List.of(content));
+  /// @param content names and values in turns
+  private static Map<String, Object> object(Object... content) {
+    var object = new LinkedHashMap<String, Object>();
+    for (int i = 0; i < content.length; i += 2)
+      object.put(
+          (String) content[i],
+          content[i + 1] instanceof Double number ? rounded(number) : content[i + 1]);
+    return object;
   }
 
-  private void fields(String open, String between, String close, List<Object> content) {
-    text.append(open);
-    for (int i = 0; i < content.size(); i += 2) {
-      if (i > 0) text.append(between);
-      value(content.get(i));
-      text.append(": ");
-      value(content.get(i + 1));
-    }
-    text.append(close);
-  }
-
-  private void value(Object value) {
-    switch (value) {
-      case Fields(var content) -> fields("{", ", ", "}", content);
-      case List<?> list -> {
-        text.append("[");
-        for (int i = 0; i < list.size(); i++) {
-          text.append(i == 0 ? "\n    " : ",\n    ");
-          value(list.get(i));
-        }
-        text.append("]");
-      }
-      case String string -> string(string);
-      case Double number -> text.append(String.format(ROOT, "%.4f", number));
-      case Number number -> text.append(number);
-      case Absent _ -> text.append("null");
-      default -> throw new IllegalArgumentException("No JSON for " + value);
-    }
-  }
-
-  private void string(String value) {
-    text.append('"');
-    for (char c : value.toCharArray()) {
-      if (c == '"' || c == '\\') text.append('\\').append(c);
-      else if (c < ' ') text.append(String.format(ROOT, "\\u%04x", (int) c));
-      else text.append(c);
-    }
-    text.append('"');
+  /// With four decimals and no exponent, which scripts can read.
+  private static BigDecimal rounded(double number) {
+    return Double.isFinite(number)
+        ? BigDecimal.valueOf(number).setScale(4, RoundingMode.HALF_UP)
+        : null;
   }
 }

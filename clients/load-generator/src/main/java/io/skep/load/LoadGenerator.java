@@ -59,7 +59,7 @@ public final class LoadGenerator {
   /// @return [#OK], [#FAILED], or 2 if the arguments are invalid
   public int run(List<String> arguments, WaitingOrders orders) {
     if (arguments.contains("--help") || arguments.contains("-h")) {
-      out.print(Options.HELP);
+      out.print(OptionReader.help());
       return OK;
     }
     try {

@@ -1,5 +1,6 @@
 package io.skep.load;
 
+import io.skep.api.DurationText;
 import io.skep.load.Options.Pace;
 import io.skep.load.Options.Protocol;
 import io.skep.load.Options.Target;
@@ -7,45 +8,155 @@ import io.skep.load.Options.UsageException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.format.DateTimeParseException;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Collectors;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Help.Ansi;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 
-/// Reads options: `--name value` or `--name=value`.
+/// The options of `skep bench`. One that is `null` is absent, and its default depends on others.
+@Command(
+    name = "skep bench",
+    customSynopsis = "skep bench [OPTION VALUE ...]",
+    description =
+        "%nRuns a load test against a gateway that supports the Zeebe protocol. Defaults are in parentheses.%n",
+    footer = {
+      "%nCredentials are read from CAMUNDA_BASIC_AUTH_USERNAME and CAMUNDA_BASIC_AUTH_PASSWORD.",
+      "%nA request rejected with RESOURCE_EXHAUSTED is not a failure: it is retried, and the delay counts toward its latency. The exit code is 0 if all operations succeeded, 1 if any failed or the gateway is unreachable, and 2 if the options are invalid."
+    },
+    sortOptions = false,
+    usageHelpWidth = 100)
 final class OptionReader {
-  private static final List<String> NAMES =
-      List.of(
-          "--scenario",
-          "--protocol",
-          "--address",
-          "--waiting",
-          "--searchers",
-          "--rest-address",
-          "--duration",
-          "--warm-up",
-          "--in-flight",
-          "--rate",
-          "--jobs",
-          "--variables-bytes",
-          "--connections",
-          "--process",
-          "--idempotency-keys",
-          "--tls",
-          "--ca",
-          "--json",
-          "--plot",
-          "--help");
-  private static final List<String> FLAGS = List.of("--tls", "--idempotency-keys");
   private static final int MAX_VARIABLES_BYTES = 3 * 1024 * 1024;
   private static final int MAX_WAITING = 10_000_000;
   private static final int MAX_SEARCHERS = Options.DEFAULT_REST_CONNECTIONS;
   private static final int DAY_SECONDS = 86_400;
 
-  private final Map<String, String> given = new LinkedHashMap<>();
+  @Option(
+      names = "--scenario",
+      paramLabel = "NAME",
+      description = {
+        "create: create an instance that waits at a task without a worker; the instances remain active",
+        "task: create an instance, activate its job, complete it (the default); latency is from the creation to the job's completion",
+        "result: create an instance with a FEEL condition and await its result",
+        "ten-tasks: like task, with ten tasks in sequence",
+        "realistic: an order of 11 KB: a decision, a call activity, five service tasks in a multi-instance, a message, a timer that does not fire, a user task",
+        "lasting: orders of 4 KB that wait, and continue in random order: three jobs, a user task, two messages, a timer that does not fire. An operation is one of an order's three steps: its creation or a message, and the job that follows. So --rate 300 is 100 orders per second"
+      })
+  private String scenarioName = "task";
+
+  @Option(
+      names = "--waiting",
+      paramLabel = "N",
+      description =
+          "For 'lasting': orders that wait (100000). They are created before the warm-up, and remain active after the run. With 0, each order continues at once")
+  private Integer waitingOrders;
+
+  @Option(
+      names = "--searchers",
+      paramLabel = "N",
+      description = "For 'lasting': people who each search through REST about once a second (0)")
+  private Integer searcherCount;
+
+  @Option(names = "--protocol", paramLabel = "grpc|rest", description = "API to use (grpc)")
+  private String protocolName = "grpc";
+
+  @Option(
+      names = "--address",
+      paramLabel = "HOST:PORT",
+      description = "Gateway address (127.0.0.1:26500; for REST 127.0.0.1:8080)")
+  private String address;
+
+  @Option(
+      names = "--rest-address",
+      paramLabel = "HOST:PORT",
+      description =
+          "REST API address for the user task of 'realistic' and for --searchers. Only over gRPC, where --address requires it (127.0.0.1:8080)")
+  private String restAddress;
+
+  @Option(names = "--duration", paramLabel = "DURATION", description = "Measurement time (20s)")
+  private String duration = "20s";
+
+  @Option(
+      names = "--warm-up",
+      paramLabel = "DURATION",
+      description = "Warm-up time before the measurement (10s)")
+  private String warmUp = "10s";
+
+  @Option(
+      names = "--in-flight",
+      paramLabel = "N",
+      description = "Concurrent operations (64); with --rate, their maximum (4096)")
+  private Integer inFlight;
+
+  @Option(
+      names = "--rate",
+      paramLabel = "N",
+      description =
+          "Start N operations per second. Latency is measured from when an operation was scheduled, even if it started later. Without --rate, an operation starts when another ends")
+  private Double rate;
+
+  @Option(
+      names = "--jobs",
+      paramLabel = "poll|stream",
+      description = "How the worker gets its jobs (poll); REST has no streams")
+  private String jobs;
+
+  @Option(
+      names = "--variables-bytes",
+      paramLabel = "N",
+      description =
+          "Size of the variables of each instance (100; 11264 for 'realistic'; 4096 for 'lasting')")
+  private Integer variablesBytes;
+
+  @Option(
+      names = "--connections",
+      paramLabel = "N",
+      description = "Connections to the gateway (1); for REST, the maximum for commands (100)")
+  private Integer connectionCount;
+
+  @Option(
+      names = "--process",
+      paramLabel = "ID",
+      description =
+          "Prefix of process IDs and job types (skep-bench). Concurrent runs need different prefixes, or they activate each other's jobs")
+  private String process = "skep-bench";
+
+  @Option(
+      names = "--idempotency-keys",
+      description = "Send a new idempotency key with each command (Skep only)")
+  private boolean idempotencyKeys;
+
+  @Option(names = "--tls", description = "Use TLS")
+  private boolean tls;
+
+  @Option(
+      names = "--ca",
+      paramLabel = "FILE",
+      description = "Use TLS and trust the certificate authorities in this PEM file")
+  private Path ca;
+
+  @Option(
+      names = "--json",
+      paramLabel = "FILE",
+      description = "Write all results, including those of each second")
+  private Path json;
+
+  @Option(
+      names = "--plot",
+      paramLabel = "FILE.svg",
+      description = "Plot throughput and latency over time")
+  private Path plot;
+
+  @Option(
+      names = {"--help", "-h"},
+      usageHelp = true,
+      description = "Show this help")
+  private boolean help;
 
   private final Map<String, String> environment;
 
@@ -56,69 +167,52 @@ final class OptionReader {
   /// @throws UsageException if they make no sense
   static Options read(List<String> arguments, Map<String, String> environment) {
     var reader = new OptionReader(environment);
-    reader.split(arguments);
+    try {
+      new CommandLine(reader).setExpandAtFiles(false).parseArgs(arguments.toArray(String[]::new));
+    } catch (ParameterException e) {
+      throw new UsageException(e.getMessage());
+    }
     return reader.options();
   }
 
-  private void split(List<String> arguments) {
-    for (int i = 0; i < arguments.size(); i++) {
-      String argument = arguments.get(i);
-      int equals = argument.indexOf('=');
-      String name = equals < 0 ? argument : argument.substring(0, equals);
-      if (!NAMES.contains(name)) {
-        throw new UsageException(
-            "Use one of %s, not '%s'".formatted(String.join(", ", NAMES), name));
-      }
-      String value;
-      if (equals >= 0) {
-        value = argument.substring(equals + 1);
-      } else if (FLAGS.contains(name)) {
-        value = "true";
-      } else if (++i < arguments.size()) {
-        value = arguments.get(i);
-      } else {
-        throw new UsageException("Add a value after %s".formatted(argument));
-      }
-      if (given.put(name, value) != null) {
-        throw new UsageException("Use %s only once".formatted(name));
-      }
-    }
+  static String help() {
+    return new CommandLine(new OptionReader(Map.of())).getUsageMessage(Ansi.OFF);
   }
 
   private Options options() {
     Scenario scenario = scenario();
-    boolean streaming = choice("--jobs", "poll", "stream").equals("stream");
-    if (given.containsKey("--jobs") && scenario.tasks() == 0) {
+    boolean streaming = jobs != null && choice("--jobs", jobs, "poll", "stream").equals("stream");
+    if (jobs != null && scenario.tasks() == 0) {
       throw new UsageException(
           "Use --jobs with a scenario that has a worker, not " + scenario.text());
     }
-    var protocol = Protocol.valueOf(choice("--protocol", "grpc", "rest").toUpperCase(Locale.ROOT));
+    var protocol =
+        Protocol.valueOf(
+            choice("--protocol", protocolName, "grpc", "rest").toUpperCase(Locale.ROOT));
     if (streaming && protocol == Protocol.REST) {
       throw new UsageException("Use --jobs poll with --protocol rest. Only gRPC can stream");
     }
-    int connections =
-        number(
-            "--connections",
-            protocol == Protocol.REST ? Options.DEFAULT_REST_CONNECTIONS : 1,
-            1,
-            1_000);
-    Target target = target(protocol, "--address", connections);
-    int waiting = numberForLasting(scenario, "--waiting", Options.DEFAULT_WAITING, MAX_WAITING);
-    int searchers = numberForLasting(scenario, "--searchers", 0, MAX_SEARCHERS);
+    int usualConnections = protocol == Protocol.REST ? Options.DEFAULT_REST_CONNECTIONS : 1;
+    int connections = number("--connections", connectionCount, usualConnections, 1, 1_000);
+    Target target = target(protocol, "--address", address, connections);
+    int waiting =
+        numberForLasting(
+            scenario, "--waiting", waitingOrders, Options.DEFAULT_WAITING, MAX_WAITING);
+    int searchers = numberForLasting(scenario, "--searchers", searcherCount, 0, MAX_SEARCHERS);
     return new Options(
         scenario,
         target,
         rest(scenario, searchers, target),
         pace(),
-        duration("--warm-up", 10, 0),
-        duration("--duration", 20, 1),
+        duration("--warm-up", warmUp, 0),
+        duration("--duration", duration, 1),
         streaming,
-        number("--variables-bytes", usualBytes(scenario), 0, MAX_VARIABLES_BYTES),
+        number("--variables-bytes", variablesBytes, usualBytes(scenario), 0, MAX_VARIABLES_BYTES),
         waiting,
         searchers,
         process(),
-        file("--json"),
-        file("--plot"));
+        file("--json", json),
+        file("--plot", plot));
   }
 
   private static int usualBytes(Scenario scenario) {
@@ -130,26 +224,22 @@ final class OptionReader {
   }
 
   /// Reads an option of the scenario `lasting`. It is 0 for the other scenarios.
-  private int numberForLasting(Scenario scenario, String name, int whenAbsent, int most) {
-    if (scenario == Scenario.LASTING) return number(name, whenAbsent, 0, most);
-    if (!given.containsKey(name)) return 0;
+  private static int numberForLasting(
+      Scenario scenario, String name, Integer value, int whenAbsent, int most) {
+    if (scenario == Scenario.LASTING) return number(name, value, whenAbsent, 0, most);
+    if (value == null) return 0;
     throw new UsageException(
         "Use %s with --scenario lasting, not %s".formatted(name, scenario.text()));
   }
 
-  /// Reads whole seconds: `90s`, `1h30m` or `PT2M` as the client commands do, or a plain number.
-  private Duration duration(String name, int usualSeconds, int leastSeconds) {
-    String text = given.getOrDefault(name, "");
-    if (!text.matches("(?s).*\\p{L}.*"))
-      return Duration.ofSeconds(number(name, usualSeconds, leastSeconds, DAY_SECONDS));
-    String iso =
-        text.startsWith("P") ? text : text.replaceFirst("^(\\d+d)?", "P$1T").replaceFirst("T$", "");
+  /// Reads whole seconds. A plain number counts seconds.
+  private static Duration duration(String name, String text, int leastSeconds) {
     try {
-      Duration duration = Duration.parse(iso);
+      Duration duration = DurationText.parse(text.matches("\\d+") ? text + "s" : text);
       long seconds = duration.toSeconds();
       if (duration.toNanosPart() == 0 && seconds >= leastSeconds && seconds <= DAY_SECONDS)
         return duration;
-    } catch (DateTimeParseException _) {
+    } catch (IllegalArgumentException _) {
       // Reported below.
     }
     throw new UsageException(
@@ -159,7 +249,7 @@ final class OptionReader {
 
   private Scenario scenario() {
     String[] names = Arrays.stream(Scenario.values()).map(Scenario::text).toArray(String[]::new);
-    String name = given.containsKey("--scenario") ? choice("--scenario", names) : "task";
+    String name = choice("--scenario", scenarioName, names);
     return Scenario.valueOf(name.toUpperCase(Locale.ROOT).replace('-', '_'));
   }
 
@@ -168,7 +258,7 @@ final class OptionReader {
     // So that a script can vary --searchers down to 0.
     boolean isAllowed = isNeeded || scenario == Scenario.LASTING;
     boolean isApart = isAllowed && target.protocol() == Protocol.GRPC;
-    boolean isGiven = given.containsKey("--rest-address");
+    boolean isGiven = restAddress != null;
     if (isGiven && !isApart) {
       throw new UsageException(
           "Use --address for %s over %s. --rest-address is only for the realistic and lasting scenarios over grpc"
@@ -177,17 +267,17 @@ final class OptionReader {
     if (!isNeeded) return null;
     if (!isApart) return target;
     // At the usual port there may be another server, with tasks of the same keys.
-    if (!isGiven && given.containsKey("--address")) {
+    if (!isGiven && address != null) {
       throw new UsageException(
           "Add --rest-address to --address, because gRPC cannot "
               + (searchers > 0 ? "search" : "complete the user task of the realistic scenario"));
     }
-    return target(Protocol.REST, "--rest-address", Options.DEFAULT_REST_CONNECTIONS);
+    return target(Protocol.REST, "--rest-address", restAddress, Options.DEFAULT_REST_CONNECTIONS);
   }
 
-  private Target target(Protocol protocol, String option, int connections) {
+  private Target target(Protocol protocol, String option, String given, int connections) {
     String usual = protocol == Protocol.REST ? "127.0.0.1:8080" : "127.0.0.1:26500";
-    String address = given.getOrDefault(option, usual);
+    String address = given == null ? usual : given;
     int colon = address.lastIndexOf(':');
     String host = colon < 0 ? "" : address.substring(0, colon);
     if (host.startsWith("[") && host.endsWith("]")) host = host.substring(1, host.length() - 1);
@@ -195,29 +285,18 @@ final class OptionReader {
       throw new UsageException(
           "Use %s as HOST:PORT, such as %s, not '%s'".formatted(option, usual, address));
     }
-    int port = number(option, "a port", address.substring(colon + 1), 1, 65_535);
-    boolean tls = flag("--tls");
-    Path ca = file("--ca");
-    if (ca != null && !Files.isReadable(ca)) {
+    int port = port(option, address.substring(colon + 1));
+    if (file("--ca", ca) != null && !Files.isReadable(ca)) {
       throw new UsageException("Cannot read the PEM file %s of --ca".formatted(ca));
     }
     return new Target(
-        protocol,
-        host,
-        port,
-        connections,
-        ca != null || tls,
-        ca,
-        user(),
-        flag("--idempotency-keys"));
+        protocol, host, port, connections, ca != null || tls, ca, user(), idempotencyKeys);
   }
 
-  private boolean flag(String name) {
-    String value = given.getOrDefault(name, "false");
-    if (!value.equals("true") && !value.equals("false")) {
-      throw new UsageException("Use %s alone, without '%s'".formatted(name, value));
-    }
-    return value.equals("true");
+  private static int port(String option, String text) {
+    int port = text.matches("\\d{1,5}") ? Integer.parseInt(text) : 0;
+    if (port >= 1 && port <= 65_535) return port;
+    throw new UsageException("Use a port from 1 to 65535 for %s, not '%s'".formatted(option, text));
   }
 
   private String user() {
@@ -228,68 +307,41 @@ final class OptionReader {
   }
 
   private Pace pace() {
-    String rate = given.get("--rate");
-    if (rate == null) {
-      return new Pace.Closed(number("--in-flight", Options.DEFAULT_IN_FLIGHT, 1, 100_000));
-    }
-    double perSecond;
-    try {
-      perSecond = Double.parseDouble(rate);
-    } catch (NumberFormatException _) {
-      perSecond = Double.NaN;
-    }
-    if (!(perSecond >= 0.01 && perSecond <= 1_000_000)) {
-      throw new UsageException(
-          "Use operations per second, 0.01 to 1000000, for --rate, not '%s'".formatted(rate));
-    }
-    return new Pace.Open(
-        perSecond, number("--in-flight", Options.DEFAULT_OPEN_IN_FLIGHT, 1, 100_000));
+    int usual = rate == null ? Options.DEFAULT_IN_FLIGHT : Options.DEFAULT_OPEN_IN_FLIGHT;
+    int most = number("--in-flight", inFlight, usual, 1, 100_000);
+    if (rate == null) return new Pace.Closed(most);
+    if (rate >= 0.01 && rate <= 1_000_000) return new Pace.Open(rate, most);
+    throw new UsageException(
+        "Use operations per second, 0.01 to 1000000, for --rate, not '%s'".formatted(rate));
   }
 
   private String process() {
-    String id = given.getOrDefault("--process", "skep-bench");
     // It becomes a part of an XML id.
-    if (!id.matches("[A-Za-z_][A-Za-z0-9_.-]{0,99}")) {
+    if (!process.matches("[A-Za-z_][A-Za-z0-9_.-]{0,99}")) {
       throw new UsageException(
           "Use letters, digits, '_', '.' or '-', a letter first, for --process, not '%s'"
-              .formatted(id));
+              .formatted(process));
     }
-    return id;
+    return process;
   }
 
-  private Path file(String name) {
-    String value = given.get(name);
-    if (value == null) return null;
-    if (value.isBlank()) {
+  private static Path file(String name, Path file) {
+    if (file != null && file.toString().isBlank()) {
       throw new UsageException("Add a file for %s".formatted(name));
     }
-    return Path.of(value);
+    return file;
   }
 
-  /// The first choice is the default.
-  private String choice(String name, String... choices) {
-    String value = given.getOrDefault(name, choices[0]);
-    if (!List.of(choices).contains(value)) {
-      throw new UsageException(
-          "Use %s for %s, not '%s'"
-              .formatted(Arrays.stream(choices).collect(Collectors.joining(" or ")), name, value));
-    }
-    return value;
-  }
-
-  private int number(String name, int whenAbsent, int least, int most) {
-    String value = given.get(name);
-    return value == null ? whenAbsent : number(name, "a number", value, least, most);
-  }
-
-  private static int number(String name, String what, String value, int least, int most) {
-    try {
-      int number = Integer.parseInt(value);
-      if (number >= least && number <= most) return number;
-    } catch (NumberFormatException _) {
-      // Told below.
-    }
+  private static String choice(String name, String value, String... choices) {
+    if (List.of(choices).contains(value)) return value;
     throw new UsageException(
-        "Use %s from %d to %d for %s, not '%s'".formatted(what, least, most, name, value));
+        "Use %s for %s, not '%s'".formatted(String.join(" or ", choices), name, value));
+  }
+
+  private static int number(String name, Integer value, int whenAbsent, int least, int most) {
+    if (value == null) return whenAbsent;
+    if (value >= least && value <= most) return value;
+    throw new UsageException(
+        "Use a number from %d to %d for %s, not '%d'".formatted(least, most, name, value));
   }
 }

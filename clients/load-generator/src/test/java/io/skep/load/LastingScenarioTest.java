@@ -220,7 +220,7 @@ class LastingScenarioTest {
     assertTrue(output().contains(line), output());
     for (Search search : Search.values()) {
       assertEquals(hasLatencies, output().contains("searches for " + search.text()), output());
-      assertEquals(hasLatencies, json().contains("{\"search\": \"" + search.text()), json());
+      assertEquals(hasLatencies, json().contains("\"search\": \"" + search.text()), json());
     }
     var byOrder =
         Pattern.compile("/v2/user-tasks/search .*\"orderId\",\"value\":\"\\\\\"\\d{18}.*");

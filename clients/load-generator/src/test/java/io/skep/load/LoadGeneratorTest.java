@@ -254,7 +254,7 @@ class LoadGeneratorTest {
   @Test
   void shouldTellMisuseBeforeAnyLoad() {
     assertEquals(LoadGenerator.MISUSED, run("--rate fast"));
-    assertTrue(err().contains("not 'fast'"), err());
+    assertTrue(err().contains("'--rate': 'fast'"), err());
     assertEquals(LoadGenerator.MISUSED, run("--json " + directory.resolve("no/such/a.json")));
     assertTrue(err().contains("there is no such folder"), err());
     assertEquals(0, gateway.deployments.size());
