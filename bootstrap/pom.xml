@@ -124,6 +124,10 @@
       <artifactId>slf4j-simple</artifactId>
     </dependency>
     <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.skep</groupId>
       <artifactId>domain</artifactId>
       <type>test-jar</type>

@@ -15,9 +15,9 @@ import io.skep.bootstrap.command.CommandWiring;
 import io.skep.bootstrap.command.ConfigurationPage;
 import io.skep.bootstrap.command.ExitCodes;
 import io.skep.bootstrap.command.OfflineDeployment;
+import io.skep.bootstrap.command.RestoreArguments;
 import io.skep.bootstrap.command.RestoreAtStart;
 import io.skep.bootstrap.command.RestoreCommand;
-import io.skep.bootstrap.command.RestoreOptions;
 import io.skep.bootstrap.command.UserCommand;
 import io.skep.bootstrap.command.VerifyCommand;
 import io.skep.bootstrap.outgoing.Outgoing;
@@ -158,13 +158,13 @@ public final class Main {
   }
 
   private void restore(CommandLine line) {
-    var options = RestoreOptions.ofRestore(line.settings(), variables);
+    var options = RestoreArguments.ofRestore(line.settings(), variables);
     List<Path> files = line.configFiles();
     RestoreCommand.run(options, files, brokerConfiguration(files, options.settings()), out);
   }
 
   private void verify(CommandLine line) {
-    var options = RestoreOptions.ofVerify(line.settings());
+    var options = RestoreArguments.ofVerify(line.settings());
     List<Path> files = line.configFiles();
     new VerifyCommand(config -> DaggerBrokerComponent.factory().create(config).rehearsal(), out)
         .run(options, files, brokerConfiguration(files, options.settings()));

@@ -21,7 +21,8 @@ import java.util.stream.Stream;
 ///
 /// @param role of `broker`, `gateway` and `config`
 /// @param configFiles of each `--config`, in order; only the last one is read
-/// @param settings `key=value` each; for `bench` its own arguments, for the help the command
+/// @param settings `key=value` each; for `bench`, `restore` and `backup verify` their own
+///   arguments, for the help the command
 public record CommandLine(Task task, Role role, List<Path> configFiles, List<String> settings) {
 
   public enum Task {
@@ -55,41 +56,6 @@ public record CommandLine(Task task, Role role, List<Path> configFiles, List<Str
         help [NOUN] [VERB]     Shows the verbs of a noun, or a command's options, like --help or -h
       """;
 
-  private static final String RESTORE_HELP =
-      """
-      Usage: skep restore [--backup=ID] [--to-time=TIME] [--to=DIRECTORY] [--config FILE] [--KEY=VALUE ...]
-      Restores a backup into a broker's empty data directory. Run it for every broker, with that broker's
-      configuration, before you start any of them.
-
-        --backup=ID       ID of the backup (default: ZEEBE_RESTORE_FROM_BACKUP_ID)
-        --to-time=TIME    Also replay the shipped log up to this time, such as 2026-12-28T04:16:55Z, or
-                          'latest' (default: ZEEBE_RESTORE_TO_TIMESTAMP). Chooses the backup if none is given
-        --from=TIME       Choose a backup from before this time (default: ZEEBE_RESTORE_FROM_TIMESTAMP)
-        --cluster=ID      Use the backups of this cluster, if the store has those of several
-        --skip-erasure=NAME
-                          Do not apply this erasure again; see skep backup list-erasures. May be repeated
-        --skip-damaged-history
-                          Leave out missing and damaged files of the history, and restore the rest
-        --to=DIRECTORY    Data directory to restore into (default: zeebe.broker.data.directory)
-      """;
-
-  private static final String VERIFY_HELP =
-      """
-      Usage: skep backup verify [--backup=ID] [--to-time=TIME] [--to=DIRECTORY] [--config FILE] [--KEY=VALUE ...]
-      Rehearses a restore: restores all partitions into a scratch directory, replays their logs, and compares
-      the results with the digests that the cluster recorded. It needs a broker's configuration for the backup
-      store, but no running cluster, and changes nothing outside the scratch directory.
-
-        --backup=ID       ID of the backup (default: the newest complete one before the time)
-        --to-time=TIME    Replay the shipped log up to this time (default: 'latest', or none with --backup)
-        --max-age=DURATION
-                          Fail if the newest data that can be restored is older, such as 5m or 25h
-        --cluster=ID, --skip-damaged-history
-                          As for skep restore
-        --to=DIRECTORY    Where to create the scratch directory (default: the temporary directory)
-        --json            Print the result as one JSON object, also if the verification fails
-      """;
-
   private static final String OPTIONS =
       """
         --config FILE     Read this YAML file (default: SKEP_CONFIG, or config/skep.yaml if it exists)
@@ -118,23 +84,11 @@ public record CommandLine(Task task, Role role, List<Path> configFiles, List<Str
       case "help" ->
           "Usage: skep help [NOUN] [VERB]\nLists the commands, the verbs of a noun, or the options of a command.\n\n"
               + PLAIN_OPTIONS;
-      case "restore" -> RESTORE_HELP + OPTIONS;
-      case "backup", "backups" -> VERIFY_HELP + OPTIONS;
+      case "restore" -> RestoreArguments.restoreHelp() + OPTIONS;
+      case "backup", "backups" -> RestoreArguments.verifyHelp() + OPTIONS;
       default -> GENERAL_HELP.formatted(CommandHelp.overview());
     };
   }
-
-  /// Options of `restore`, whose values may be words of their own.
-  private static final Set<String> TWO_WORDS =
-      Set.of(
-          "--backup",
-          "--backupId",
-          "--to",
-          "--to-time",
-          "--from",
-          "--cluster",
-          "--skip-erasure",
-          "--max-age");
 
   /// The noun, and the earlier name of its commands.
   private static final Set<String> BACKUP = Set.of("backup", "backups");
@@ -178,14 +132,13 @@ public record CommandLine(Task task, Role role, List<Path> configFiles, List<Str
     var words = new ArrayList<String>();
     var settings = new ArrayList<String>();
     var files = new ArrayList<Path>();
+    var own = new ArrayList<String>();
     for (int i = 0; i < arguments.size(); i++) {
       String argument = arguments.get(i);
       if (argument.equals("--help") || argument.equals("-h"))
         return new CommandLine(Task.SHOW_HELP, Role.BROKER, List.of(), words);
       if (argument.equals("--version")) return of(Task.SHOW_VERSION);
-      if (TWO_WORDS.contains(argument) && i + 1 < arguments.size()) {
-        settings.add(argument.substring(2) + "=" + arguments.get(++i));
-      } else if (argument.equals("--config")) {
+      if (argument.equals("--config")) {
         if (++i == arguments.size()) {
           throw new UsageException("Add a file after --config");
         }
@@ -194,12 +147,24 @@ public record CommandLine(Task task, Role role, List<Path> configFiles, List<Str
         files.add(FilePaths.of(argument.substring("--config=".length())));
       } else if (argument.startsWith("--")) {
         settings.add(argument.substring(2));
+        own.add(argument);
       } else if (argument.startsWith("-")) {
         throw new UsageException(
             "Unknown option %s. Use --config, --KEY=VALUE or --help".formatted(argument));
       } else {
         words.add(argument);
+        own.add(argument);
       }
+    }
+    if (isVerification(words)) {
+      words.subList(0, 2).forEach(own::remove);
+      return new CommandLine(Task.VERIFY_BACKUP, Role.BROKER, files, own);
+    }
+    if (words.isEmpty()
+        ? "true".equalsIgnoreCase(variables.get("ZEEBE_RESTORE"))
+        : words.getFirst().equals("restore")) {
+      own.remove("restore");
+      return new CommandLine(Task.RESTORE, Role.BROKER, files, own);
     }
     return of(words, files, settings, variables);
   }
@@ -207,18 +172,11 @@ public record CommandLine(Task task, Role role, List<Path> configFiles, List<Str
   private static CommandLine of(
       List<String> words, List<Path> files, List<String> settings, Map<String, String> variables) {
     if (words.isEmpty()) {
-      if ("true".equalsIgnoreCase(variables.get("ZEEBE_RESTORE")))
-        return new CommandLine(Task.RESTORE, Role.BROKER, files, settings);
       if ("true".equalsIgnoreCase(variables.get("ZEEBE_STANDALONE_GATEWAY"))) {
         return new CommandLine(Task.RUN, Role.GATEWAY, files, settings);
       }
       throw new UsageException("Add a command, such as broker, deploy, start or instance list");
     }
-    if (words.size() == 2 && isVerification(words))
-      return new CommandLine(Task.VERIFY_BACKUP, Role.BROKER, files, settings);
-    if (isVerification(words))
-      throw new UsageException(
-          "Remove '%s'. 'verify' takes only options, such as --backup=ID".formatted(words.get(2)));
     String command = words.getFirst();
     if (!command.equals("train") && !CommandNames.OF_THE_PROGRAM.contains(command))
       throw unknown(words);
@@ -237,7 +195,6 @@ public record CommandLine(Task task, Role role, List<Path> configFiles, List<Str
               words.size() == 1 ? Role.BROKER : role(words.get(1)),
               files,
               settings);
-      case "restore" -> new CommandLine(Task.RESTORE, Role.BROKER, files, settings);
       case "version" -> of(Task.SHOW_VERSION);
       case "train" ->
           settings.contains("commands")

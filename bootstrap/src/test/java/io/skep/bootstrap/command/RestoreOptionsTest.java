@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class RestoreOptionsTest {
@@ -53,16 +54,16 @@ class RestoreOptionsTest {
       assertThrows(UsageException.class, () -> parse("max-age=" + age), age);
     assertThrows(
         UsageException.class,
-        () -> RestoreOptions.ofRestore(List.of("backup=1", "max-age=1h"), Map.of()));
+        () -> RestoreArguments.ofRestore(List.of("--backup=1", "--max-age=1h"), Map.of()));
   }
 
   @Test
   void shouldReadTheOptionsThatItSuggests() {
     var request = new RestoreRequest("00ff", 7L, null, 1_234L, List.of("a", "b"), true);
 
-    List<String> options = request.options().stream().map(each -> each.substring(2)).toList();
+    List<String> options = request.options();
 
-    assertEquals(request, RestoreOptions.ofRestore(options, Map.of()).request());
+    assertEquals(request, RestoreArguments.ofRestore(options, Map.of()).request());
   }
 
   @Test
@@ -70,6 +71,27 @@ class RestoreOptionsTest {
     var refusal = assertThrows(UsageException.class, () -> parse("clustr=00ff"));
 
     assertTrue(refusal.getMessage().contains("--clustr."), refusal::getMessage);
+  }
+
+  @Test
+  void shouldReadValuesAsSeparateWordsBetweenKeysAndFiles() {
+    // given
+    String typed = "--config a.yaml restore --backupId 7 --a.b=c --skip-erasure x,y --to /data";
+
+    // when
+    CommandLine line = CommandLine.parse(List.of(typed.split(" ")), Map.of());
+    RestoreOptions options = RestoreArguments.ofRestore(line.settings(), Map.of());
+
+    // then
+    assertEquals(List.of(Path.of("a.yaml")), line.configFiles());
+    assertEquals(
+        new RestoreRequest(null, 7L, null, null, List.of("x", "y"), false), options.request());
+    assertEquals(List.of("a.b=c", "zeebe.broker.data.directory=/data"), options.settings());
+  }
+
+  @Test
+  void shouldRefuseAWordThatBelongsToNoOption() {
+    assertThrows(UsageException.class, () -> RestoreArguments.ofVerify(List.of("7")));
   }
 
   @Test
@@ -84,6 +106,6 @@ class RestoreOptionsTest {
   }
 
   private static RestoreOptions parse(String... arguments) {
-    return RestoreOptions.ofVerify(List.of(arguments));
+    return RestoreArguments.ofVerify(Stream.of(arguments).map(each -> "--" + each).toList());
   }
 }

@@ -13,8 +13,8 @@ import io.skep.adapter.config.Inputs;
 import io.skep.adapter.config.Role;
 import io.skep.bootstrap.BrokerWithCallers.Answer;
 import io.skep.bootstrap.BrokerWithCallers.Api;
+import io.skep.bootstrap.command.RestoreArguments;
 import io.skep.bootstrap.command.RestoreCommand;
-import io.skep.bootstrap.command.RestoreOptions;
 import io.skep.domain.access.Grants;
 import io.skep.domain.access.PermissionType;
 import io.skep.domain.access.Permit;
@@ -385,7 +385,7 @@ class ErasureReceiptTest {
     var inputs = new Inputs(arguments, Map.of(), Map.of(), null, directory, directory);
     var printed = new ByteArrayOutputStream();
     RestoreCommand.run(
-        RestoreOptions.ofRestore(List.of("backup=1"), Map.of()),
+        RestoreArguments.ofRestore(List.of("--backup=1"), Map.of()),
         List.of(),
         Configuration.load(Role.BROKER, inputs),
         new PrintStream(printed, true, UTF_8));

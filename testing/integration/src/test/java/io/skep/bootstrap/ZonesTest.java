@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.skep.bootstrap.command.RestoreArguments;
 import io.skep.bootstrap.command.RestoreCommand;
-import io.skep.bootstrap.command.RestoreOptions;
 import io.skep.cli.Shell;
 import io.skep.harness.Await;
 import io.skep.harness.ClusterSpec;
@@ -230,7 +230,7 @@ class ZonesTest {
     var out = new PrintStream(OutputStream.nullOutputStream());
     for (int slot = 0; slot < count; slot++)
       RestoreCommand.run(
-          RestoreOptions.ofRestore(List.of("backup=" + backupId), Map.of()),
+          RestoreArguments.ofRestore(List.of("--backup=" + backupId), Map.of()),
           List.of(),
           cluster.configurationOf(slot, inNewDirectory.apply(slot)),
           out);
