@@ -20,7 +20,6 @@ if "%launch_first:~0,1%"=="-" set "launch_kind=server"
 for %%c in (--help -h) do if "%~1"=="%%c" set "launch_kind=command"
 rem Other commands' arguments can contain quotes, which would break a comparison. Shifting leaves all arguments for java.
 if "%~1"=="backup" goto find_verify
-if "%~1"=="backups" goto find_verify
 if not "%~1"=="cluster" goto kind_chosen
 :find_list_log
 shift

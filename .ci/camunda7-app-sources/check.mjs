@@ -58,7 +58,7 @@ report('On Camunda 7, 2 orders have ended, 2 wait for approval, and 4 for their 
 
 // ---- the move
 
-execFileSync(SKEP, ['import', '--from', 'camunda7', 'http://127.0.0.1:8081/engine-rest', '--starter', '--suspend-source', '--no-progress'],
+execFileSync(SKEP, ['instance', 'import', '--from', 'camunda7', 'http://127.0.0.1:8081/engine-rest', '--starter', '--suspend-source', '--no-progress'],
   {stdio: 'inherit'})
 await embedded.stop('SIGKILL')
 // A new column would invalidate the prepared statements of a running application.

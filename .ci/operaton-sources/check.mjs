@@ -37,7 +37,7 @@ async function prepared() {
 }
 
 async function runImport(address, ...options) {
-  const all = ['import', '--from', process.env.ENGINE, address, `--address=${skepAddress}`, ...options]
+  const all = ['instance', 'import', '--from', process.env.ENGINE, address, `--address=${skepAddress}`, ...options]
   return promisify(execFile)(process.env.SKEP, all, {cwd: directory}).catch((error) => {
     console.log(error.stdout, error.stderr)
     process.exitCode = 1

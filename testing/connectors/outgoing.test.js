@@ -179,7 +179,7 @@ describe('with the keys', () => {
       CAMUNDA_CLIENT_SECRET: 'of-the-cli',
       CAMUNDA_OAUTH_URL: `${ISSUER}/token`,
     };
-    const { stdout } = await promisify(execFile)(join(HOME, 'bin/skep'), ['instances', '--address', broker.url], {
+    const { stdout } = await promisify(execFile)(join(HOME, 'bin/skep'), ['instance', 'list', '--address', broker.url], {
       env,
     });
     assert.match(stdout, /\bcall\b/);

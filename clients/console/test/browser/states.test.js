@@ -8,38 +8,43 @@ import { HOME } from '../support/broker.js';
 import { deploy, expectAccessible, PASSWORD, screenshots, until, useConsole, work } from '../support/console.js';
 
 /** Each row is `[state, name, words, views]`. Instances are named by their entry in `keys`. */
-const LISTS = ['Overview: recent', 'Instances', 'instance page', 'skep instances'];
-const JOB_TYPES = ['Workers', 'skep workers'];
-const PROCESSES = ['Processes', 'skep processes --all-versions'];
-const WAITS = ['Workers: jobs', 'Timers', 'Messages', 'skep jobs', 'skep tasks', 'skep timers'];
+const LISTS = ['Overview: recent', 'Instances', 'instance page', 'skep instance list'];
+const JOB_TYPES = ['Workers', 'skep worker list'];
+const PROCESSES = ['Processes', 'skep process list --all-versions'];
+const WAITS = ['Workers: jobs', 'Timers', 'Messages', 'skep job list', 'skep task list', 'skep timer list'];
 const TABLE = [
-  ['a running instance', 'running', 'Running', [...LISTS, 'skep instance']],
+  ['a running instance', 'running', 'Running', [...LISTS, 'skep instance show']],
   ['an instance with an incident', 'child', 'Incident', LISTS],
-  ['an incident in a called instance', 'parent', 'Incident', [...LISTS, 'skep instance']],
-  ['a suspended instance', 'suspended', 'Suspended', [...LISTS, ...WAITS, 'skep instance']],
+  ['an incident in a called instance', 'parent', 'Incident', [...LISTS, 'skep instance show']],
+  ['a suspended instance', 'suspended', 'Suspended', [...LISTS, ...WAITS, 'skep instance show']],
   ['the task of a suspended instance', 'suspendedTask', 'Suspended', ['Tasks']],
   ['suspended instances', '1 instance', 'Suspended', ['Overview']],
   ['a completed instance', 'completed', 'Completed', LISTS],
-  ['a canceled instance', 'restarted', 'Canceled', [...LISTS, 'skep instance']],
+  ['a canceled instance', 'restarted', 'Canceled', [...LISTS, 'skep instance show']],
   [
     'a restarted instance',
     'restarted',
     'Restarted',
-    ['Overview: recent', 'Instances', 'instance page', 'skep instance'],
+    ['Overview: recent', 'Instances', 'instance page', 'skep instance show'],
   ],
   ['a job type with a worker', 'invoice', 'Worker connected', JOB_TYPES],
   ['a job type without a worker', 'archive', 'No worker', [...JOB_TYPES, 'Overview']],
-  ['a paused job type', 'refund', 'Paused', [...JOB_TYPES, 'Overview', 'skep limit', 'skep jobs']],
-  ['a limited job type', 'notify', 'Limited', [...JOB_TYPES, 'Overview', 'skep limit', 'skep jobs']],
-  ['a paused job type without jobs', 'legacy', 'Paused', ['Workers', 'skep workers', 'Overview', 'skep limit']],
+  ['a paused job type', 'refund', 'Paused', [...JOB_TYPES, 'Overview', 'skep worker list-limits', 'skep job list']],
+  ['a limited job type', 'notify', 'Limited', [...JOB_TYPES, 'Overview', 'skep worker list-limits', 'skep job list']],
+  [
+    'a paused job type without jobs',
+    'legacy',
+    'Paused',
+    ['Workers', 'skep worker list', 'Overview', 'skep worker list-limits'],
+  ],
   ['a deleted process', 'retired', 'Deleted', PROCESSES],
   ['a process with paused start timers', 'nightly', 'Start timers paused', [...PROCESSES, 'Overview']],
-  ['a paused start timer', 'nightly', 'Paused', ['Timers', 'skep timers']],
+  ['a paused start timer', 'nightly', 'Paused', ['Timers', 'skep timer list']],
   ['a process with paused jobs', 'frozen', 'Jobs paused', [...PROCESSES, 'Overview']],
-  ['the jobs of a paused process', 'frozen', 'Paused', ['skep jobs', 'skep limit']],
+  ['the jobs of a paused process', 'frozen', 'Paused', ['skep job list', 'skep worker list-limits']],
   ['a webhook that does not listen', 'copy', 'Path in use', ['Workers: webhooks', 'Overview']],
-  ['an erasure', 'erasure', 'Erase', ['Operations', 'skep operations']],
-  ['an erased instance', 'erased', 'Erase', ['Audit', 'skep audit --limit 200']],
+  ['an erasure', 'erasure', 'Erase', ['Operations', 'skep operation list']],
+  ['an erased instance', 'erased', 'Erase', ['Audit', 'skep access audit --limit 200']],
 ];
 /** The same for words that must be absent. */
 const ABSENT = [
@@ -47,7 +52,7 @@ const ABSENT = [
   ['a job type with a worker', 'invoice', 'Paused|Limited|No worker', JOB_TYPES],
   ['a deployed process', 'billing', 'Paused|Deleted', PROCESSES],
   ['a completed instance', 'completed', 'Restarted', ['Overview: recent', 'Instances', 'instance page']],
-  ['a deletion', 'deletion', 'Erase', ['Operations', 'skep operations']],
+  ['a deletion', 'deletion', 'Erase', ['Operations', 'skep operation list']],
 ];
 
 /** The address of each page and the selector of its rows. `KEY` is the instance that is asked about. */
@@ -231,8 +236,8 @@ test('should show each state in every command that lists it', async () => {
     if (view in PAGES) continue;
     assert.match(view, /^skep /);
     async function rowsOf(name) {
-      if (view === 'skep instance') return [await cli(`${view} ${name}`)];
-      const isOfInstances = view === 'skep instances';
+      if (view === 'skep instance show') return [await cli(`${view} ${name}`)];
+      const isOfInstances = view === 'skep instance list';
       const lines = (await cli(isOfInstances ? `${view} --state all` : view)).split('\n');
       return lines.filter((line) => (isOfInstances ? line.startsWith(name) : mentions(line, name)));
     }
@@ -242,10 +247,10 @@ test('should show each state in every command that lists it', async () => {
 
 test('should link a restart both ways, and list it in Operations and in the audit log', async () => {
   const { restarted, running } = keys;
-  assert.match(await cli(`skep instance ${restarted}`), new RegExp(`Restarted as instance ${running}`));
-  assert.match(await cli(`skep instance ${running}`), new RegExp(`Restart of instance ${restarted}`));
+  assert.match(await cli(`skep instance show ${restarted}`), new RegExp(`Restarted as instance ${running}`));
+  assert.match(await cli(`skep instance show ${running}`), new RegExp(`Restart of instance ${restarted}`));
   assert.match(
-    await cli('skep instances --state all'),
+    await cli('skep instance list --state all'),
     new RegExp(`RESTARTED AS[^]*^${restarted} .* ${running}$`, 'm'),
   );
 

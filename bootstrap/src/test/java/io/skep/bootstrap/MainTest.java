@@ -49,7 +49,6 @@ class MainTest {
         "bench",
         "instance",
         "instance list",
-        "instances",
         "backup verify"
       })
   void shouldShowTheHelpOfACommand(String command) {
@@ -89,7 +88,6 @@ class MainTest {
     for (String name : CommandNames.OF_THE_PROGRAM) assertTrue(lists(help, name, ""), name);
     for (CommandEntry each : CommandNames.all())
       assertTrue(lists(help, each.head(), each.verb()), each::name);
-    assertFalse(help.contains("pause-jobs"), help);
   }
 
   private static boolean lists(String help, String word, String verb) {

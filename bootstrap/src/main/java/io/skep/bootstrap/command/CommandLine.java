@@ -119,7 +119,7 @@ public record CommandLine(Task task, Role role, List<Path> configFiles, List<Str
           "Usage: skep help [NOUN] [VERB]\nLists the commands, the verbs of a noun, or the options of a command.\n\n"
               + PLAIN_OPTIONS;
       case "restore" -> RESTORE_HELP + OPTIONS;
-      case "backup", "backups" -> VERIFY_HELP + OPTIONS;
+      case "backup" -> VERIFY_HELP + OPTIONS;
       default -> GENERAL_HELP.formatted(CommandHelp.overview());
     };
   }
@@ -136,20 +136,17 @@ public record CommandLine(Task task, Role role, List<Path> configFiles, List<Str
           "--skip-erasure",
           "--max-age");
 
-  /// The noun, and the earlier name of its commands.
-  private static final Set<String> BACKUP = Set.of("backup", "backups");
-
   /// Whether the arguments begin with `backup verify`, which needs the server's code although the
   /// other verbs of `backup` belong to the client.
   public static boolean isVerification(List<String> arguments) {
     return arguments.size() >= 2
-        && BACKUP.contains(arguments.getFirst())
+        && arguments.getFirst().equals("backup")
         && arguments.get(1).equals("verify");
   }
 
   /// The `--KEY=VALUE` arguments of `skep backup`, which configure the store that it reads.
   public static List<String> storeSettings(List<String> arguments) {
-    if (!BACKUP.contains(arguments.getFirst())) return List.of();
+    if (!arguments.getFirst().equals("backup")) return List.of();
     return arguments.stream().filter(each -> each.matches("(?s)--\\w+\\.[^=]+=.*")).toList();
   }
 
@@ -195,6 +192,8 @@ public record CommandLine(Task task, Role role, List<Path> configFiles, List<Str
       } else if (argument.startsWith("--")) {
         settings.add(argument.substring(2));
       } else if (argument.startsWith("-")) {
+        if (!words.isEmpty() && !isVerification(words) && !isCommand(words.getFirst()))
+          throw unknown(words);
         throw new UsageException(
             "Unknown option %s. Use --config, --KEY=VALUE or --help".formatted(argument));
       } else {
@@ -220,8 +219,7 @@ public record CommandLine(Task task, Role role, List<Path> configFiles, List<Str
       throw new UsageException(
           "Remove '%s'. 'verify' takes only options, such as --backup=ID".formatted(words.get(2)));
     String command = words.getFirst();
-    if (!command.equals("train") && !CommandNames.OF_THE_PROGRAM.contains(command))
-      throw unknown(words);
+    if (!isCommand(command)) throw unknown(words);
     if (command.equals("help")) return of(Task.SHOW_HELP);
     boolean isConfig = command.equals("config");
     if (words.size() > (isConfig ? 2 : 1)) {
@@ -252,12 +250,9 @@ public record CommandLine(Task task, Role role, List<Path> configFiles, List<Str
   private static UsageException unknown(List<String> words) {
     String typed = words.getFirst();
     List<String> names =
-        Stream.of(
+        Stream.concat(
                 CommandNames.OF_THE_PROGRAM.stream(),
-                CommandNames.all().stream().map(CommandEntry::head),
-                CommandNames.all().stream().map(CommandEntry::earlierName))
-            .flatMap(each -> each)
-            .filter(name -> !name.isEmpty())
+                CommandNames.all().stream().map(CommandEntry::head))
             .toList();
     Optional<String> later = words.stream().filter(names::contains).findFirst();
     List<String> nouns =
@@ -274,17 +269,15 @@ public record CommandLine(Task task, Role role, List<Path> configFiles, List<Str
             .min(Comparator.comparingInt(name -> Distance.between(name, typed)));
     if (nearest.isPresent() && !names.contains(typed))
       return new UsageException(
-          "Unknown command '%s'. Did you mean '%s'?".formatted(typed, currentName(nearest.get())));
+          "Unknown command '%s'. Did you mean '%s'?".formatted(typed, nearest.get()));
     return new UsageException(
         later
             .map("Put '%s' first, and its options after it"::formatted)
             .orElse("Unknown command '%s'".formatted(typed)));
   }
 
-  private static String currentName(String word) {
-    List<CommandEntry> successors = CommandNames.ofEarlierName(word);
-    boolean isCurrent = successors.isEmpty() || !CommandNames.ofNoun(word).isEmpty();
-    return isCurrent ? word : successors.getFirst().name();
+  private static boolean isCommand(String word) {
+    return word.equals("train") || CommandNames.OF_THE_PROGRAM.contains(word);
   }
 
   private static CommandLine of(Task task) {

@@ -24,12 +24,19 @@ class CommandCoverageTest {
   private static final Pattern SUCCESSFUL_RUN =
       Pattern.compile("skep\\s*\\.(?:ok|json|list|single)\\(\\s*\"([a-z-]+(?: [a-z-]+)?)[ \"]");
 
-  /// The tests of commands that cannot succeed against a `CliFixture`: `recover` needs a cluster
-  /// that has lost brokers, and `dev` starts its own broker.
+  /// The tests of commands that cannot succeed against a `CliFixture`: `cluster recover` needs a
+  /// cluster that has lost brokers, `dev` starts its own broker, and the others read a backup
+  /// store.
   private static final Map<String, Path> OWN_SETUP =
       Map.of(
-          "recover", TESTS.resolveSibling("DisasterRecoveryTest.java"),
-          "dev", TESTS.resolve("DevTest.java"));
+          "cluster recover",
+          TESTS.resolveSibling("DisasterRecoveryTest.java"),
+          "backup verify",
+          TESTS.resolveSibling("RestoreIT.java"),
+          "backup list-erasures",
+          TESTS.resolveSibling("RestoreIT.java"),
+          "dev",
+          TESTS.resolve("DevTest.java"));
 
   @Test
   void shouldRunEveryCommandAgainstABroker() throws IOException {
@@ -42,13 +49,12 @@ class CommandCoverageTest {
             .forEach(each -> run.add(each.group(1) + " "));
     }
     for (var test : OWN_SETUP.entrySet())
-      if (Files.readString(test.getValue()).contains("ok(\"" + test.getKey() + " "))
+      if (Files.readString(test.getValue()).contains("(\"" + test.getKey() + " "))
         run.add(test.getKey() + " ");
 
-    // AliasesTest shows that both names of a command do the same.
     List<String> untested =
         CommandNames.all().stream()
-            .filter(each -> !isRun(each.name(), run) && !isRun(each.earlierName(), run))
+            .filter(each -> !isRun(each.name(), run))
             .map(CommandEntry::name)
             .toList();
     assertEquals(List.of(), untested, "Add skep.ok(\"NOUN VERB ...\") to a test in " + TESTS);

@@ -76,12 +76,13 @@ class TlsCommandsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "audit, --address, No matching audit log entries",
-    "backups, --monitoring, No backups yet"
+    "access, audit, --address, No matching audit log entries",
+    "backup, list, --monitoring, No backups yet"
   })
-  void shouldTrustACertificateOnlyWithTheCaOption(String command, String option, String output) {
-    Result rejected = shell.run(List.of(command, option, address));
-    Result trusted = shell.run(List.of(command, option, address, "--ca", pemFile));
+  void shouldTrustACertificateOnlyWithTheCaOption(
+      String noun, String verb, String option, String output) {
+    Result rejected = shell.run(List.of(noun, verb, option, address));
+    Result trusted = shell.run(List.of(noun, verb, option, address, "--ca", pemFile));
 
     assertEquals(1, rejected.code());
     assertTrue(rejected.err().contains("add --ca FILE"), rejected.err());
@@ -91,7 +92,8 @@ class TlsCommandsTest {
 
   @Test
   void shouldRejectAMissingCaFile() {
-    Result result = shell.run(List.of("audit", "--address", address, "--ca", "missing.pem"));
+    Result result =
+        shell.run(List.of("access", "audit", "--address", address, "--ca", "missing.pem"));
 
     assertEquals(2, result.code());
     assertEquals(

@@ -28,7 +28,6 @@ class CommandLineTest {
     "-h, SHOW_HELP, BROKER",
     "broker --help, SHOW_HELP, BROKER",
     "backup verify, VERIFY_BACKUP, BROKER",
-    "backups verify, VERIFY_BACKUP, BROKER",
   })
   void shouldKnowItsCommands(String line, Task task, Role role) {
     // when
@@ -58,9 +57,13 @@ class CommandLineTest {
     "'', 'Add a command, such as broker, deploy, start or instance list'",
     "launch, 'Unknown command ''launch'''",
     "deplyo a.bpmn, 'Unknown command ''deplyo''. Did you mean ''deploy''?'",
-    "pause-job, 'Unknown command ''pause-job''. Did you mean ''job pause''?'",
+    "instances, 'Unknown command ''instances''. Did you mean ''instance''?'",
+    "backups verify, 'Unknown command ''backups''. Did you mean ''backup''?'",
+    "pause-jobs --type pay, 'Unknown command ''pause-jobs'''",
+    "retry -y, 'Put a noun before ''retry'': incident, job'",
+    "backup verify -x, 'Unknown option -x. Use --config, --KEY=VALUE or --help'",
     "pause 7, 'Put a noun before ''pause'': process, operation, job, timer'",
-    "--address host:8080 status, 'Put ''status'' first, and its options after it'",
+    "--address host:8080 cluster status, 'Put ''cluster'' first, and its options after it'",
     "config node, 'Unknown role ''node''. Use broker or gateway'",
     "broker gateway, 'Remove ''gateway''. Only options can follow ''broker'''",
     "broker --config, 'Add a file after --config'",

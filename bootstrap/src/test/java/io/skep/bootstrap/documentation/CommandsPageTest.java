@@ -1,8 +1,5 @@
 package io.skep.bootstrap.documentation;
 
-import static java.util.stream.Collectors.groupingBy;
-import static java.util.stream.Collectors.joining;
-import static java.util.stream.Collectors.toList;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.skep.cli.CommandEntry;
@@ -11,9 +8,6 @@ import io.skep.cli.Terminal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.TreeMap;
-import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
@@ -28,18 +22,6 @@ class CommandsPageTest {
 
       This page lists the options of each client command, as `skep NOUN VERB --help` prints them. For authentication,
       filters and exit codes, see [Command line](cli.md). For the commands that run a server and for `skep backup verify`, see their `--help`.
-      The last section lists the [earlier names](#earlier-names).
-      """;
-
-  private static final String EARLIER_NAMES =
-      """
-
-      ## Earlier names
-
-      The commands of releases up to 0.4 keep their options and output. They print times in UTC without naming the zone.
-
-      | Earlier | Now |
-      |---|---|
       """;
 
   @Test
@@ -68,21 +50,6 @@ class CommandsPageTest {
           .forEach(line -> page.append(line.stripTrailing()).append('\n'));
       page.append("```\n");
     }
-    page.append(EARLIER_NAMES);
-    CommandNames.all().stream()
-        .filter(each -> !each.earlier().isEmpty())
-        .collect(groupingBy(CommandEntry::earlierName, TreeMap::new, toList()))
-        .values()
-        .forEach(
-            uses ->
-                page.append(
-                    "| %s | %s |\n"
-                        .formatted(
-                            cell(uses, CommandEntry::earlier), cell(uses, CommandEntry::name))));
     return page.toString();
-  }
-
-  private static String cell(List<CommandEntry> uses, Function<CommandEntry, String> words) {
-    return uses.stream().map(words).collect(joining("`<br>`", "`", "`"));
   }
 }

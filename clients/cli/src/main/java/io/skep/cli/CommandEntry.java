@@ -11,14 +11,8 @@ import org.jspecify.annotations.Nullable;
 /// @param summary for the help of the noun, without a period
 /// @param form see [#taking]; `null` if the command has all arguments of its class
 /// @param implied see [#implying]; empty for none
-/// @param earlier see [#formerly]; empty for none
 public record CommandEntry(
-    String name,
-    String type,
-    String summary,
-    @Nullable String form,
-    String implied,
-    String earlier) {
+    String name, String type, String summary, @Nullable String form, String implied) {
 
   /// The verbs that change nothing in the cluster.
   static final Set<String> READING_VERBS =
@@ -43,7 +37,7 @@ public record CommandEntry(
   static final String ALL_EXCEPT = "!";
 
   static CommandEntry command(String name, String type, String summary) {
-    return new CommandEntry(name, type, summary, null, "", "");
+    return new CommandEntry(name, type, summary, null, "");
   }
 
   /// Makes the command one of several uses of its class, with only some of the class's arguments.
@@ -52,7 +46,7 @@ public record CommandEntry(
   /// @param arguments option names and parameter labels, separated by spaces. `[A]` is optional,
   ///   `(A|B)` needs at least one of the two, and `--option=LABEL` turns an option into a parameter
   CommandEntry taking(String arguments) {
-    return new CommandEntry(name, type, summary, arguments, implied, earlier);
+    return new CommandEntry(name, type, summary, arguments, implied);
   }
 
   /// Makes the command one of several uses of its class, with all arguments except one option.
@@ -62,28 +56,18 @@ public record CommandEntry(
 
   /// Sets a flag of the class that the verb stands for, or the constant of its first parameter.
   CommandEntry implying(String argument) {
-    return new CommandEntry(name, type, summary, form, argument, earlier);
-  }
-
-  /// Declares how releases up to 0.4 spelled the command. The first word remains a command, which
-  /// runs the class with all its arguments.
-  CommandEntry formerly(String words) {
-    return new CommandEntry(name, type, summary, form, implied, words);
+    return new CommandEntry(name, type, summary, form, argument);
   }
 
   /// The first word of the name.
   public String head() {
-    return firstWord(name);
+    int end = name.indexOf(' ');
+    return end < 0 ? name : name.substring(0, end);
   }
 
   /// The second word of the name; empty for a top-level command.
   public String verb() {
     return name.substring(head().length()).strip();
-  }
-
-  /// The released top-level command; empty if there is none.
-  public String earlierName() {
-    return firstWord(earlier);
   }
 
   /// Whether the verb, such as `list` or `list-limits`, promises to change nothing.
@@ -104,10 +88,5 @@ public record CommandEntry(
     } catch (ClassNotFoundException e) {
       throw new IllegalStateException("Expected a class for the command " + name, e);
     }
-  }
-
-  private static String firstWord(String words) {
-    int end = words.indexOf(' ');
-    return end < 0 ? words : words.substring(0, end);
   }
 }

@@ -1,10 +1,5 @@
 package io.skep.cli;
 
-import static java.util.stream.Collectors.groupingBy;
-import static java.util.stream.Collectors.joining;
-import static java.util.stream.Collectors.mapping;
-
-import java.util.LinkedHashMap;
 import java.util.List;
 
 /// The help texts that list commands. They load no command.
@@ -30,33 +25,13 @@ public final class CommandHelp {
   }
 
   /// Returns the help of a noun.
-  ///
-  /// @param earlierUsage lines with the usage of the released command of that name; empty for none
-  static String ofNoun(String noun, String earlierUsage) {
-    var text = new StringBuilder("Usage: skep %s VERB [OPTION...]\n".formatted(noun));
-    text.append(earlierUsage).append('\n');
+  static String ofNoun(String noun) {
+    var text = new StringBuilder("Usage: skep %s VERB [OPTION...]\n\n".formatted(noun));
     int column = verbsOf(noun).stream().mapToInt(String::length).max().orElse(0) + 4;
     for (CommandEntry each : CommandNames.ofNoun(noun))
       text.append(row(each.verb(), column, each.summary()));
     text.append("\n  -h, --help  Show this help, or after a verb its options\n");
-    if (!earlierUsage.isEmpty())
-      text.append("\nThe form without a verb is an earlier name of ")
-          .append(successors(noun))
-          .append(".\n");
     return text.toString();
-  }
-
-  /// Returns the commands that an earlier name has become, such as `'skep task show|set'`.
-  public static String successors(String earlierName) {
-    List<CommandEntry> all = CommandNames.ofEarlierName(earlierName);
-    return all.stream()
-        .collect(
-            groupingBy(
-                CommandEntry::head, LinkedHashMap::new, mapping(CommandEntry::verb, joining("|"))))
-        .entrySet()
-        .stream()
-        .map(noun -> "'skep %s %s'".formatted(noun.getKey(), noun.getValue()))
-        .collect(joining(" and "));
   }
 
   static List<String> verbsOf(String noun) {

@@ -66,8 +66,7 @@ public final class CommandNames {
               "release remove-policy",
               "rollout.StagingPolicies$Remove",
               "Removes the staging policy of a process"),
-          command("process list", "definition.Processes", "Lists deployed processes")
-              .formerly("processes"),
+          command("process list", "definition.Processes", "Lists deployed processes"),
           command(
               "process show",
               "definition.ShowProcess",
@@ -76,30 +75,26 @@ public final class CommandNames {
                   "process list-files",
                   "definition.Resources",
                   "Lists deployed files with their deployment time and author")
-              .taking("[ID] [--kind] [--limit]")
-              .formerly("resources"),
+              .taking("[ID] [--kind] [--limit]"),
           command(
               "process list-affected",
               "io.skep.devtools.rules.ListAffected",
               "Lists processes and decisions whose earlier model rules affect a result"),
           command("process download", "definition.Resources", "Downloads a deployed file")
-              .taking("--download=KEY [--to]")
-              .formerly("resources --download KEY"),
+              .taking("--download=KEY [--to]"),
           command("process delete", "definition.DeleteProcess", "Deletes a process or one version"),
           command(
               "process delete-versions",
               "io.skep.devtools.versions.DeleteVersions",
               "Deletes the old versions of processes that are not in use"),
           command(
-                  "process durations",
-                  "statistics.Durations",
-                  "Shows the durations of instances and elements")
-              .formerly("durations PROCESS"),
+              "process durations",
+              "statistics.Durations",
+              "Shows the durations of instances and elements"),
           command(
-                  "process throughput",
-                  "statistics.Throughput",
-                  "Shows the number of instances and incidents over time")
-              .formerly("throughput"),
+              "process throughput",
+              "statistics.Throughput",
+              "Shows the number of instances and incidents over time"),
           command(
               "process list-usage",
               "definition.Usage",
@@ -130,73 +125,55 @@ public final class CommandNames {
                   "decision list",
                   "definition.Decisions",
                   "Lists decision evaluations with their matched rules, newest first")
-              .taking("[--decision] [--instance] [--tenant] [--failed] [--limit]")
-              .formerly("decisions"),
+              .taking("[--decision] [--instance] [--tenant] [--failed] [--limit]"),
           command(
                   "decision show",
                   "definition.Decisions",
                   "Shows an evaluation with its inputs and matched rules")
-              .taking("--evaluation=KEY")
-              .formerly("decisions KEY"),
-          command("instance list", "instance.Instances", "Lists process instances")
-              .formerly("instances"),
+              .taking("--evaluation=KEY"),
+          command("instance list", "instance.Instances", "Lists process instances"),
           command(
-                  "instance show",
-                  "instance.Instance",
-                  "Shows an instance with its incidents, wait states and variables")
-              .formerly("instance KEY"),
-          command("instance history", "instance.History", "Shows the timeline of an instance")
-              .formerly("history KEY"),
-          command("instance set", "instance.SetVariables", "Sets variables").formerly("set KEY"),
-          command("instance set-business-id", "instance.AssignBusinessId", "Assigns a business ID")
-              .formerly("business-id KEY ID"),
-          command("instance cancel", "instance.Cancel", "Cancels instances").formerly("cancel KEY"),
-          command("instance suspend", "instance.Suspend", "Suspends instances")
-              .formerly("suspend KEY"),
-          command("instance resume", "instance.Resume", "Resumes suspended instances")
-              .formerly("resume KEY"),
+              "instance show",
+              "instance.Instance",
+              "Shows an instance with its incidents, wait states and variables"),
+          command("instance history", "instance.History", "Shows the timeline of an instance"),
+          command("instance set", "instance.SetVariables", "Sets variables"),
+          command("instance set-business-id", "instance.AssignBusinessId", "Assigns a business ID"),
+          command("instance cancel", "instance.Cancel", "Cancels instances"),
+          command("instance suspend", "instance.Suspend", "Suspends instances"),
+          command("instance resume", "instance.Resume", "Resumes suspended instances"),
           command(
-                  "instance migrate",
-                  "instance.Migrate",
-                  "Migrates instances to another version or process")
-              .formerly("migrate KEY"),
+              "instance migrate",
+              "instance.Migrate",
+              "Migrates instances to another version or process"),
           command(
-                  "instance modify",
-                  "instance.Modify",
-                  "Moves tokens, and activates and terminates elements")
-              .formerly("modify KEY"),
-          command("instance restart", "instance.Restart", "Restarts finished instances")
-              .formerly("restart KEY"),
+              "instance modify",
+              "instance.Modify",
+              "Moves tokens, and activates and terminates elements"),
+          command("instance restart", "instance.Restart", "Restarts finished instances"),
           command(
-                  "instance delete",
-                  "instance.Delete",
-                  "Deletes finished instances from the history")
-              .formerly("delete KEY"),
+              "instance delete", "instance.Delete", "Deletes finished instances from the history"),
           command(
                   "instance erase",
                   "instance.Erase",
                   "Erases personal data from the history and from all files, and prints a receipt")
-              .without("--status")
-              .formerly("erase KEY"),
+              .without("--status"),
           command(
                   "instance show-erasure",
                   "instance.Erase",
                   "Shows where values of the last erasure may remain")
               .taking("[--wait]")
-              .implying("--status")
-              .formerly("erase --status"),
+              .implying("--status"),
           command(
-                  "instance export",
-                  "move.ExportCommand",
-                  "Exports running instances and their models to a file")
-              .formerly("export"),
+              "instance export",
+              "move.ExportCommand",
+              "Exports running instances and their models to a file"),
           command("instance export-csv", "statistics.ExportCsv", "Exports ended instances as CSV"),
           command(
-                  "instance import",
-                  "move.ImportCommand",
-                  "Imports instances from a file, Skep, Camunda 8, Camunda 7 or Operaton")
-              .formerly("import LOCATION"),
-          command("incident list", "instance.Incidents", "Lists incidents").formerly("incidents"),
+              "instance import",
+              "move.ImportCommand",
+              "Imports instances from a file, Skep, Camunda 8, Camunda 7 or Operaton"),
+          command("incident list", "instance.Incidents", "Lists incidents"),
           command(
               "incident show",
               "instance.ShowIncident",
@@ -210,10 +187,9 @@ public final class CommandNames {
               "incident.SetVariable",
               "Sets a variable for many incidents, and can retry them"),
           command(
-                  "incident retry",
-                  "instance.Retry",
-                  "Resolves incidents and retries the failed steps")
-              .formerly("retry KEY"),
+              "incident retry",
+              "instance.Retry",
+              "Resolves incidents and retries the failed steps"),
           command(
               "note list", "note.ListNotes", "Lists the notes of an instance, incident or task"),
           command("note add", "note.AddNote", "Adds a note to an instance, incident or task"),
@@ -224,215 +200,166 @@ public final class CommandNames {
           command("view set", "view.SetView", "Renames, shares or changes a saved view"),
           command("view delete", "view.DeleteView", "Deletes a saved view"),
           command("operation list", "batch.Operations", "Lists batch operations, newest first")
-              .taking("[--limit]")
-              .formerly("operations"),
+              .taking("[--limit]"),
           command(
                   "operation show",
                   "batch.Operations",
                   "Shows a batch operation with its failed items")
-              .taking("KEY")
-              .formerly("operations KEY"),
+              .taking("KEY"),
           command(
                   "operation wait",
                   "batch.Operations",
                   "Waits until a batch operation ends; the exit code is 1 unless all items succeeded")
               .taking("KEY")
-              .implying("--wait")
-              .formerly("operations KEY --wait"),
+              .implying("--wait"),
           command("operation pause", "batch.Operations", "Pauses a batch operation")
               .taking("KEY")
-              .implying("--pause")
-              .formerly("operations KEY --pause"),
+              .implying("--pause"),
           command("operation resume", "batch.Operations", "Resumes a batch operation")
               .taking("KEY [--wait]")
-              .implying("--resume")
-              .formerly("operations KEY --resume"),
+              .implying("--resume"),
           command(
                   "operation cancel",
                   "batch.Operations",
                   "Stops a batch operation permanently; completed items are not undone")
               .taking("KEY")
-              .implying("--stop")
-              .formerly("operations KEY --stop"),
-          command("job list", "job.Jobs", "Lists jobs").formerly("jobs"),
+              .implying("--stop"),
+          command("job list", "job.Jobs", "Lists jobs"),
           command("job show", "job.Job", "Shows a job with its next retry and previous errors")
-              .taking("KEY")
-              .formerly("job KEY"),
+              .taking("KEY"),
           command("job complete", "job.Complete", "Completes a job, as a worker would")
-              .without("--as")
-              .formerly("complete KEY"),
-          command("job fail", "job.Fail", "Fails a job, or throws a BPMN error for it")
-              .formerly("fail KEY"),
+              .without("--as"),
+          command("job fail", "job.Fail", "Fails a job, or throws a BPMN error for it"),
           command("job retry", "job.Job", "Ends the backoff of a job, so that it is retried now")
               .taking("KEY")
-              .implying("--retry-now")
-              .formerly("job KEY --retry-now"),
+              .implying("--retry-now"),
           command(
-                  "job pause",
-                  "job.JobPause$Begin",
-                  "Pauses job activation for a job type or a process")
-              .formerly("pause-jobs"),
-          command("job resume", "job.JobPause$End", "Resumes job activation")
-              .formerly("resume-jobs"),
+              "job pause",
+              "job.JobPause$Begin",
+              "Pauses job activation for a job type or a process"),
+          command("job resume", "job.JobPause$End", "Resumes job activation"),
           command(
                   "worker list",
                   "job.Workers",
                   "Lists job types with their backlog, completion rate, failures and workers")
-              .taking("[--last]")
-              .formerly("workers"),
+              .taking("[--last]"),
           command("worker show", "job.Workers", "Shows a job type with each of its workers")
-              .taking("TYPE [--last]")
-              .formerly("workers TYPE"),
+              .taking("TYPE [--last]"),
           command("worker list-limits", "job.Limit", "Lists job limits and pauses")
-              .taking("[TYPE]")
-              .formerly("limit"),
+              .taking("[TYPE]"),
           command(
                   "worker set-limit",
                   "job.Limit",
                   "Sets or replaces the limit of a job type, for the whole cluster")
               .taking(
-                  "TYPE (--max-active|--rate|--key|--max-active-per-key|--rate-per-key|--period) [--tenant]")
-              .formerly("limit TYPE --rate N"),
+                  "TYPE (--max-active|--rate|--key|--max-active-per-key|--rate-per-key|--period) [--tenant]"),
           command("worker delete-limit", "job.Limit", "Removes the limit of a job type")
               .taking("TYPE [--tenant]")
-              .implying("--remove")
-              .formerly("limit TYPE --remove"),
+              .implying("--remove"),
           command("worker list-policies", "job.RetryPolicies", "Lists retry policies")
-              .taking("[TYPE]")
-              .formerly("retry-policy"),
+              .taking("[TYPE]"),
           command(
                   "worker set-policy",
                   "job.RetryPolicies",
                   "Sets or replaces the retry policy of a job type, which overrides the model's")
               .taking(
-                  "TYPE (--backoff|--multiplier|--max-backoff|--jitter|--no-retry-on|--max-timeouts) [--tenant]")
-              .formerly("retry-policy TYPE --backoff DURATION"),
+                  "TYPE (--backoff|--multiplier|--max-backoff|--jitter|--no-retry-on|--max-timeouts) [--tenant]"),
           command(
                   "worker delete-policy",
                   "job.RetryPolicies",
                   "Removes the retry policy of a job type")
               .taking("TYPE [--tenant]")
-              .implying("--remove")
-              .formerly("retry-policy TYPE --remove"),
-          command("task list", "task.Tasks", "Lists user tasks").formerly("tasks"),
+              .implying("--remove"),
+          command("task list", "task.Tasks", "Lists user tasks"),
           command("task show", "task.Task", "Shows a user task with its submitted values")
-              .taking("KEY")
-              .formerly("task KEY"),
+              .taking("KEY"),
           command("task set", "task.Task", "Changes the dates or the priority of a user task")
-              .taking("KEY (--due|--follow-up|--priority)")
-              .formerly("task KEY --due TIME"),
-          command("task claim", "task.Claim", "Assigns an unassigned user task")
-              .formerly("claim KEY USER"),
+              .taking("KEY (--due|--follow-up|--priority)"),
+          command("task claim", "task.Claim", "Assigns an unassigned user task"),
           command(
-                  "task assign",
-                  "task.Assign",
-                  "Assigns a user task, replacing any current assignee")
-              .formerly("assign KEY USER"),
-          command("task unassign", "task.Unassign", "Removes the assignee of a user task")
-              .formerly("unassign KEY"),
+              "task assign", "task.Assign", "Assigns a user task, replacing any current assignee"),
+          command("task unassign", "task.Unassign", "Removes the assignee of a user task"),
           command("task complete", "job.Complete", "Completes a user task")
-              .without("--override-lease")
-              .formerly("complete KEY"),
+              .without("--override-lease"),
           command("message list", "event.Messages", "Lists published messages, newest first")
-              .taking("[NAME] [--key] [--state] [--tenant] [--limit]")
-              .formerly("messages"),
+              .taking("[NAME] [--key] [--state] [--tenant] [--limit]"),
           command(
                   "message list-subscriptions",
                   "event.Messages",
                   "Lists open message subscriptions")
               .taking("[NAME] [--key] [--process] [--instance] [--element] [--tenant] [--limit]")
-              .implying("--subscriptions")
-              .formerly("messages --subscriptions"),
+              .implying("--subscriptions"),
           command(
                   "message show",
                   "event.Messages",
                   "Shows where a message was correlated, or why it was not")
-              .taking("--why=KEY")
-              .formerly("messages --why KEY"),
-          command("message publish", "event.Publish", "Publishes a message")
-              .formerly("publish MESSAGE"),
-          command("message broadcast", "event.Broadcast", "Broadcasts a signal")
-              .formerly("broadcast SIGNAL"),
-          command("timer list", "event.Timers", "Lists scheduled timers").formerly("timers"),
-          command("timer fire", "event.Fire", "Fires timers now").formerly("fire KEY"),
-          command("timer reschedule", "event.Reschedule", "Changes the due date of timers")
-              .formerly("reschedule KEY"),
+              .taking("--why=KEY"),
+          command("message publish", "event.Publish", "Publishes a message"),
+          command("message broadcast", "event.Broadcast", "Broadcasts a signal"),
+          command("timer list", "event.Timers", "Lists scheduled timers"),
+          command("timer fire", "event.Fire", "Fires timers now"),
+          command("timer reschedule", "event.Reschedule", "Changes the due date of timers"),
           command(
                   "timer pause",
                   "event.StartTimers",
                   "Pauses the timer start events of all versions of a process")
               .taking("PROCESS [--in-advance] [--tenant]")
-              .implying("PAUSE")
-              .formerly("start-timers pause PROCESS"),
+              .implying("PAUSE"),
           command(
                   "timer resume",
                   "event.StartTimers",
                   "Resumes the timer start events of a process")
               .taking("PROCESS [--catch-up] [--tenant]")
-              .implying("RESUME")
-              .formerly("start-timers resume PROCESS"),
+              .implying("RESUME"),
           command(
-                  "access list",
-                  "access.Directory",
-                  "Lists users, groups, roles and other identity data")
-              .formerly("directory WHAT"),
-          command("access explain", "access.Why", "Explains an owner's permissions")
-              .formerly("why OWNER"),
-          command("access grant", "access.Grant", "Grants permissions")
-              .formerly("grant OWNER TYPE ID PERMISSION"),
-          command("access revoke", "access.Revoke", "Deletes an authorization")
-              .formerly("revoke KEY"),
+              "access list",
+              "access.Directory",
+              "Lists users, groups, roles and other identity data"),
+          command("access explain", "access.Why", "Explains an owner's permissions"),
+          command("access grant", "access.Grant", "Grants permissions"),
+          command("access revoke", "access.Revoke", "Deletes an authorization"),
           command("access add-member", "access.Member", "Adds a member to a group, role or tenant")
-              .taking("HOLDER MEMBER")
-              .formerly("member HOLDER MEMBER"),
+              .taking("HOLDER MEMBER"),
           command(
                   "access remove-member",
                   "access.Member",
                   "Removes a member from a group, role or tenant")
               .taking("HOLDER MEMBER")
-              .implying("--unassign")
-              .formerly("member HOLDER MEMBER --unassign"),
-          command("access audit", "access.Audit", "Lists audit log entries").formerly("audit"),
+              .implying("--unassign"),
+          command("access audit", "access.Audit", "Lists audit log entries"),
           command(
-                  "cluster status",
-                  "cluster.Status",
-                  "Shows brokers and the partitions that they lead")
-              .formerly("status"),
+              "cluster status",
+              "cluster.Status",
+              "Shows brokers and the partitions that they lead"),
           command(
-                  "cluster show",
-                  "cluster.Cluster",
-                  "Shows the health of brokers, partitions, exporters and backups")
-              .formerly("cluster"),
+              "cluster show",
+              "cluster.Cluster",
+              "Shows the health of brokers, partitions, exporters and backups"),
           command(
                   "cluster scale",
                   "cluster.Scale",
                   "Adds and removes brokers, replicas and partitions in a running cluster")
-              .taking("(--add|--remove|--partitions|--replicas) [--dry-run] [--no-wait]")
-              .formerly("scale --partitions N"),
+              .taking("(--add|--remove|--partitions|--replicas) [--dry-run] [--no-wait]"),
           command(
                   "cluster progress",
                   "cluster.Scale",
                   "Follows the current scaling, and shows the partitions of each broker")
-              .taking("[--no-wait]")
-              .formerly("scale"),
+              .taking("[--no-wait]"),
           command(
                   "cluster cancel",
                   "cluster.Scale",
                   "Cancels the remaining steps of the current scaling")
               .taking("[--no-wait]")
-              .implying("--cancel")
-              .formerly("scale --cancel"),
+              .implying("--cancel"),
           command(
-                  "cluster recover",
-                  "cluster.Recover",
-                  "Makes the surviving brokers the cluster after a lost majority")
-              .formerly("recover"),
+              "cluster recover",
+              "cluster.Recover",
+              "Makes the surviving brokers the cluster after a lost majority"),
           command("cluster resume", "cluster.EndSafeMode", "Ends safe mode after a crash loop"),
           command(
-                  "cluster reset-time",
-                  "cluster.ResetTime",
-                  "Resets partition time after a wrong clock")
-              .formerly("reset-time"),
+              "cluster reset-time",
+              "cluster.ResetTime",
+              "Resets partition time after a wrong clock"),
           command(
               "cluster list-log",
               "cluster.ListLog",
@@ -445,35 +372,29 @@ public final class CommandNames {
                   "backup list",
                   "cluster.ShowBackups",
                   "Lists backups and the times that can be restored")
-              .taking("[--ranges] [--cluster] [--store] [--config]")
-              .formerly("backups"),
+              .taking("[--ranges] [--cluster] [--store] [--config]"),
           command(
                   "backup list-erasures",
                   "cluster.ShowBackups",
                   "Lists the erasures that a restore applies again, from the backup store")
               .taking("[--cluster] [--store] [--config]")
-              .implying("--erasures")
-              .formerly("backups --erasures"),
+              .implying("--erasures"),
           command("backup show", "cluster.ShowBackups", "Shows a backup with its partitions")
-              .taking("ID [--store] [--config]")
-              .formerly("backups ID"),
-          command("backup create", "cluster.TakeBackup", "Takes a backup").formerly("backup"),
+              .taking("ID [--store] [--config]"),
+          command("backup create", "cluster.TakeBackup", "Takes a backup"),
           command(
                   "backup check",
                   "cluster.ShowBackups",
                   "Reads all files of a backup and verifies their sizes and checksums")
               .taking("ID [--store] [--config]")
-              .implying("--check")
-              .formerly("backups ID --check"),
-          command("backup verify", "", "Rehearses a restore in a scratch directory")
-              .formerly("backups verify"),
+              .implying("--check"),
+          command("backup verify", "", "Rehearses a restore in a scratch directory"),
           command(
                   "backup delete",
                   "cluster.ShowBackups",
                   "Deletes a backup, or all backups of another cluster")
               .taking("(ID|--cluster) [--yes] [--dry-run] [--store] [--config]")
-              .implying("--delete")
-              .formerly("backups ID --delete"),
+              .implying("--delete"),
           command("login", "access.Login", "Signs in at the identity provider"),
           command("logout", "access.Logout", "Signs out"),
           command("whoami", "access.WhoAmI", "Shows your user, roles, groups and tenants"),
@@ -485,12 +406,9 @@ public final class CommandNames {
 
   private CommandNames() {}
 
-  /// Whether a word is a top-level command, a noun or the earlier name of a command.
+  /// Whether a word is a top-level command or a noun.
   public static boolean has(String word) {
-    for (CommandEntry each : ALL) {
-      boolean isNamed = each.head().equals(word) || each.earlierName().equals(word);
-      if (isNamed && !word.isEmpty() && each.isRunnable()) return true;
-    }
+    for (CommandEntry each : ALL) if (each.head().equals(word) && each.isRunnable()) return true;
     return false;
   }
 
@@ -502,10 +420,5 @@ public final class CommandNames {
   /// Returns the commands of a noun; none if the word is not a noun.
   public static List<CommandEntry> ofNoun(String word) {
     return ALL.stream().filter(each -> each.head().equals(word) && !each.verb().isEmpty()).toList();
-  }
-
-  /// Returns the commands that an earlier name has become; none if the word is no such name.
-  public static List<CommandEntry> ofEarlierName(String word) {
-    return ALL.stream().filter(each -> !word.isEmpty() && each.earlierName().equals(word)).toList();
   }
 }

@@ -11,7 +11,7 @@ import picocli.CommandLine.Model.CommandSpec;
 /// of all takes longer than most commands.
 record CommandTree(CommandLine root) {
 
-  /// Returns the command that the arguments begin with; `null` if they use no current name.
+  /// Returns the command that the arguments begin with; `null` if they name none.
   static @Nullable CommandEntry entryOf(List<String> arguments) {
     for (CommandEntry each : CommandNames.all()) {
       List<String> words =
@@ -20,18 +20,6 @@ record CommandTree(CommandLine root) {
         return each;
     }
     return null;
-  }
-
-  /// Whether arguments without a current name begin with an earlier one. Some of those are nouns
-  /// too, and are recognized by what they take instead of a verb: a number, an option, or nothing.
-  static boolean usesEarlierName(List<String> arguments) {
-    if (arguments.isEmpty()) return false;
-    String word = arguments.getFirst();
-    List<CommandEntry> successors = CommandNames.ofEarlierName(word);
-    if (successors.isEmpty() || CommandNames.ofNoun(word).isEmpty()) return !successors.isEmpty();
-    if (arguments.size() == 1)
-      return successors.stream().anyMatch(each -> each.earlier().equals(word));
-    return !isHelp(arguments.get(1)) && arguments.get(1).matches("(?s)[-+\\d].*");
   }
 
   static boolean isHelp(String argument) {
@@ -52,15 +40,6 @@ record CommandTree(CommandLine root) {
     CommandForm.apply(entry, command.getCommandSpec().name(name));
     Watch.addTo(command.getCommandSpec(), entry);
     parentOf(entry).addSubcommand(name, command);
-    return command;
-  }
-
-  /// Adds a released command, with all arguments of its class.
-  CommandLine addEarlier(String name) {
-    Class<?> type = CommandNames.ofEarlierName(name).getFirst().load();
-    var command = new CommandLine(type, root.getFactory());
-    command.getCommandSpec().name(name);
-    root.addSubcommand(name, command);
     return command;
   }
 

@@ -6,7 +6,6 @@ import io.skep.cli.connection.Monitoring;
 import io.skep.cli.connection.Server;
 import io.skep.cli.names.UnknownNames;
 import io.skep.cli.output.Controls;
-import io.skep.cli.output.EarlierName;
 import io.skep.cli.output.Keyboard;
 import io.skep.cli.output.NearestName;
 import io.skep.cli.output.Problem;
@@ -94,28 +93,17 @@ public final class Terminal {
       List<String> arguments,
       Consumer<Object> wiring) {
     CommandEntry entry = CommandTree.entryOf(arguments);
-    boolean isEarlier = entry == null && CommandTree.usesEarlierName(arguments);
     if (entry != null && !entry.isRunnable()) {
       err.println(
           "Use the program 'skep' for '%s'. This is only its client".formatted(entry.name()));
       err.flush();
       return FAILED;
     }
-    if (isEarlier) {
-      CommandLine command = tree.addEarlier(arguments.getFirst());
-      String successors = CommandHelp.successors(arguments.getFirst());
-      command
-          .getCommandSpec()
-          .usageMessage()
-          .footerHeading("This is an earlier name of " + successors + ".%n");
-      prepare(command, arguments, wiring);
-    } else if (entry != null) prepare(tree.add(entry), arguments, wiring);
+    if (entry != null) prepare(tree.add(entry), arguments, wiring);
     else if (!arguments.isEmpty() && !CommandNames.ofNoun(arguments.getFirst()).isEmpty())
-      return explainNoun(tree, arguments, out, err);
+      return explainNoun(arguments, out, err);
     else tree.addAll();
-    int code = EarlierName.run(isEarlier, () -> execute(tree.root(), entry, out, err, arguments));
-    if (isEarlier && code == MISUSED) pointToLateVerb(arguments, err);
-    return code;
+    return execute(tree.root(), entry, out, err, arguments);
   }
 
   private static void prepare(
@@ -124,31 +112,13 @@ public final class Terminal {
     wiring.accept(command.getCommand());
   }
 
-  /// `skep job --json list` is read as the earlier `skep job KEY`, and `skep jobs fail KEY` as the
-  /// earlier `skep jobs`.
-  private static void pointToLateVerb(List<String> arguments, PrintWriter err) {
-    String noun = CommandSpelling.singular(arguments.getFirst());
-    arguments.stream()
-        .filter(CommandHelp.verbsOf(noun)::contains)
-        .findFirst()
-        .ifPresent(
-            verb ->
-                err.printf("Put the verb directly after the noun: 'skep %s %s ...'%n", noun, verb));
-    err.flush();
-  }
-
   /// Answers a noun that no verb follows.
-  private static int explainNoun(
-      CommandTree tree, List<String> arguments, PrintWriter out, PrintWriter err) {
+  private static int explainNoun(List<String> arguments, PrintWriter out, PrintWriter err) {
     String noun = arguments.getFirst();
     String next = arguments.size() == 1 ? "" : arguments.get(1);
     boolean isAsked = CommandTree.isHelp(next);
     if (isAsked || next.isEmpty()) {
-      String earlierUsage =
-          CommandNames.ofEarlierName(noun).isEmpty()
-              ? ""
-              : "       " + tree.addEarlier(noun).getHelp().synopsis("Usage: ".length());
-      (isAsked ? out : err).print(CommandHelp.ofNoun(noun, earlierUsage));
+      (isAsked ? out : err).print(CommandHelp.ofNoun(noun));
     } else {
       List<String> verbs = CommandHelp.verbsOf(noun);
       err.println(

@@ -36,33 +36,32 @@ class ArgumentsTest {
           start order -v @/not/there             | Cannot read the variables in '/not/there'
           start order -s =1                      | Use NAME=VALUE
           instance set 5                         | Add the variables to set
-          cancel five                            | is not a key
-          cancel -y --tag a --incidents=         | Add true or false after --incidents=
+          instance cancel -y --tag a --incidents= | Add true or false after --incidents=
           instance a^b                           | is not a verb
-          instance --json a^b                    | is not a key
-          history a^b                            | is not a key
+          instance 7                             | is not a verb
+          instance history ''                    | Add the key or the business ID
           start a --process-version 0            | Use a version of 1 or higher
           instnce                                | Did you mean: skep instance
           deploy /not/there                      | read '/not/there': there is no such file
-          status --address ftp://x               | is not an address
+          cluster status --address ftp://x       | is not an address
           task set 7 --due Friday                | option '--due': 'Friday' is not a time
-          throughput --last=week                 | option '--last': 'week' is not a duration
-          throughput --every=0s                  | option '--every': use a duration above 0
-          throughput --from=monday               | option '--from': 'monday' is not a time
-          throughput --version=1                 | Add a process ID to use --version
-          throughput --from=2026-01-01 --last=1d | Use either --from or --last
+          process throughput --last=week         | option '--last': 'week' is not a duration
+          process throughput --every=0s          | option '--every': use a duration above 0
+          process throughput --from=monday       | option '--from': 'monday' is not a time
+          process throughput --version=1         | Add a process ID to use --version
+          process throughput --from=2026-01-01 --last=1d | Use either --from or --last
           worker list --last 90s                 | Use whole minutes
           instance list a --process b            | Use either PROCESS or --process
           instance list -w a=1,b=2               | Use one --where per condition
-          import                                 | Name one file, or use --from
-          import http://127.0.0.1                | Add the type of source
-          import --from nothing x                | Use one of skep
-          import --from skep x --suspend-source --delete-source | not both
-          import f --process=                    | one is empty
-          import f --allow-gaps                  | Use --allow-gaps only with --from records
-          import --from skep x --index-prefix z  | with --from elasticsearch
-          export 1 --process p                   | not both
-          export --state completed               | running instances
+          instance import                        | Name one file, or use --from
+          instance import http://127.0.0.1       | Add the type of source
+          instance import --from nothing x       | Use one of skep
+          instance import --from skep x --suspend-source --delete-source | not both
+          instance import f --process=           | one is empty
+          instance import f --allow-gaps         | Use --allow-gaps only with --from records
+          instance import --from skep x --index-prefix z | with --from elasticsearch
+          instance export 1 --process p          | not both
+          instance export --state completed      | running instances
           start a --version-tag=                 | Add a value for --version-tag
           start a --version-tag b --process-version 1 | not both
           process set-rollout a --version 2      | Add one of --percent
@@ -86,32 +85,26 @@ class ArgumentsTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "migrate",
-        "migrate 5 --process order",
-        "migrate 5 --version 2",
-        "migrate --process order",
-        "migrate 5 --map pay",
-        "modify 5",
-        "modify 5 --move pay=",
-        "modify 5 --terminate pay -s a=1",
-        "modify --process order --terminate pay",
-        "limit --rate 1",
-        "limit pay --rate 1 --remove",
-        "limit pay --period soon",
-        "pause-jobs",
-        "resume-jobs --type a --process b",
-        "reschedule 7",
-        "reschedule 7 --by 1h --to 2030-01-02",
-        "start-timers pause p --catch-up",
-        "retry-policy --backoff 1s",
-        "retry-policy pay --backoff 1s --remove",
-        "messages paid --why 7",
-        "grant ada message * read",
-        "grant tenant:blue message * read",
-        "member group:a group:b",
-        "member group:a user:.. --unassign",
-        "why user:ada message read",
-        "directory people"
+        "instance migrate",
+        "instance migrate 5 --process order",
+        "instance migrate 5 --version 2",
+        "instance migrate --process order",
+        "instance migrate 5 --map pay",
+        "instance modify 5",
+        "instance modify 5 --move pay=",
+        "instance modify 5 --terminate pay -s a=1",
+        "instance modify --process order --terminate pay",
+        "worker set-limit pay --period soon",
+        "job pause",
+        "job resume --type a --process b",
+        "timer reschedule 7",
+        "timer reschedule 7 --by 1h --to 2030-01-02",
+        "access grant ada message * read",
+        "access grant tenant:blue message * read",
+        "access add-member group:a group:b",
+        "access remove-member group:a user:..",
+        "access explain user:ada message read",
+        "access list people"
       })
   void shouldRejectIncompleteOrConflictingArguments(String line) {
     String error = errorOf(line);
@@ -121,7 +114,7 @@ class ArgumentsTest {
 
   @Test
   void shouldRejectAGrantWithoutPermissions() {
-    String error = errorOf("grant user:ada message *");
+    String error = errorOf("access grant user:ada message *");
 
     assertTrue(error.startsWith("Missing required parameter"), error);
   }
@@ -129,32 +122,30 @@ class ArgumentsTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "cancel -y",
-        "cancel -y ''",
-        "cancel -y --process ''",
-        "cancel -y --process *",
-        "cancel -y -b ''",
-        "cancel -y -b ** --process *",
-        "delete -y --state ALL",
-        "delete -y --tag ''",
-        "retry -y --error ''",
-        "suspend -y -w ''",
-        "cancel 5 --process order",
-        "cancel 5 --all",
-        "cancel -y -b ?*",
-        "cancel -y -w state!=paid,amount>100",
-        "fire",
-        "fire 7 --all",
-        "fire --process * --yes",
-        "fire -y --process ''",
-        "fire -y --tenant ''",
-        "reschedule --by 1d -y --element ''",
-        "delete -y --ended-before yesterday",
-        "retry --all --retries 2",
-        "operations --stop",
-        "operations 7 --stop --pause",
-        "migrate --tag a --version 1",
-        "instances amount=5"
+        "instance cancel -y",
+        "instance cancel -y ''",
+        "instance cancel -y --process ''",
+        "instance cancel -y --process *",
+        "instance cancel -y -b ''",
+        "instance cancel -y -b ** --process *",
+        "instance delete -y --state ALL",
+        "instance delete -y --tag ''",
+        "incident retry -y --error ''",
+        "instance suspend -y -w ''",
+        "instance cancel 5 --process order",
+        "instance cancel 5 --all",
+        "instance cancel -y -b ?*",
+        "instance cancel -y -w state!=paid,amount>100",
+        "timer fire",
+        "timer fire 7 --all",
+        "timer fire --process * --yes",
+        "timer fire -y --process ''",
+        "timer fire -y --tenant ''",
+        "timer reschedule --by 1d -y --element ''",
+        "instance delete -y --ended-before yesterday",
+        "incident retry --all --retries 2",
+        "instance migrate --tag a --version 1",
+        "instance list amount=5"
       })
   void shouldRejectASelectionThatMayBeAnAccident(String line) {
     String error = errorOf(line);

@@ -2,7 +2,6 @@ package io.skep.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
@@ -67,13 +66,5 @@ class CommandSpellingTest {
 
     String body = server.sent("POST /v2/process-instances/search").getFirst().body();
     assertFalse(body.contains("processDefinitionId"), body);
-  }
-
-  @Test
-  void shouldPointToTheSingularOfAVerbThatChangesSomething() {
-    String error = shell.run("instances cancel 7").err();
-
-    assertTrue(error.contains("'skep instance cancel ...'"), error);
-    assertEquals(List.of(), server.requests);
   }
 }

@@ -21,7 +21,7 @@ class ListOptionsTest {
   private final Shell shell = new Shell(server);
 
   @ParameterizedTest
-  @ValueSource(strings = {"job list -o json", "job list -ojson", "jobs --output=json"})
+  @ValueSource(strings = {"job list -o json", "job list -ojson", "job list --output=json"})
   void shouldTakeTheOutputOptionForJson(String line) {
     server.on("POST /v2/jobs/search", _ -> Response.json(200, NONE));
 

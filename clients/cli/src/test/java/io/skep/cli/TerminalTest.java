@@ -62,7 +62,7 @@ class TerminalTest {
   void shouldSuggestHowToFindAServerIfNoneResponds() {
     server.close();
 
-    Result result = shell.run("status");
+    Result result = shell.run("cluster status");
 
     assertEquals(Terminal.FAILED, result.code());
     assertTrue(result.err().contains("skep broker"), result.err());
@@ -84,7 +84,6 @@ class TerminalTest {
     String script = shell.run("completion").out();
     assertTrue(script.startsWith("#!/usr/bin/env bash"), script);
     assertTrue(script.contains("_picocli_skep_incident_list"));
-    assertFalse(script.contains("pause-jobs"));
     assertTrue(script.contains("_picocli_skep_broker"));
     assertEquals(script, shell.run("completion bash").out());
     assertEquals(Terminal.MISUSED, shell.run("completion fish").code());

@@ -5,8 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.skep.cli.StubServer.Response;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.api.Test;
 
 class TimestampsTest {
   private static final String TEXT = "2026-03-01T09:30:00.250Z";
@@ -14,9 +13,8 @@ class TimestampsTest {
   @AutoClose private final StubServer server = new StubServer();
   private final Shell shell = new Shell(server);
 
-  @ParameterizedTest
-  @CsvSource({"message list, ' UTC'", "messages, ''"})
-  void shouldShortenTimesButNotUserTextThatLooksLikeOne(String command, String zone) {
+  @Test
+  void shouldShortenTimesButNotUserTextThatLooksLikeOne() {
     // given
     String page =
         """
@@ -28,7 +26,7 @@ class TimestampsTest {
     server.on("POST /v2/messages/search", _ -> Response.json(200, page));
 
     // when
-    String row = shell.run(command).out().lines().toList().get(1);
+    String row = shell.run("message list").out().lines().toList().get(1);
 
     // then
     assertEquals(
@@ -38,8 +36,8 @@ class TimestampsTest {
             TEXT,
             TEXT,
             "BUFFERED",
-            "2026-04-02 10:00:00" + zone,
-            "2026-04-02 11:00:00" + zone),
+            "2026-04-02 10:00:00 UTC",
+            "2026-04-02 11:00:00 UTC"),
         List.of(row.split(" {2,}")));
   }
 }

@@ -110,7 +110,7 @@ class DocumentClusterIT {
       await("the old copy to go", () -> fileWith(FIRST, cluster.brokers.get(0)) == null);
       client.expectContent(FIRST, "first");
       client.keep("second", SECOND);
-      cluster.run("backup 1");
+      cluster.run("backup create 1");
     }
 
     // when: into a directory that is configured

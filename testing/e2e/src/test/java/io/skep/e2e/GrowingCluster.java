@@ -81,7 +81,7 @@ final class GrowingCluster implements AutoCloseable {
 
   /// Changes the cluster, and waits until that is done.
   void scale(String options) {
-    run("scale --no-wait " + options);
+    run("cluster scale --no-wait " + options);
     awaitLayout("\"status\":\"COMPLETED\"");
   }
 

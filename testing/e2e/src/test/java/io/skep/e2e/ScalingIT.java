@@ -100,7 +100,7 @@ class ScalingIT {
       cluster.start(3, 2, 3, 0, 1, 2);
       try (var load = new Load(cluster.gateway.start()).withLetters().start()) {
         awaitWork(cluster, load);
-        cluster.run("scale --no-wait --add 3 --remove 1");
+        cluster.run("cluster scale --no-wait --add 3 --remove 1");
         cluster.awaitLayout("broker 3 to start");
         assertEquals(409, cluster.gateway.post("/actuator/cluster/brokers/4").statusCode());
         cluster.brokers.get(1).kill();
@@ -143,9 +143,9 @@ class ScalingIT {
         long waiting = waitingOn(3, client);
 
         // when
-        cluster.run("scale --no-wait --partitions 1");
+        cluster.run("cluster scale --no-wait --partitions 1");
         cluster.awaitLayout("process instances to end: 1 ");
-        cluster.run("scale --cancel");
+        cluster.run("cluster cancel");
         client.newCancelInstanceCommand(waiting).send().join();
         cluster.scale("--partitions 1");
         ProxiedCluster.await(client, topology -> topology.getPartitionsCount() == 1);
@@ -159,7 +159,7 @@ class ScalingIT {
         cluster.await("all records", () -> cluster.exported().containsAll(load.created()));
         assertBuffered(cluster);
         kept = waitingOn(3, client);
-        cluster.run("backup 7");
+        cluster.run("backup create 7");
       }
       checkRestored(cluster, kept);
     }

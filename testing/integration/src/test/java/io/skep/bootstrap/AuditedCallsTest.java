@@ -103,7 +103,7 @@ class AuditedCallsTest {
     assertEquals(
         List.of("null|SUCCESS||exporting change: POST /actuator/exporting/pause?soft=true"),
         described("exporting*"));
-    String printed = broker.skep("audit", "--category", "ADMIN");
+    String printed = broker.skep("access", "audit", "--category", "ADMIN");
     assertTrue(printed.matches("(?s).*root +BACKUP +.*SUCCESS +POST /actuator/backups.*"), printed);
   }
 
@@ -209,7 +209,7 @@ class AuditedCallsTest {
     String ofConsole = activated();
     complete(ofConsole, "x-requested-with", "skep-console");
     String ofCommandLine = activated();
-    assertTrue(broker.skep("complete", ofCommandLine).startsWith("0\n"));
+    assertTrue(broker.skep("job", "complete", ofCommandLine).startsWith("0\n"));
     String filter = "{'filter':{'processInstanceKey':'%s'}}".formatted(broker.start("order"));
     JsonNode waiting = broker.send("root", "POST /v2/jobs/search", filter).items().getFirst();
     String ofScript = waiting.get("jobKey").asText();

@@ -60,7 +60,7 @@ class ContinuousBackupClusterTest {
     }
 
     // then
-    skep("backups verify", lost).ok();
+    skep("backup verify", lost).ok();
     ClusterSpec restored = ClusterSpec.in(directory.resolve("restored")).brokers(3);
     for (int id = 0; id < 3; id++)
       skep(
@@ -96,7 +96,7 @@ class ContinuousBackupClusterTest {
   }
 
   private static void assertAddedPartitionBeginsARange(BackedUpCluster cluster) {
-    skep(cluster.addresses(), List.of("scale", "--partitions", "4")).ok();
+    skep(cluster.addresses(), List.of("cluster", "scale", "--partitions", "4")).ok();
     PATIENTLY.until(
         () -> cluster.state().get("ranges").findValuesAsText("partitionId").contains("4"),
         () -> cluster.state().toString());

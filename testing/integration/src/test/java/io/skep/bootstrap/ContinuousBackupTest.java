@@ -175,7 +175,7 @@ class ContinuousBackupTest {
     assertTrue(
         receipt.toString().matches(".*\"place\":\"shipped-logs\"[^}]*\"" + backupId + "\".*"),
         receipt::toString);
-    String status = skep(cluster.addresses(), List.of("erase", "--status")).ok();
+    String status = skep(cluster.addresses(), List.of("instance", "show-erasure")).ok();
     assertTrue(status.matches("(?s).*the shipped logs of .*" + backupId + ".*"), status);
 
     cluster.send("DELETE /v2/backups/runtime/" + backupId, "");

@@ -108,15 +108,15 @@ class DisasterRecoveryTest {
     deploy("order");
     startInstances("order", 6);
     awaitShippedRanges(1);
-    assertTrue(fails("recover --remove 1,3").contains("broker 1 to be down"));
+    assertTrue(fails("cluster recover --remove 1,3").contains("broker 1 to be down"));
     lose(1, 3);
-    assertTrue(fails("recover --remove 1,3,7").contains("but got broker 7"));
-    assertTrue(fails("recover --remove 1").contains("broker 3 is unreachable"));
+    assertTrue(fails("cluster recover --remove 1,3,7").contains("but got broker 7"));
+    assertTrue(fails("cluster recover --remove 1").contains("broker 3 is unreachable"));
 
     // when
     var region = new Runbook(REGION);
     assertEquals(3, count(run(region), "all are kept"));
-    assertEquals(4, json("scale").get("brokers").size(), "a dry run changes nothing");
+    assertEquals(4, json("cluster progress").get("brokers").size(), "a dry run changes nothing");
     assertTrue(run(region).contains("The cluster has recovered"));
     List<String> backup = region.next();
     // A change of leader fails a backup.
@@ -124,11 +124,12 @@ class DisasterRecoveryTest {
     region.assertAllWereRun();
 
     // then
-    assertTrue(ok("recover --remove 1,3").contains("nothing to remove"));
+    assertTrue(ok("cluster recover --remove 1,3").contains("nothing to remove"));
     startInstances("order", 3);
     completeInstances();
     awaitShippedRanges(2);
-    AWAIT.until("the audit entry", () -> ok("audit --actor ada --json").contains("force=true"));
+    AWAIT.until(
+        "the audit entry", () -> ok("access audit --actor ada --json").contains("force=true"));
     AWAIT.until("the exported records", () -> exportedCompletions(0, 2) == started);
 
     // when: the lost region returns
@@ -191,7 +192,8 @@ class DisasterRecoveryTest {
 
     // then
     AWAIT.until(
-        "the end of the recovery", () -> json("scale --no-wait").path("lastChange").isObject());
+        "the end of the recovery",
+        () -> json("cluster progress --no-wait").path("lastChange").isObject());
     completeInstances();
 
     // given: the survivor's partition 1 lacks a deployment that the others have
@@ -210,13 +212,13 @@ class DisasterRecoveryTest {
     var majority = new Runbook(MAJORITY);
     AWAIT.until(
         "a broker that has listened",
-        () -> shell.run("recover --remove 1,2 --dry-run").code() == 0);
+        () -> shell.run("cluster recover --remove 1,2 --dry-run").code() == 0);
     assertEquals(3, count(run(majority), "later ones are lost"));
     run(majority);
     majority.assertAllWereRun();
 
     // then
-    assertTrue(ok("processes").contains("late"));
+    assertTrue(ok("process list").contains("late"));
     startInstances("late", 3);
     completeInstances();
   }
@@ -324,7 +326,7 @@ class DisasterRecoveryTest {
   private void awaitShippedRanges(int count) {
     AWAIT.until(
         "a range of shipped logs",
-        () -> count(shell.run("backups --ranges").out(), "RESTORABLE") >= count);
+        () -> count(shell.run("backup list --ranges").out(), "RESTORABLE") >= count);
   }
 
   /// Runs the next block of a runbook.
@@ -375,9 +377,9 @@ class DisasterRecoveryTest {
 
   /// All instances that were ever started must end.
   private void completeInstances() {
-    for (int i = 0; i < started; i++) ok("publish paid --key k%d --ttl 3600".formatted(i));
+    for (int i = 0; i < started; i++) ok("message publish paid --key k%d --ttl 3600".formatted(i));
     AWAIT.value(
-        () -> shell.run("instances --state completed").out(),
+        () -> shell.run("instance list --state completed").out(),
         output -> count(output, "COMPLETED") == started,
         output -> "Expected %d instances in %s".formatted(started, output));
   }

@@ -105,8 +105,8 @@ class ErasureReceiptTest {
       assertEquals(365, daysUntil(receipt, "audit-logs"));
 
       // when
-      String tried = api.skep("erase", "--value", ADA, "--dry-run");
-      String printed = api.skep("erase", "--value", ADA, "--yes");
+      String tried = api.skep("instance", "erase", "--value", ADA, "--dry-run");
+      String printed = api.skep("instance", "erase", "--value", ADA, "--yes");
 
       // then
       String items = "1 instance, 1 decision instance, 1 message and 1 document";
@@ -117,7 +117,7 @@ class ErasureReceiptTest {
       assertTrue(printed.contains("cluster-variables") && !printed.contains(ADA), printed);
       assertEquals(new TreeSet<>(lasting), entries(api.post(ERASURE, BY_VALUE).json()));
       assertEquals(List.of(), api.search("messages", "{}").items());
-      String operations = api.skep("operations");
+      String operations = api.skep("operation", "list");
       assertTrue(
           operations.contains("erase decision instance") && !operations.contains("delete"),
           operations);
@@ -313,7 +313,7 @@ class ErasureReceiptTest {
       assertEquals(1, inputs.existingDocuments().size());
 
       // when
-      String printed = api.skep("erase", key, "--yes");
+      String printed = api.skep("instance", "erase", key, "--yes");
 
       // then
       assertTrue(printed.contains("Erased 0 instances and 1 document"), printed);

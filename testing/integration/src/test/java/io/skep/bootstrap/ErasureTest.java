@@ -85,8 +85,15 @@ class ErasureTest {
       // when
       JsonNode tried = api.post("process-instances/erasure/dry-run", filter).json();
       String told =
-          api.skep("erase", "--process", "order", "--where", "email=" + PERSONAL, "--dry-run");
-      String unconfirmed = api.skep("erase", ended);
+          api.skep(
+              "instance",
+              "erase",
+              "--process",
+              "order",
+              "--where",
+              "email=" + PERSONAL,
+              "--dry-run");
+      String unconfirmed = api.skep("instance", "erase", ended);
       cancel(api, running);
       JsonNode begun = api.post("process-instances/erasure", filter).json();
       await(() -> api.get("personal-data/erasure").json().path("files").isEmpty());
@@ -104,7 +111,7 @@ class ErasureTest {
           told);
       assertTrue(
           unconfirmed.startsWith("2\nPermanently erase 2 instances? Add --yes"), unconfirmed);
-      String status = api.skep("erase", "--status", "--wait");
+      String status = api.skep("instance", "show-erasure", "--wait");
       assertTrue(
           status.startsWith("0\n") && status.contains("have been removed from all broker files"),
           status);
@@ -217,7 +224,14 @@ class ErasureTest {
               .formatted(OTHER);
       assertEquals(List.of(0, 0), tryOut(api, notEqual));
       String told =
-          api.skep("erase", "--process", "check", "--where", "email=" + PERSONAL, "--dry-run");
+          api.skep(
+              "instance",
+              "erase",
+              "--process",
+              "check",
+              "--where",
+              "email=" + PERSONAL,
+              "--dry-run");
       assertTrue(told.contains("Would erase 1 instance\nNot erased: 1 parent instance"), told);
 
       // when

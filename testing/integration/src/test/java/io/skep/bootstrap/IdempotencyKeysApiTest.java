@@ -338,7 +338,7 @@ class IdempotencyKeysApiTest {
     String two = instanceKey(admin.post("process-instances", creation("typed")));
 
     // when
-    String[] cancel = {"cancel", one, two, "--idempotency-key", "typed-2"};
+    String[] cancel = {"instance", "cancel", one, two, "--idempotency-key", "typed-2"};
     String canceled = admin.skep(cancel);
 
     // then

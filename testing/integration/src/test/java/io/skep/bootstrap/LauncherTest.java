@@ -171,7 +171,7 @@ class LauncherTest {
     Files.setLastModifiedTime(jar, FileTime.from(built.plusSeconds(laterSeconds)));
 
     // then
-    for (String command : List.of("version", "instances", "check")) {
+    for (String command : List.of("version", "instance", "check")) {
       List<String> options = start(Map.of(), command);
       assertFalse(options.stream().anyMatch(one -> one.contains("AOTCache=")), options::toString);
     }
@@ -245,7 +245,7 @@ class LauncherTest {
     cacheOfJar(lib.resolve("skep.aot"));
     cacheOfJar(lib.resolve("skep.commands.aot"));
 
-    for (String command : List.of("version", "instances")) {
+    for (String command : List.of("version", "instance")) {
       // when
       List<String> options = start(Map.of("JAVA_OPTS", option), command);
 

@@ -373,9 +373,10 @@ class RestartTest {
     for (int i = 0; i < 20; i++)
       api.post("process-instances", "{'processDefinitionId':'quick'}").json();
 
-    String unconfirmed = api.skep("restart", "--process", "quick");
-    String done = api.skep("restart", "--process", "quick", "--yes", "--set", "round=2");
-    String repeated = api.skep("restart", "--process", "quick", "--yes");
+    String unconfirmed = api.skep("instance", "restart", "--process", "quick");
+    String done =
+        api.skep("instance", "restart", "--process", "quick", "--yes", "--set", "round=2");
+    String repeated = api.skep("instance", "restart", "--process", "quick", "--yes");
     api.post("process-instances/restart", "{'filter':{'processDefinitionId':'quick'}}").json();
 
     assertTrue(unconfirmed.startsWith("2\nRestart 20 instances?"), unconfirmed);

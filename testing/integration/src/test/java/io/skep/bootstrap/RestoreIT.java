@@ -62,7 +62,7 @@ class RestoreIT {
       saveView(cluster, "In the backup");
       String deleted = saveView(cluster, "Deleted in the log");
       cluster.awaitShipped();
-      skep(cluster.addresses(), List.of("scale", "--partitions", "2")).ok();
+      skep(cluster.addresses(), List.of("cluster", "scale", "--partitions", "2")).ok();
       cluster.awaitRanges(2);
       cluster.order("second");
       cluster.order("erased");
@@ -150,16 +150,16 @@ class RestoreIT {
     loseDisk();
     String refusal = run("restore --to-time=latest").fails();
     assertHas(refusal, "--cluster=" + emptyId);
-    assertHas(run("backups verify").fails(), "--cluster=" + emptyId, "--cluster=" + clusterId);
+    assertHas(run("backup verify").fails(), "--cluster=" + emptyId, "--cluster=" + clusterId);
     runPrinted(refusal, "--cluster=" + clusterId);
 
     // when
-    assertHas(run("backups --cluster=" + emptyId + " --delete").fails(), "--yes");
-    run("backups --cluster=" + emptyId + " --delete --yes").ok();
+    assertHas(run("backup delete --cluster=" + emptyId).fails(), "--yes");
+    run("backup delete --cluster=" + emptyId + " --yes").ok();
 
     // then
-    assertFalse(run("backups").ok().contains(emptyId));
-    assertHas(run("backups verify").ok(), clusterId);
+    assertFalse(run("backup list").ok().contains(emptyId));
+    assertHas(run("backup verify").ok(), clusterId);
     assertEquals(ALL, restoredOrders());
   }
 
@@ -213,7 +213,7 @@ class RestoreIT {
     Files.delete(store.resolve(newerBackup + "/partition-1.json"));
 
     // when
-    String unverified = run("backups verify").fails();
+    String unverified = run("backup verify").fails();
     String refusal = run("restore --to-time=latest").fails();
 
     // then
@@ -239,7 +239,7 @@ class RestoreIT {
     Files.write(last, Arrays.copyOf(bytes, bytes.length / 2));
 
     // when
-    String unverified = run("backups verify").fails();
+    String unverified = run("backup verify").fails();
     String refusal = run("restore --to-time=latest").fails();
 
     // then
@@ -259,7 +259,7 @@ class RestoreIT {
   void shouldSkipAnErasureOnlyForATimeBeforeIt() throws IOException {
     // given
     String name =
-        Json.MAPPER.readTree(run("backups --erasures --json").ok()).at("/0/name").asText();
+        Json.MAPPER.readTree(run("backup list-erasures --json").ok()).at("/0/name").asText();
 
     // when
     String refusal = run("restore --to-time=latest --skip-erasure=" + name).fails();
@@ -273,16 +273,16 @@ class RestoreIT {
 
   @Test
   void shouldFailToVerifyAStoreThatHasStoppedGrowing() {
-    assertHas(run("backups verify --max-age=1h").ok(), "Partition 2: replayed");
-    assertHas(run("backups verify --max-age=1ms").fails(), "at most 1ms old");
+    assertHas(run("backup verify --max-age=1h").ok(), "Partition 2: replayed");
+    assertHas(run("backup verify --max-age=1ms").fails(), "at most 1ms old");
   }
 
   @Test
   void shouldListTheStoreWithoutACluster() {
-    assertHas(run("backups").ok(), "" + olderBackup, "" + newerBackup, "COMPLETED");
-    String ranges = run("backups --ranges").ok();
+    assertHas(run("backup list").ok(), "" + olderBackup, "" + newerBackup, "COMPLETED");
+    String ranges = run("backup list --ranges").ok();
     assertTrue(ranges.matches("(?s).*RESTORABLE.*GAP.*RESTORABLE.*" + clusterId + ".*"), ranges);
-    assertHas(run("backups --erasures").ok(), clusterId);
+    assertHas(run("backup list-erasures").ok(), clusterId);
     assertFalse(Files.exists(data));
   }
 
@@ -304,11 +304,11 @@ class RestoreIT {
       var address = Map.of("SKEP_ADDRESS", "http://127.0.0.1:" + ports.rest());
       PATIENTLY.untilAsserted(
           () -> {
-            String found = skep(address, List.of("instances", "--json")).ok();
+            String found = skep(address, List.of("instance", "list", "--json")).ok();
             assertEquals(ALL.size(), found.split("\"processInstanceKey\"", -1).length - 1, found);
           });
       PATIENTLY.value(
-          () -> run("backups --ranges").ok(),
+          () -> run("backup list --ranges").ok(),
           ranges -> ranges.matches("(?s)(.*RESTORABLE){3}.*"),
           ranges -> "Expected a range of the restored cluster, but: " + ranges);
     }

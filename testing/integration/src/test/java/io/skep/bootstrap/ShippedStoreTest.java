@@ -108,7 +108,7 @@ class ShippedStoreTest {
 
   private BackedUpCluster.Run verifyAll() {
     return skep(
-        "backups verify --to-time latest --backup " + first,
+        "backup verify --to-time latest --backup " + first,
         store,
         "--to=" + directory.resolve("scratch"));
   }
@@ -137,7 +137,7 @@ class ShippedStoreTest {
     try (Stream<Path> left = Files.list(directory.resolve("scratch"))) {
       assertEquals(List.of(), left.toList());
     }
-    assertEquals(positions(printed), positions(skep("backups verify", store).ok()));
+    assertEquals(positions(printed), positions(skep("backup verify", store).ok()));
   }
 
   private static List<String> positions(String printed) {
@@ -235,8 +235,8 @@ class ShippedStoreTest {
     assertContains("Use a time such as", skep("restore --to-time yesterday", store).fails());
     assertContains("Add --backup=ID or --to-time=TIME", skep("restore", store).fails());
     assertContains(
-        "Expected backup 5 in the store", skep("backups verify --backup 5", store).fails());
-    assertContains("Usage: skep backup verify", skep("backups verify --help", store).ok());
+        "Expected backup 5 in the store", skep("backup verify --backup 5", store).fails());
+    assertContains("Usage: skep backup verify", skep("backup verify --help", store).ok());
   }
 
   private static void assertContains(String expected, String text) {

@@ -113,7 +113,7 @@ class StoredMembershipsTest {
         found.stream().map(task -> task.get("processInstanceKey").asText()).sorted().toList());
     assertEquals("[\"sales-1\"]", found.getFirst().get("candidateGroups").toString());
     assertFalse(found.getFirst().get("hasUnknownCandidates").asBoolean());
-    String printed = broker.skep("task", taskOf(early).get("userTaskKey").asText());
+    String printed = broker.skep("task", "show", taskOf(early).get("userTaskKey").asText());
     assertTrue(printed.contains("None of the candidates is a known user or group"), printed);
   }
 
@@ -129,13 +129,13 @@ class StoredMembershipsTest {
     String key = taskOf(instance).get("userTaskKey").asText();
 
     // when
-    String claimed = broker.skep("claim", key, "no one");
-    String assigned = broker.skep("assign", key, "nobody");
+    String claimed = broker.skep("task", "claim", key, "no one");
+    String assigned = broker.skep("task", "assign", key, "nobody");
 
     // then
     assertTrue(claimed.contains("'no one' is not a known user"), claimed);
     assertTrue(assigned.contains("'nobody' is not a known user"), assigned);
-    assertTrue(broker.skep("task", key).contains("The assignee is not a known user"));
+    assertTrue(broker.skep("task", "show", key).contains("The assignee is not a known user"));
     assertEquals(List.of(1, 0), List.of(tasksOf(instance, true), tasksOf(instance, false)));
     String proposal = "GET /v2/tasks/" + key + "?proposedAssignee=root";
     assertFalse(broker.send("root", proposal, "").json().get("hasUnknownAssignee").asBoolean());
@@ -143,7 +143,7 @@ class StoredMembershipsTest {
     assertEquals(403, broker.send("kim", proposal, "").status());
 
     // when
-    String corrected = broker.skep("assign", key, "kim");
+    String corrected = broker.skep("task", "assign", key, "kim");
 
     // then
     assertFalse(corrected.contains("Warning"), corrected);

@@ -243,9 +243,6 @@ class TaskInboxTest {
     assertPostponed(true);
     String listed = broker.skep("task", "list", "--postponed", "--summary", "LAT");
     assertTrue(listed.contains("SUMMARY") && listed.strip().endsWith("POSTPONED  Later"), listed);
-    String released = broker.skep("tasks", "--process", "later");
-    assertTrue(
-        released.contains(key) && !released.matches("(?s).*(POSTPONED|SUMMARY).*"), released);
     String shown = broker.skep("task", "show", key);
     assertTrue(shown.contains("Summary       Later") && shown.contains("Kim Lee (kim)"), shown);
     assertEquals("0\nChanged\n", broker.skepAs("kim", "task", "set", key, "--follow-up", "none"));

@@ -118,7 +118,7 @@ class TransfersTest {
     JsonNode entry = one("audit-logs", ofRoot);
     assertEquals("root", entry.path("actorId").asText());
     assertEquals("import", entry.path("entityDescription").asText());
-    assertTrue(admin.skep("instance", key).contains("Imported from old, as found"));
+    assertTrue(admin.skep("instance", "show", key).contains("Imported from old, as found"));
   }
 
   @Test

@@ -78,7 +78,7 @@ class ZonesTest {
     // then
     awaitTopology(0, "a_0 follower", "b_0 leader");
     startInstance();
-    AWAIT.until("the zone to be down", () -> skep("cluster").matches("(?s).*\nc +0 of 1 .*"));
+    AWAIT.until("the zone to be down", () -> skep("cluster show").matches("(?s).*\nc +0 of 1 .*"));
 
     // when: another zone takes its place
     change("DELETE /zones/c", "");
@@ -122,14 +122,14 @@ class ZonesTest {
     change("PUT /zones", "{'zone': 'b'}");
     List<String> zones = List.of("a", "b", "c");
     cluster.startMember(3, zoned("c", zones));
-    AWAIT.until("the new broker", () -> skep("status").contains("c_0"));
+    AWAIT.until("the new broker", () -> skep("cluster status").contains("c_0"));
     change("PUT /zones", "{'zone': 'c'}");
     cluster.stop(2);
 
     // then
     awaitTopology(3, "a_0 follower", "b_0 leader", "c_0 follower");
     assertInstancesAt(3);
-    assertTrue(skep("scale").matches("(?s).*\na_0 +1\nb_0 +1\nc_0 +1\n.*"));
+    assertTrue(skep("cluster progress").matches("(?s).*\na_0 +1\nb_0 +1\nc_0 +1\n.*"));
 
     // then: an adopted broker keeps its configuration
     cluster.stop(0);
@@ -217,7 +217,7 @@ class ZonesTest {
   private int backUp() {
     // An ID that has failed, as during an election, cannot be used again.
     var ids = IntStream.iterate(1, id -> id + 1).iterator();
-    return AWAIT.value(ids::next, id -> run("backup " + id).code() == 0, _ -> "no backup");
+    return AWAIT.value(ids::next, id -> run("backup create " + id).code() == 0, _ -> "no backup");
   }
 
   private void restore(int backupId, int count, IntFunction<Map<String, String>> settings) {

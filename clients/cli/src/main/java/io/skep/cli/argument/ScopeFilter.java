@@ -33,11 +33,6 @@ public final class ScopeFilter {
         .where("tenantId", given("--tenant", tenant));
   }
 
-  /// Whether an option other than `--tenant` is given.
-  public boolean namesPlace() {
-    return process != null || instance != null || element != null;
-  }
-
   /// Returns the value of a filter option, or `null` if the option is not given.
   ///
   /// @throws io.skep.cli.output.Problem.Misuse if the value is empty

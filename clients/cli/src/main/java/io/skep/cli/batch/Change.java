@@ -5,11 +5,9 @@ import static java.util.Objects.requireNonNull;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.api.model.BatchDryRun;
-import io.skep.api.model.CreatedBatchOperation;
 import io.skep.api.model.DryRun;
 import io.skep.cli.connection.InstanceLookup;
 import io.skep.cli.connection.Server;
-import io.skep.cli.output.EarlierName;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
 import java.util.List;
@@ -80,26 +78,13 @@ public final class Change {
     return body.set("filter", filter);
   }
 
-  /// Under the released names, scripts begin a batch for a whole process without `--yes`, and read
-  /// its key.
-  private boolean isScriptForProcess() {
-    ObjectNode filter = batch.filter().read();
-    return EarlierName.isUsed()
-        && batch.confirmation().isImpossible()
-        && filter.path("processDefinitionId").isTextual()
-        && filter
-            .without(List.of("processDefinitionId", "processDefinitionVersion", "tenantId"))
-            .isEmpty();
-  }
-
   /// Sends it, and shows the answer.
   ///
   /// @param how what follows "Migrate 3 instances" and "Migrated the instance"
   public void send(Action action, ObjectNode body, String how, Server server, Output output) {
     boolean isDryRun = batch.confirmation().isDryRun();
     if (isBatch() && !isDryRun) {
-      if (isScriptForProcess()) runUnconfirmed(action, body, server, output);
-      else batch.run(action, body, how, server, output);
+      batch.run(action, body, how, server, output);
       return;
     }
     if (isBatch()) FilterReading.print(body.path("filter"), output);
@@ -116,25 +101,6 @@ public final class Change {
     if (refused > 0)
       throw new Problem(
           "%d of %s instances would be rejected".formatted(refused, dryRun.selectedCount()));
-  }
-
-  /// Prints only the key of the operation. The exit code shows how the operation ended.
-  private void runUnconfirmed(Action action, ObjectNode body, Server server, Output output) {
-    FilterReading.print(body.path("filter"), output);
-    output.warn(
-        "Warning: changing these instances without confirmation. Add --yes to confirm, and --expect N to check their number");
-    String path = "/process-instances/" + action.call();
-    var begun = new CreatedBatchOperation(server.post(path, batch.confirmation().expecting(body)));
-    if (!output.tookJson(begun))
-      output.progress("Started batch operation " + begun.batchOperationKey());
-    if (batch.confirmation().isDetached()) return;
-    try {
-      new Operation(begun.batchOperationKey(), server, output).awaitSuccess();
-    } catch (Problem e) {
-      // Such a script has needed no permission to read operations.
-      if (!(e.getCause() instanceof Problem.Refusal refusal && refusal.isForbidden())) throw e;
-      output.warn("Warning: the result of the operation is unknown. " + refusal.getMessage());
-    }
   }
 
   /// Splits `SOURCE=TARGET`. The target may be empty.

@@ -152,11 +152,6 @@ public final class Confirmation implements Keyboard.User {
     return new ChangePreview(server.post(path + "/dry-run", body));
   }
 
-  /// Whether there is neither a terminal nor `--yes`.
-  boolean isImpossible() {
-    return !yes && !keyboard.isAttended();
-  }
-
   /// Returns the number of matches as text, such as "more than 10,000 timers".
   public static String counted(FoundPage page, String noun) {
     return (page.hasMoreTotalItems() ? "more than " : "")
@@ -177,7 +172,7 @@ public final class Confirmation implements Keyboard.User {
   /// @throws Problem if it is not confirmed
   public void ask(Supplier<String> question, JsonNode conditions, Output output) {
     String what = yes ? "" : question.get();
-    if (isImpossible())
+    if (!yes && !keyboard.isAttended())
       throw new Problem.Misuse(
           "%s? Add --yes to confirm. Nothing was changed\n%s"
               .formatted(what, FilterReading.of(conditions))

@@ -6,9 +6,7 @@ import io.skep.api.model.BatchOperation;
 import io.skep.api.model.BatchOperationPage;
 import io.skep.cli.connection.ChangingServer;
 import io.skep.cli.output.Output;
-import io.skep.cli.output.Problem;
 import io.skep.cli.output.Table;
-import java.util.ArrayList;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -22,16 +20,14 @@ public final class Operations implements Runnable {
   @Parameters(arity = "0..1", paramLabel = "KEY", description = "Batch operation key")
   private @Nullable Long key;
 
-  @Option(
-      names = {"--pause", "--suspend"},
-      description = "Pause the operation")
+  @Option(names = "--pause", description = "Pause the operation")
   private boolean pause;
 
   @Option(names = "--resume", description = "Resume the operation")
   private boolean resume;
 
   @Option(
-      names = {"--stop", "--cancel"},
+      names = "--stop",
       description = "Stop the operation permanently; completed items are not undone")
   private boolean stop;
 
@@ -51,18 +47,14 @@ public final class Operations implements Runnable {
 
   @Override
   public void run() {
-    var calls = new ArrayList<String>();
-    if (pause) calls.add("suspension");
-    if (resume) calls.add("resumption");
-    if (stop) calls.add("cancellation");
-    if (calls.size() > 1) throw new Problem.Misuse("Use only one of --pause, --resume and --stop");
     if (key == null) {
-      if (await || !calls.isEmpty())
-        throw new Problem.Misuse("Add the KEY of an operation. 'skep operation list' lists them");
       list();
       return;
     }
-    for (String call : calls) server.post("/batch-operations/" + key + "/" + call, Json.object());
+    if (pause || resume || stop) {
+      String call = pause ? "suspension" : resume ? "resumption" : "cancellation";
+      server.post("/batch-operations/" + key + "/" + call, Json.object());
+    }
     var operation = new Operation(key.toString(), server, output);
     if (await) operation.follow();
     else operation.show(operation.read());

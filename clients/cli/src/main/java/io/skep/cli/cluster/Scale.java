@@ -57,11 +57,8 @@ public final class Scale implements Runnable {
   @Override
   public void run() {
     boolean isChange = added != null || removed != null || partitions != null || replicas != null;
-    if (cancel && (isChange || dryRun))
-      throw new Problem(
-          "Use --cancel without another change or --dry-run. Run them as separate commands");
     if (cancel) cancel();
-    if (isChange || dryRun) change();
+    if (isChange) change();
     else show(follow());
   }
 

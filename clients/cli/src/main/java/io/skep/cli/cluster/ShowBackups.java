@@ -96,20 +96,14 @@ public final class ShowBackups implements Runnable, Keyboard.User {
 
   @Override
   public void run() {
-    if (delete && check) throw new Problem.Misuse("Use either --check or --delete, not both");
-    if (ranges && (id != null || delete || check))
-      throw new Problem.Misuse("Use --ranges without an ID, --check or --delete");
-    if (erasures && (id != null || delete || check || ranges))
-      throw new Problem.Misuse("Use --erasures without an ID, --ranges, --check or --delete");
     if (cluster != null && id != null)
       throw new Problem.Misuse("Use either the ID of a backup or --cluster, not both");
-    if (isDryRun && !delete) throw new Problem.Misuse("Use --dry-run only with --delete");
     if (isDirect || erasures || config != null) store = opener.open(config);
     if (erasures) showErasures(requireNonNull(store));
     else if (ranges) showRanges();
     else if (delete && cluster != null) deleteCluster();
-    else if (delete) delete();
-    else if (check) check();
+    else if (delete) delete(requireNonNull(id));
+    else if (check) check(requireNonNull(id));
     else if (id == null) list();
     else show(new StoredBackup(send("GET", "/backups/" + id)), output);
   }
@@ -122,8 +116,7 @@ public final class ShowBackups implements Runnable, Keyboard.User {
     return cluster == null || cluster.equals(clusterId);
   }
 
-  private void delete() {
-    if (id == null) throw new Problem.Misuse("Add the ID of the backup to delete");
+  private void delete(long id) {
     if (isDryRun) {
       preview(List.of(new StoredBackup(send("GET", "/backups/" + id))));
       return;
@@ -160,8 +153,7 @@ public final class ShowBackups implements Runnable, Keyboard.User {
     output.say("Selected: %,d. Nothing was changed.", backups.size());
   }
 
-  private void check() {
-    if (id == null) throw new Problem.Misuse("Add the ID of the backup to check");
+  private void check(long id) {
     showComplete(new StoredBackup(send("POST", "/backups/" + id + "/check")), output);
   }
 

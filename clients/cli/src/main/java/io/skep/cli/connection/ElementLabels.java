@@ -2,7 +2,6 @@ package io.skep.cli.connection;
 
 import io.skep.api.model.ModelElement;
 import io.skep.api.model.ProcessInstance;
-import io.skep.cli.output.EarlierName;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
 import java.util.HashMap;
@@ -10,7 +9,7 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 
 /// Labels elements in tables as `Name (id)`. The ID stays, because options such as `--element` take
-/// it. Scripts that use an [EarlierName] get only the ID.
+/// it.
 public final class ElementLabels {
   private final Server server;
   private final boolean isWanted;
@@ -20,7 +19,7 @@ public final class ElementLabels {
 
   public ElementLabels(Server server, Output output) {
     this.server = server;
-    isWanted = !output.isJson() && !EarlierName.isUsed();
+    isWanted = !output.isJson();
   }
 
   /// Returns only the ID if the element has no other name, or the caller may not read the model.

@@ -4,7 +4,6 @@ import io.skep.api.Json;
 import io.skep.api.Search;
 import io.skep.api.model.ProcessInstance;
 import io.skep.api.model.ProcessInstancePage;
-import io.skep.cli.output.EarlierName;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
 import io.skep.cli.output.Table;
@@ -23,7 +22,7 @@ public final class InstanceLookup {
 
   private InstanceLookup() {}
 
-  /// A number is tried as a key first. The earlier name of the command takes only keys.
+  /// A number is tried as a key first.
   ///
   /// @throws Problem if there is no such instance, or the business ID belongs to several
   public static ProcessInstance find(String word, Server server) {
@@ -33,10 +32,11 @@ public final class InstanceLookup {
       try {
         return new ProcessInstance(server.get("/process-instances/" + key));
       } catch (Problem.Refusal e) {
-        if (EarlierName.isUsed() || !(e.isNotFound() || e.isInvalid())) throw e;
+        if (!e.isNotFound() && !e.isInvalid()) throw e;
         notFound = e;
       }
-    } else if (EarlierName.isUsed() || word.isBlank()) throw notAKey(word);
+    } else if (word.isBlank())
+      throw new Problem.Misuse("Add the key or the business ID of an instance");
     List<ProcessInstance> found = withBusinessId(word, server);
     if (found.size() == 1) return found.getFirst();
     if (!found.isEmpty()) throw ambiguous(word, found);
@@ -53,7 +53,7 @@ public final class InstanceLookup {
   public static long key(String word, Server server) {
     Long key = keyOf(word);
     if (key == null) return Long.parseLong(find(word, server).processInstanceKey());
-    if (key >= LOWEST_KEY || EarlierName.isUsed()) return key;
+    if (key >= LOWEST_KEY) return key;
     List<ProcessInstance> found;
     try {
       found = withBusinessId(word, server);
@@ -63,11 +63,6 @@ public final class InstanceLookup {
     }
     if (found.size() > 1) throw ambiguous(word, found);
     return found.isEmpty() ? key : Long.parseLong(found.getFirst().processInstanceKey());
-  }
-
-  private static Problem notAKey(String word) {
-    return new Problem.Misuse(
-        "'%s' is not a key. For a business ID, use a verb of 'skep instance'".formatted(word));
   }
 
   private static @Nullable Long keyOf(String word) {

@@ -11,25 +11,17 @@ import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
 import io.skep.cli.output.Table;
 import java.util.Comparator;
-import java.util.Objects;
 import java.util.StringJoiner;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 @Command(
     name = "decisions",
     description =
         "Lists decision evaluations with their matched rules, newest first, or shows one.")
 public final class Decisions implements Runnable {
-  @Parameters(
-      arity = "0..1",
-      paramLabel = "DECISION|KEY",
-      description = "Decision ID to filter by, or the key of an evaluation to show")
-  private @Nullable String which;
 
   @Option(names = "--decision", paramLabel = "ID", description = "Filter by decision ID")
   private @Nullable String decision;
@@ -57,18 +49,14 @@ public final class Decisions implements Runnable {
 
   @Override
   public void run() {
-    if (Stream.of(which, decision, evaluation).filter(Objects::nonNull).count() > 1)
-      throw new Problem.Misuse("Name only one decision or evaluation");
     if (evaluation != null && !isKey(evaluation))
       throw new Problem.Misuse(
           "'%s' is not the key of an evaluation. 'skep decision list' lists them"
               .formatted(evaluation));
     if (evaluation != null) show(evaluation);
-    else if (which != null && isKey(which)) show(which);
     else list();
   }
 
-  /// IDs of decisions do not begin with a digit.
   private static boolean isKey(String word) {
     return word.matches("\\d+(-\\d+)?");
   }
@@ -76,9 +64,7 @@ public final class Decisions implements Runnable {
   private void list() {
     var answer =
         new Search("decision-instances")
-            .where(
-                "decisionDefinitionId",
-                which == null ? ScopeFilter.given("--decision", decision) : which)
+            .where("decisionDefinitionId", ScopeFilter.given("--decision", decision))
             .where("tenantId", ScopeFilter.given("--tenant", tenant))
             .where("processInstanceKey", instance == null ? null : instance.toString())
             .where("state", failed ? "FAILED" : null)

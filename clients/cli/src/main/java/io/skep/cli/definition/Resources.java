@@ -61,9 +61,6 @@ public final class Resources implements Runnable {
 
   @Override
   public void run() {
-    if (key == null && to != null) throw new Problem.Misuse("Add --download KEY to use --to");
-    if (key != null && (id != null || kind != null))
-      throw new Problem.Misuse("Use either --download KEY or a filter, not both");
     if (key == null) list();
     else download("/deployed-files/" + key);
   }

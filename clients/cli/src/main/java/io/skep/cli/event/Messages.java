@@ -7,7 +7,6 @@ import io.skep.cli.argument.ScopeFilter;
 import io.skep.cli.connection.ElementLabels;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
-import io.skep.cli.output.Problem;
 import io.skep.cli.output.Table;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -69,18 +68,6 @@ public final class Messages implements Runnable {
 
   @Override
   public void run() {
-    if (why != null
-        && (name != null
-            || correlationKey != null
-            || state != null
-            || subscriptions
-            || !scope.search("messages").filter().isEmpty()))
-      throw new Problem.Misuse("Use either --why or a filter, not both");
-    if (subscriptions && state != null)
-      throw new Problem.Misuse(
-          "Use either --state or --subscriptions, not both. --state applies only to messages");
-    if (!subscriptions && scope.namesPlace())
-      throw new Problem.Misuse("Use --process, --instance and --element only with --subscriptions");
     if (why != null) explain(new MessageDiagnosis(server.get("/messages/" + why + "/diagnosis")));
     else if (subscriptions) listSubscriptions();
     else listMessages();

@@ -44,8 +44,6 @@ public final class StartTimers implements Runnable {
   @Override
   public void run() {
     boolean pauses = change == Change.PAUSE;
-    if (pauses ? catchUp : inAdvance)
-      throw new Problem.Misuse("Use --in-advance only with pause, and --catch-up only with resume");
     ObjectNode body =
         JsonNodeFactory.instance
             .objectNode()

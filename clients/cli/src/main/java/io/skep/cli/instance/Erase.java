@@ -71,9 +71,6 @@ public final class Erase implements Runnable {
         return;
       }
       result.setAll(erase(body));
-    } else if (dryRun || !values.isEmpty() || !keys.isEmpty() || !batch.filter().read().isEmpty()) {
-      throw new Problem.Misuse(
-          "Use --status without instances or --dry-run, because it covers all erasures");
     }
     ErasureStatus left = readStatus();
     if (!output.tookJson(result.<JsonNode>setAll((ObjectNode) left.json()))) tellStatus(left);
@@ -214,12 +211,12 @@ public final class Erase implements Runnable {
     if (files.isEmpty()) {
       output.say(
           "Values erased up to %s have been removed from all broker files",
-          Output.zonedTime(left.erasedAt()));
+          Output.time(left.erasedAt()));
     } else {
       if (left.hasFilesGoneBy())
         output.say(
             "The values will be removed from all log, state and record files by %s, if all brokers are running and exporters keep up",
-            Output.zonedTime(left.filesGoneBy()));
+            Output.time(left.filesGoneBy()));
       if (status || waits) tellFiles(files);
       else output.say("Run 'skep instance show-erasure' to see what remains");
     }
@@ -242,7 +239,7 @@ public final class Erase implements Runnable {
     else if (left.hasBackupsGoneBy())
       output.say(
           "Backups that may still contain them: %s. The backup schedule deletes the last of them by %s",
-          ids, Output.zonedTime(left.backupsGoneBy()));
+          ids, Output.time(left.backupsGoneBy()));
     else
       output.say(
           "Backups that may still contain them: %s. These are not scheduled for deletion: take a new backup, then delete them. Check with 'skep backup list' that none is of another cluster that needs it",

@@ -7,12 +7,10 @@ import io.skep.api.model.ExplainedValue;
 import io.skep.api.model.Incident;
 import io.skep.api.model.InstanceExplanation;
 import io.skep.cli.connection.Server;
-import io.skep.cli.output.EarlierName;
 import io.skep.cli.output.Problem;
 import io.skep.cli.output.Table;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Predicate;
 
 /// The server's explanations of elements and incidents, as indented lines.
 final class ExplanationText {
@@ -34,11 +32,8 @@ final class ExplanationText {
         lines.add("  Cause: " + Table.whole(cause.cause()));
         for (var fact : cause.facts())
           lines.add("    " + Table.whole(fact.name() + ": " + fact.value()));
-        if (withInputs && EarlierName.isUsed())
-          lines.addAll(expressions(element, ExplanationText::isEvaluated));
         if (withInputs) lines.addAll(inputsAndNotes(element));
-        return new OfIncident(
-            nameOf(element), cause.coversMessage() && !EarlierName.isUsed(), lines);
+        return new OfIncident(nameOf(element), cause.coversMessage(), lines);
       }
     return new OfIncident(Table.whole(incident.elementId()), false, List.of());
   }
@@ -62,27 +57,20 @@ final class ExplanationText {
     return nameOrId(input.elementName(), input.elementId());
   }
 
-  /// Earlier releases send no names, and scripts look for the ID under an [EarlierName].
   private static String nameOrId(String name, String id) {
-    return name.isEmpty() || EarlierName.isUsed() ? id : name;
+    return name.isEmpty() ? id : name;
   }
 
   /// All expressions of an element.
   static List<String> of(ExplainedElement element) {
-    var lines = new ArrayList<>(expressions(element, _ -> true));
+    var lines = new ArrayList<>(expressions(element));
     lines.addAll(inputsAndNotes(element));
     return lines;
   }
 
-  private static boolean isEvaluated(ExplainedExpression expression) {
-    return expression.expression().startsWith("=") && !expression.outcome().equals("NOT_EVALUATED");
-  }
-
-  private static List<String> expressions(
-      ExplainedElement element, Predicate<ExplainedExpression> isShown) {
+  private static List<String> expressions(ExplainedElement element) {
     var lines = new ArrayList<String>();
     for (ExplainedExpression each : element.expressions()) {
-      if (!isShown.test(each)) continue;
       lines.add("  " + Table.whole(each.label() + ": " + each.expression()));
       if (each.expression().startsWith("="))
         details(each).forEach(line -> lines.add("    " + Table.whole(line)));
@@ -129,7 +117,7 @@ final class ExplanationText {
     return read.name()
         + switch (read.state()) {
           case "MISSING" ->
-              (EarlierName.isUsed() ? " does not exist" : " is missing")
+              " is missing"
                   + (read.hasClosestName() ? ". Did you mean " + read.closestName() + "?" : "");
           case "MASKED" -> " is masked";
           case "SECRET" -> " is a secret";

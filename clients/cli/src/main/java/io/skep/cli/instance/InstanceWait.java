@@ -161,7 +161,6 @@ final class InstanceWait {
     String in = incident.processInstanceKey();
     var explained = ExplanationText.ofIncident(server, incident, true);
     var lines = new ArrayList<String>();
-    // `start` is a released name, so scripts look for the element's ID and the message.
     lines.add(
         "Instance %s stopped with incident %s at %s%s: %s"
             .formatted(

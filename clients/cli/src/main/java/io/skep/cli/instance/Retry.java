@@ -20,7 +20,6 @@ import io.skep.cli.batch.Operation;
 import io.skep.cli.connection.ChangingServer;
 import io.skep.cli.incident.IncidentBatch;
 import io.skep.cli.incident.IncidentSelection;
-import io.skep.cli.output.EarlierName;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
 import io.skep.cli.output.Table;
@@ -42,7 +41,7 @@ import picocli.CommandLine.Parameters;
       "Resolves an incident and retries the failed step. A failed job gets new retries.",
       "The exit code is 1 if the incident occurs again.",
       "--group, --process, --element, --error, --instance and --tenant select exactly the incidents that 'skep incident list' shows.",
-      "Any other filter, and every filter of 'skep retry', selects instances. Then it resolves all their incidents and those of called instances, at any depth. Skips those that you may not read and update, and warns if incidents remain. The exit code is 1 if that leaves nothing to retry."
+      "Any other filter selects instances. Then it resolves all their incidents and those of called instances, at any depth. Skips those that you may not read and update, and warns if incidents remain. The exit code is 1 if that leaves nothing to retry."
     })
 public final class Retry implements Runnable {
   private static final int SAMPLE = 10;
@@ -104,8 +103,7 @@ public final class Retry implements Runnable {
     // The state belongs to --element.
     ObjectNode filter = batch.filter().read().without("elementInstanceState");
     List<String> names = filter.propertyStream().map(Map.Entry::getKey).toList();
-    if (EarlierName.isUsed() && !namesIncidents) retryAll();
-    else if (OF_INCIDENTS.containsAll(names)) retrySelected(filter);
+    if (OF_INCIDENTS.containsAll(names)) retrySelected(filter);
     else if (!namesIncidents && !names.contains("elementId") && !names.contains("errorMessage"))
       retryAll();
     else

@@ -7,7 +7,6 @@ import io.skep.api.Search;
 import io.skep.api.model.Task;
 import io.skep.cli.argument.Values;
 import io.skep.cli.connection.ChangingServer;
-import io.skep.cli.output.EarlierName;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
 import org.jspecify.annotations.Nullable;
@@ -41,22 +40,14 @@ public final class Complete implements Runnable {
     body.set("variables", variables.read());
     String noun = command.parent().name();
     try {
-      JsonNode answer =
-          switch (noun) {
-            case "job" -> completeJob(body);
-            case "task" ->
-                user != null || isListed() ? completeTask(body) : completeUnlistedTask(body);
-            default -> user != null || isListed() ? completeTask(body) : completeUnlisted(body);
-          };
+      JsonNode answer;
+      if (noun.equals("job")) answer = completeJob(body);
+      else answer = user != null || isListed() ? completeTask(body) : completeUnlistedTask(body);
       if (!output.tookJson(answer)) output.say("Completed");
     } catch (Problem.Refusal e) {
       if (!e.isNotFound()) throw e;
       throw new Problem(
-          EarlierName.isUsed()
-              ? "No open job or task has the key %d. 'skep job list' and 'skep task list' list them"
-                  .formatted(key)
-              : "No open %s has the key %d. 'skep %s list' lists them".formatted(noun, key, noun),
-          e);
+          "No open %s has the key %d. 'skep %s list' lists them".formatted(noun, key, noun), e);
     }
   }
 
@@ -80,27 +71,5 @@ public final class Complete implements Runnable {
 
   private JsonNode completeJob(ObjectNode body) {
     return lease.post(server, "/jobs/" + key + "/completion", body);
-  }
-
-  /// The earlier name takes the key of a job or a task.
-  private JsonNode completeUnlisted(ObjectNode body) {
-    try {
-      return completeJob(body);
-    } catch (Problem.Refusal e) {
-      if (!e.isNotFound() && !e.isForbidden()) throw e;
-      return completeAsNoJob(body, e);
-    }
-  }
-
-  /// Who may not complete jobs is refused before anybody looks whether the key is a job's.
-  private JsonNode completeAsNoJob(ObjectNode body, Problem.Refusal asJob) {
-    try {
-      return completeUnlistedTask(body);
-    } catch (Problem.Refusal e) {
-      if (asJob.isForbidden() && e.isNotFound()) throw asJob;
-      if (!asJob.isForbidden() || !e.isForbidden()) throw e;
-      throw new Problem(
-          "As a job: %s%nAs a task: %s".formatted(asJob.getMessage(), e.getMessage()), e);
-    }
   }
 }

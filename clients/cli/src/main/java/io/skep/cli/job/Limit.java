@@ -1,5 +1,7 @@
 package io.skep.cli.job;
 
+import static java.util.Objects.requireNonNull;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.api.Json;
 import io.skep.api.model.JobTypeSetting;
@@ -8,7 +10,6 @@ import io.skep.cli.argument.Tenant;
 import io.skep.cli.argument.TimeSpans;
 import io.skep.cli.connection.ChangingServer;
 import io.skep.cli.output.Output;
-import io.skep.cli.output.Problem;
 import io.skep.cli.output.Table;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -73,10 +74,7 @@ public final class Limit implements Runnable {
   public void run() {
     ObjectNode limit = limit();
     if (limit.isEmpty() && !remove) list();
-    else if (type == null) throw new Problem.Misuse("Add a job TYPE");
-    else if (remove && !limit.isEmpty())
-      throw new Problem.Misuse("Use either --remove or a limit, not both");
-    else change(type, limit);
+    else change(requireNonNull(type), limit);
   }
 
   private ObjectNode limit() {

@@ -1,5 +1,7 @@
 package io.skep.cli.job;
 
+import static java.util.Objects.requireNonNull;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.api.Json;
 import io.skep.api.model.JobTypeSetting;
@@ -8,7 +10,6 @@ import io.skep.cli.argument.Tenant;
 import io.skep.cli.argument.TimeSpans;
 import io.skep.cli.connection.ChangingServer;
 import io.skep.cli.output.Output;
-import io.skep.cli.output.Problem;
 import io.skep.cli.output.Table;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -78,10 +79,7 @@ public final class RetryPolicies implements Runnable {
   public void run() {
     ObjectNode policy = policy();
     if (policy.isEmpty() && !remove) list();
-    else if (type == null) throw new Problem.Misuse("Add a job TYPE");
-    else if (remove && !policy.isEmpty())
-      throw new Problem.Misuse("Use either --remove or a policy, not both");
-    else change(type, policy);
+    else change(requireNonNull(type), policy);
   }
 
   private ObjectNode policy() {

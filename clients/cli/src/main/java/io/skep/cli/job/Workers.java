@@ -40,9 +40,6 @@ public final class Workers implements Runnable {
           "Period in which completed and failed jobs are counted, in whole minutes (default: 15m)")
   private @Nullable Duration last;
 
-  @Option(names = "--minutes", paramLabel = "N", description = "The same as --last, in minutes")
-  private @Nullable Integer lastMinutes;
-
   @Mixin private Server server;
   @Mixin private Output output;
 
@@ -97,8 +94,7 @@ public final class Workers implements Runnable {
   }
 
   private long minutes() {
-    if (last == null) return lastMinutes == null ? 15 : lastMinutes;
-    if (lastMinutes != null) throw new Problem.Misuse("Use either --last or --minutes, not both");
+    if (last == null) return 15;
     if (last.isZero() || !last.equals(Duration.ofMinutes(last.toMinutes())))
       throw new Problem.Misuse("Use whole minutes for --last, such as 5m or 1h");
     return last.toMinutes();

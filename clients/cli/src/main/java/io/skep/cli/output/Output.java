@@ -107,20 +107,10 @@ public final class Output {
   }
 
   /// A timestamp of the API without its fraction of a second, such as `2026-03-01 09:30:00 UTC`.
-  /// Any other text is unchanged. Under an [EarlierName] the zone is left out, because scripts
-  /// count the words and columns of that output.
+  /// Any other text is unchanged.
   public static String time(String text) {
-    return time(text, EarlierName.isUsed() ? "" : " UTC");
-  }
-
-  /// As [#time(String)], with the zone under an earlier name too.
-  public static String zonedTime(String text) {
-    return time(text, " UTC");
-  }
-
-  private static String time(String text, String zone) {
     return text.matches("\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?Z")
-        ? text.substring(0, 10) + " " + text.substring(11, 19) + zone
+        ? text.substring(0, 10) + " " + text.substring(11, 19) + " UTC"
         : text;
   }
 

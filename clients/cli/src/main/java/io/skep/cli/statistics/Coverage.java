@@ -35,15 +35,14 @@ record Coverage(boolean isIncomplete, List<HistoryLoss> losses, String oldestEnd
   }
 
   private static String warning(HistoryLoss first, HistoryLoss last) {
-    String to = Output.zonedTime(last.to());
+    String to = Output.time(last.to());
     return switch (first.cause()) {
       case "RETENTION" ->
           "Incomplete: the retention may have removed instances that ended by %s".formatted(to);
       case "DELETION" ->
           "Incomplete: deleted instances that ran %s %s are not counted"
               .formatted(
-                  first.hasFrom() ? "between " + Output.zonedTime(first.from()) + " and" : "before",
-                  to);
+                  first.hasFrom() ? "between " + Output.time(first.from()) + " and" : "before", to);
       case "GAP" -> GAP;
       default -> "Possibly incomplete: a broker cannot report whether instances are missing";
     };

@@ -9,7 +9,6 @@ import io.skep.cli.argument.TimeSpans;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Table;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -91,10 +90,7 @@ public final class Durations implements Runnable {
   }
 
   private void printHead(TimeFilter.Period period, View answer) {
-    output.say(
-        "From %s to %s",
-        Output.time(period.fromMs()),
-        Output.zonedTime(Instant.ofEpochMilli(period.toMs()).toString()));
+    output.say("From %s to %s", Output.time(period.fromMs()), Output.time(period.toMs()));
     Coverage.of(answer).print(period.fromMs(), output);
     output.say("");
   }

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.api.Json;
 import io.skep.api.model.TaskDocumentation;
 import io.skep.cli.connection.ChangingServer;
-import io.skep.cli.output.EarlierName;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
 import org.jspecify.annotations.Nullable;
@@ -73,10 +72,8 @@ public final class Task implements Runnable {
     if (output.tookJson(((ObjectNode) task.json()).<ObjectNode>setAll((ObjectNode) about.json())))
       return;
     output.say("%s: %s", name(task), task.state());
-    if (!EarlierName.isUsed()) {
-      fact("Summary", task.summary());
-      fact("Summary error", task.summaryError());
-    }
+    fact("Summary", task.summary());
+    fact("Summary error", task.summaryError());
     fact("Process", task.processDefinitionId());
     fact("Instance", task.processInstanceKey());
     fact("Business ID", task.businessId());
@@ -100,7 +97,7 @@ public final class Task implements Runnable {
   }
 
   private static String named(String username, io.skep.api.model.Task task) {
-    String name = EarlierName.isUsed() ? null : task.userNames().get(username);
+    String name = task.userNames().get(username);
     return name == null || name.equals(username) ? username : "%s (%s)".formatted(name, username);
   }
 

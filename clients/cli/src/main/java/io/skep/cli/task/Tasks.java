@@ -13,7 +13,6 @@ import io.skep.cli.argument.SortOrder;
 import io.skep.cli.argument.VariableFilter;
 import io.skep.cli.connection.Caller;
 import io.skep.cli.connection.Server;
-import io.skep.cli.output.EarlierName;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
 import io.skep.cli.output.Table;
@@ -125,14 +124,13 @@ public final class Tasks implements Runnable {
       table.row(cells.toArray());
     }
     table.optionalColumn("STATE", answer.items().stream().map(Tasks::state).toList());
-    if (!EarlierName.isUsed())
-      table.optionalColumn("SUMMARY", answer.items().stream().map(Tasks::summary).toList());
+    table.optionalColumn("SUMMARY", answer.items().stream().map(Tasks::summary).toList());
     output.page(answer, answer.page(), table, "No matching tasks");
   }
 
   private static String state(io.skep.api.model.Task task) {
     if (task.isSuspended()) return "SUSPENDED";
-    return task.isPostponed() && !EarlierName.isUsed() ? "POSTPONED" : "";
+    return task.isPostponed() ? "POSTPONED" : "";
   }
 
   private static String summary(io.skep.api.model.Task task) {

@@ -39,7 +39,7 @@ class ValuesTest {
           """)
   void shouldRefuseABrokenValueWithItsPlace(String value, String words) {
     // when
-    Result result = shell.run(List.of("set", "5", "-s", "order=" + value));
+    Result result = shell.run(List.of("instance", "set", "5", "-s", "order=" + value));
 
     // then
     assertEquals(Terminal.MISUSED, result.code());

@@ -47,7 +47,7 @@ class EarlierServerTest {
   @Test
   void shouldStillMapElementsWithTheSameId() {
     // when
-    Shell.Result result = shell.run("migrate 5");
+    Shell.Result result = shell.run("instance migrate 5");
 
     // then
     assertEquals(0, result.code(), result::toString);
@@ -59,7 +59,7 @@ class EarlierServerTest {
   @Test
   void shouldShowAnInstanceAndWarnOfWhatIsMissing() {
     // when
-    Shell.Result result = shell.run("instance 5");
+    Shell.Result result = shell.run("instance show 5");
 
     // then
     assertEquals(0, result.code(), result::toString);
@@ -73,7 +73,7 @@ class EarlierServerTest {
     server.refuse("GET /v2/process-definitions/7", 404, "No such definition");
 
     // when
-    Shell.Result result = shell.run("migrate 5");
+    Shell.Result result = shell.run("instance migrate 5");
 
     // then
     assertTrue(result.code() != 0 && result.err().contains("No such definition"), result::toString);

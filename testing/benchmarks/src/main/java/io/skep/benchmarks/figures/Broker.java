@@ -174,7 +174,7 @@ final class Broker implements AutoCloseable {
 
   /// Takes a backup, and returns the bytes that the store did not have yet for partition 1.
   long backUp(int id) throws IOException, InterruptedException {
-    String output = cli("backup", String.valueOf(id));
+    String output = cli("backup", "create", String.valueOf(id));
     var partition = BACKUP_OF_FIRST_PARTITION.matcher(output);
     if (!partition.find()) throw new IOException("Expected a completed backup, but got " + output);
     return Long.parseLong(partition.group(1).replace(",", ""));

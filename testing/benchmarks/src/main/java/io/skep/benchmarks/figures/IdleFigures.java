@@ -21,9 +21,9 @@ final class IdleFigures {
         Thread.sleep(Duration.ofSeconds(plan.seconds()));
         cpu.add(100 * (broker.cpuSeconds() - before) / plan.seconds());
         memory.add(broker.residentMebibytes());
-        broker.cli("instances");
+        broker.cli("instance", "list");
         long begin = System.nanoTime();
-        broker.cli("instances");
+        broker.cli("instance", "list");
         cli.add((System.nanoTime() - begin) / 1e9);
       }
     }
@@ -31,6 +31,6 @@ final class IdleFigures {
     Table.row("Time until it is ready (s)", start);
     Table.row("Resident memory when idle (MiB)", memory);
     Table.row("CPU when idle (% of one core)", cpu);
-    Table.row("Time that `skep instances` takes (s)", cli);
+    Table.row("Time that `skep instance list` takes (s)", cli);
   }
 }

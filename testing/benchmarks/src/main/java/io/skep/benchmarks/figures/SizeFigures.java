@@ -119,12 +119,12 @@ final class SizeFigures {
       follower.start();
       Step join =
           () -> {
-            broker.cli("scale", "--add", id, "--replicas", "2");
+            broker.cli("cluster", "scale", "--add", id, "--replicas", "2");
             // An empty history is also ready, until the replica has loaded the snapshot.
             follower.await(9600, "/actuator/partitions", "\"READY\",\"position\":[1-9]");
           };
       add("A new follower, with its history (s)", seconds(join));
-      broker.cli("scale", "--remove", id, "--replicas", "1");
+      broker.cli("cluster", "scale", "--remove", id, "--replicas", "1");
     }
   }
 

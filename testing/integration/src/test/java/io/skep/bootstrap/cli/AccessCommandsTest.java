@@ -29,8 +29,8 @@ class AccessCommandsTest {
 
   /// Lets the user `bob` use the default tenant, with the given permissions.
   private void admitBob(String... grants) {
-    skep.ok("member tenant:<default> user:bob");
-    for (String grant : grants) skep.ok("grant user:bob " + grant);
+    skep.ok("access add-member tenant:<default> user:bob");
+    for (String grant : grants) skep.ok("access grant user:bob " + grant);
   }
 
   @Test
@@ -39,8 +39,8 @@ class AccessCommandsTest {
         "/v2/mapping-rules",
         "{'mappingRuleId':'eu','name':'EU','claimName':'region','claimValue':'eu'}");
 
-    String granted = skep.ok("grant mapping-rule:eu message a:b create,read");
-    skep.ok("grant user:ada user-task assignee read UPDATE");
+    String granted = skep.ok("access grant mapping-rule:eu message a:b create,read");
+    skep.ok("access grant user:ada user-task assignee read UPDATE");
 
     assertEquals("Created authorization ################\n", masked(granted));
     assertEquals(
@@ -48,14 +48,14 @@ class AccessCommandsTest {
             "KEY OWNER TYPE RESOURCE PERMISSIONS",
             "################ user:ada USER_TASK assignee READ, UPDATE",
             "################ mapping-rule:eu MESSAGE a:b CREATE, READ"),
-        rows(skep.ok("directory authorizations")).subList(0, 3));
+        rows(skep.ok("access list authorizations")).subList(0, 3));
     assertEquals(
         "assignee",
-        skep.json("directory authorizations").at("/items/0/resourcePropertyName").asText());
+        skep.json("access list authorizations").at("/items/0/resourcePropertyName").asText());
 
     String key = granted.replaceAll("\\D", "");
-    assertEquals("Revoked " + key + "\n", skep.ok("revoke " + key));
-    assertFalse(skep.ok("directory authorizations").contains(key));
+    assertEquals("Revoked " + key + "\n", skep.ok("access revoke " + key));
+    assertFalse(skep.ok("access list authorizations").contains(key));
   }
 
   @Test
@@ -64,26 +64,26 @@ class AccessCommandsTest {
 
     assertEquals(
         "user:a+b is now a member of group:north/east 1\n",
-        skep.ok("member 'group:north/east 1' user:a+b"));
-    skep.ok("member 'group:north/east 1' client:job");
-    skep.ok("member role:admin 'group:north/east 1'");
+        skep.ok("access add-member 'group:north/east 1' user:a+b"));
+    skep.ok("access add-member 'group:north/east 1' client:job");
+    skep.ok("access add-member role:admin 'group:north/east 1'");
 
     assertEquals(
-        "GROUP ID      NAME  DESCRIPTION\nnorth/east 1  IT\n", skep.ok("directory groups"));
-    assertEquals("MEMBER\nuser:a+b\nclient:job\n", skep.ok("directory 'group:north/east 1'"));
-    assertEquals("MEMBER\ngroup:north/east 1\n", skep.ok("directory role:admin"));
+        "GROUP ID      NAME  DESCRIPTION\nnorth/east 1  IT\n", skep.ok("access list groups"));
+    assertEquals("MEMBER\nuser:a+b\nclient:job\n", skep.ok("access list 'group:north/east 1'"));
+    assertEquals("MEMBER\ngroup:north/east 1\n", skep.ok("access list role:admin"));
 
-    skep.ok("member role:admin 'group:north/east 1' --unassign");
-    assertEquals("role:admin has no members\n", skep.ok("directory role:admin"));
+    skep.ok("access remove-member role:admin 'group:north/east 1'");
+    assertEquals("role:admin has no members\n", skep.ok("access list role:admin"));
   }
 
   @Test
   void shouldExplainAMissingPermissionAndWhatComesNear() {
     createGroup("sales");
     skep.post("/v2/roles", "{'roleId':'clerk','name':'Clerk'}");
-    skep.ok("member group:sales user:ada");
-    skep.ok("member role:clerk group:sales");
-    skep.ok("grant role:clerk message paid create,read");
+    skep.ok("access add-member group:sales user:ada");
+    skep.ok("access add-member role:clerk group:sales");
+    skep.ok("access grant role:clerk message paid create,read");
 
     assertEquals(
         """
@@ -96,38 +96,38 @@ class AccessCommandsTest {
         KEY               FROM                      TYPE     RESOURCE  PERMISSIONS
         ################  group:sales > role:clerk  MESSAGE  paid      CREATE, READ
         """,
-        masked(skep.ok("why user:ada message sent read")));
-    assertEquals("Yes", rows(skep.ok("why user:ada message paid read")).getFirst());
+        masked(skep.ok("access explain user:ada message sent read")));
+    assertEquals("Yes", rows(skep.ok("access explain user:ada message paid read")).getFirst());
   }
 
   @Test
   void shouldListAuditEntriesWithWhyAndHowOftenTheyFailed() {
     // Refusals are written with a delay, so no other test uses this user.
     createGroup("sales");
-    skep.ok("member tenant:<default> user:kim");
+    skep.ok("access add-member tenant:<default> user:kim");
     skep.deploy(Models.ORDER);
     skep.start("order");
-    skep.ok("cancel --all --yes");
-    assertEquals(1, skep.runAs("kim", "member group:sales user:eve").code());
-    String failures = "audit --actor kim --failed --last 1h";
+    skep.ok("instance cancel --all --yes");
+    assertEquals(1, skep.runAs("kim", "access add-member group:sales user:eve").code());
+    String failures = "access audit --actor kim --failed --last 1h";
 
     // The gateway refuses the call before it becomes a command, so the entry names the call.
     eventually(
         () ->
             assertEquals(
                 """
-        TIME                 WHO  ACTION         KEY  PROCESS  RESULT     DETAILS
-        ####-##-## ##:##:##  kim  UNKNOWN GROUP                FORBIDDEN  PUT /v2/groups/sales/users/eve
+        TIME                     WHO  ACTION         KEY  PROCESS  RESULT     DETAILS
+        ####-##-## ##:##:## UTC  kim  UNKNOWN GROUP                FORBIDDEN  PUT /v2/groups/sales/users/eve
         """,
                 masked(skep.ok(failures))));
     assertEquals(
-        "####-##-## ##:##:## demo CANCEL PROCESS_INSTANCE ################ order SUCCESS batch ################",
-        rows(skep.ok("audit order --actor demo")).get(1));
-    skep.ok("member group:sales user:eve");
+        "####-##-## ##:##:## UTC demo CANCEL PROCESS_INSTANCE ################ order SUCCESS batch ################",
+        rows(skep.ok("access audit order --actor demo")).get(1));
+    skep.ok("access add-member group:sales user:eve");
     assertEquals(
-        "####-##-## ##:##:## demo ASSIGN GROUP sales SUCCESS USER eve",
-        rows(skep.ok("audit --actor demo")).get(1));
-    assertFalse(skep.list("audit --failed", "result").contains("SUCCESS"));
+        "####-##-## ##:##:## UTC demo ASSIGN GROUP sales SUCCESS USER eve",
+        rows(skep.ok("access audit --actor demo")).get(1));
+    assertFalse(skep.list("access audit --failed", "result").contains("SUCCESS"));
     assertContains("$gte", skep.proxy.sent("POST /v2/audit-logs/search").getFirst().body());
 
     // The broker counts repeated refusals over a period that is too long for a test.
@@ -143,7 +143,7 @@ class AccessCommandsTest {
     String allowed = skep.start("other");
     admitBob("process-definition other cancel-process-instance");
 
-    Result result = skep.runAs("bob", "cancel " + forbidden + " " + allowed);
+    Result result = skep.runAs("bob", "instance cancel " + forbidden + " " + allowed);
 
     assertEquals(1, result.code());
     assertEquals("Canceled " + allowed + "\n", result.out());
@@ -154,7 +154,7 @@ class AccessCommandsTest {
   private String createUserTask() {
     skep.deploy(process("approval", element("userTask", "approve", "<zeebe:userTask/>")));
     skep.start("approval");
-    return skep.single("tasks", "userTaskKey");
+    return skep.single("task list", "userTaskKey");
   }
 
   @Test
@@ -162,34 +162,18 @@ class AccessCommandsTest {
     String task = createUserTask();
     admitBob("user-task * complete");
 
-    assertEquals(new Result(0, "Completed\n", ""), skep.runAs("bob", "complete " + task));
-  }
-
-  @Test
-  void shouldReportTheRefusalAsAJobAndAsATaskOnlyIfBothAreForbidden() {
-    String task = createUserTask();
-    skep.deploy(Models.ORDER);
-    String job = skep.jobOf(skep.start("order"));
-    admitBob();
-
-    String both = skep.runAs("bob", "complete " + task).err();
-    skep.ok("grant user:bob user-task * complete");
-    String asJob = skep.runAs("bob", "complete " + job).err();
-
-    assertTrue(
-        both.matches("As a job: Permission denied: .*UPDATE.*\nAs a task: Permission denied: .*\n"),
-        both);
-    assertTrue(asJob.matches("Permission denied: .*UPDATE.*\n"), asJob);
+    assertEquals(new Result(0, "Completed\n", ""), skep.runAs("bob", "task complete " + task));
   }
 
   @Test
   void shouldNotAdviseToFollowAnOperationThatMayNotBeRead() {
     skep.deploy(Models.ORDER);
     skep.start("order");
-    String key = skep.json("cancel --all --yes --detach").get("batchOperationKey").asText();
+    String key =
+        skep.json("instance cancel --all --yes --detach").get("batchOperationKey").asText();
     admitBob();
 
-    String error = skep.runAs("bob", "operations " + key + " --wait").err();
+    String error = skep.runAs("bob", "operation wait " + key).err();
 
     assertTrue(error.matches("(?s)Permission denied: .*READ.*BATCH.*"), error);
     assertFalse(error.contains("to follow it"), error);
@@ -197,7 +181,7 @@ class AccessCommandsTest {
 
   @Test
   void shouldSendThePasswordFromTheEnvironment() {
-    skep.ok("instances");
+    skep.ok("instance list");
     assertEquals("Basic ZGVtbzpkZW1v", skep.proxy.requests.getFirst().authorization());
   }
 }

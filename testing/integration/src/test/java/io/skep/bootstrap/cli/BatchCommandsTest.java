@@ -26,6 +26,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 @Tag("cli")
 class BatchCommandsTest {
+  /// Has a filter that selects instances, and so the incidents of called instances too.
+  private static final String RETRY_INSTANCES = "incident retry --started-after 2000-01-01";
+
   @RegisterExtension final CliFixture skep = new CliFixture();
 
   private static final String READ_OPERATION = "GET /v2/batch-operations/*";
@@ -39,7 +42,7 @@ class BatchCommandsTest {
   }
 
   private void assertNoOperation() {
-    assertEquals("No batch operations\n", skep.ok("operations"));
+    assertEquals("No batch operations\n", skep.ok("operation list"));
   }
 
   @Test
@@ -51,9 +54,9 @@ class BatchCommandsTest {
         skep.patched("{'state':'ACTIVE','operationsTotalCount':3,'operationsCompletedCount':1}"));
     skep.proxy.once(READ_OPERATION, _ -> Response.problem(503, "No leader"));
 
-    Result result = skep.run("cancel --process order -w amount>5");
+    Result result = skep.run("instance cancel --process order -w amount>5");
 
-    String key = skep.single("operations", "batchOperationKey");
+    String key = skep.single("operation list", "batchOperationKey");
     List<String> lines = result.out().lines().toList();
     assertEquals(0, result.code(), result::err);
     assertEquals(List.of("Cancel 3 instances? [y/N] "), skep.shell.questions);
@@ -73,26 +76,26 @@ class BatchCommandsTest {
           variable "amount" is greater than the number 5
         """,
         result.err());
-    assertEquals(small, skep.single("instances", "processInstanceKey"));
+    assertEquals(small, skep.single("instance list", "processInstanceKey"));
   }
 
   @Test
   void shouldCountOnlyRootInstancesThatCanBeCancelled() {
-    skep.ok("cancel " + instances.get(0));
-    skep.ok("suspend " + instances.get(1));
+    skep.ok("instance cancel " + instances.get(0));
+    skep.ok("instance suspend " + instances.get(1));
     skep.deploy(
         process(
             "parent", element("callActivity", "call", "<zeebe:calledElement processId='order'/>")));
     skep.start("parent");
 
-    assertContains("Cancel 2 instances?", skep.run("cancel --process order").err());
+    assertContains("Cancel 2 instances?", skep.run("instance cancel --process order").err());
   }
 
   @Test
   void shouldChangeNothingWithoutAYes() {
     for (String reply : List.of("", "n", "yes but")) {
       skep.shell.reply = reply;
-      assertEquals(new Result(1, "", "Nothing was changed\n"), skep.run("cancel --all"));
+      assertEquals(new Result(1, "", "Nothing was changed\n"), skep.run("instance cancel --all"));
     }
     assertNoOperation();
   }
@@ -106,67 +109,36 @@ class BatchCommandsTest {
     ", modify --move pay=ship, --element ship, 3"
   })
   void shouldNeedYesWithoutATerminal(String preparation, String command, String filter, int found) {
-    if (preparation != null) skep.ok(preparation + " " + String.join(" ", instances));
+    if (preparation != null) skep.ok("instance " + preparation + " " + String.join(" ", instances));
 
-    Result refused = skep.run(command + " --tag old");
+    Result refused = skep.run("instance " + command + " --tag old");
     assertEquals(2, refused.code());
     assertContains("3 instances? Add --yes to confirm", refused.err());
     assertNoOperation();
 
-    skep.ok(command + " --tag old --yes");
-    assertEquals("3", skep.single("operations", "operationsCompletedCount"));
-    eventually(() -> assertEquals(found, skep.list("instances " + filter, "state").size()));
-  }
-
-  @Test
-  void shouldLetScriptsModifyAWholeProcessWithoutYesButAskAtATerminal() {
-    String line = "modify --process order --version 1 --move pay=ship";
-
-    skep.shell.reply = "n";
-    skep.fails(line);
-    skep.shell.reply = null;
-    Result result = skep.run(line);
-
-    assertEquals(
-        "Started batch operation " + skep.single("operations", "batchOperationKey") + "\n",
-        result.out());
-    assertEquals(0, result.code());
-    assertContains("version is 1", result.err());
-    assertContains("Add --yes", result.err());
-  }
-
-  @Test
-  void shouldFailAScriptWithoutYesIfAnItemFails() {
-    skep.deploy(process("order", task("pay")));
-    skep.start("order");
-
-    Result result = skep.run("modify --process order --move pay=ship --json");
-
-    assertEquals(1, result.code());
-    assertContains("3 of 4 done, 1 failed", result.err());
-    assertEquals(
-        skep.single("operations", "batchOperationKey"),
-        parse(result.out()).path("batchOperationKey").asText());
+    skep.ok("instance " + command + " --tag old --yes");
+    assertEquals("3", skep.single("operation list", "operationsCompletedCount"));
+    eventually(() -> assertEquals(found, skep.list("instance list " + filter, "state").size()));
   }
 
   @Test
   void shouldModifyOnlyInstancesAtTheSourceElement() {
-    skep.ok("modify " + instances.getFirst() + " --move pay=ship");
+    skep.ok("instance modify " + instances.getFirst() + " --move pay=ship");
 
-    assertContains("2 of 2 done", skep.ok("modify --tag old --move pay=ship -y"));
-    assertContains("Nothing to do", skep.ok("modify --element ship --move pay=ship -y"));
+    assertContains("2 of 2 done", skep.ok("instance modify --tag old --move pay=ship -y"));
+    assertContains("Nothing to do", skep.ok("instance modify --element ship --move pay=ship -y"));
   }
 
   @ParameterizedTest
   @CsvSource({", cancel", ", modify --move pay=ship", "cancel, delete", "cancel, erase"})
   void shouldSendTheConfirmedCount(String preparation, String command) {
-    if (preparation != null) skep.ok(preparation + " " + String.join(" ", instances));
+    if (preparation != null) skep.ok("instance " + preparation + " " + String.join(" ", instances));
     skep.shell.reply = "y";
     // As if a third instance had come while the user read the question.
     String count = command.equals("erase") ? "erasedInstances" : "selectedCount";
     skep.proxy.once("POST */dry-run", skep.patched("{'%s':2}".formatted(count)));
 
-    assertContains("selects 3", skep.fails(command + " --tag old"));
+    assertContains("selects 3", skep.fails("instance " + command + " --tag old"));
 
     assertContains("2 instances?", skep.shell.questions.getLast());
     assertNoOperation();
@@ -175,44 +147,44 @@ class BatchCommandsTest {
   @ParameterizedTest
   @CsvSource({", suspend", "cancel, restart", "cancel, erase"})
   void shouldListTheMatchesAndChangeOnlyTheExpectedCount(String preparation, String command) {
-    if (preparation != null) skep.ok(preparation + " " + String.join(" ", instances));
+    if (preparation != null) skep.ok("instance " + preparation + " " + String.join(" ", instances));
 
-    String listed = skep.ok(command + " --tag old --dry-run");
-    String fewer = skep.fails(command + " --tag old --expect 2 -y");
-    String none = skep.fails(command + " --tag new --expect 2 -y");
+    String listed = skep.ok("instance " + command + " --tag old --dry-run");
+    String fewer = skep.fails("instance " + command + " --tag old --expect 2 -y");
+    String none = skep.fails("instance " + command + " --tag new --expect 2 -y");
 
     for (String key : instances) assertContains(key + "  order", listed);
     assertContains("selects 3", fewer);
     assertContains("selects 0", none);
     assertNoOperation();
-    skep.ok(command + " --tag old --expect 3 -y");
+    skep.ok("instance " + command + " --tag old --expect 3 -y");
   }
 
   @Test
   void shouldRefuseADryRunOfKeys() {
-    assertEquals(2, skep.run("cancel --dry-run " + instances.getFirst()).code());
-    assertEquals(instances, skep.list("instances", "processInstanceKey"));
+    assertEquals(2, skep.run("instance cancel --dry-run " + instances.getFirst()).code());
+    assertEquals(instances, skep.list("instance list", "processInstanceKey"));
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "cancel",
-        "suspend",
-        "resume",
-        "delete",
-        "retry",
-        "erase",
-        "restart",
-        "modify --move pay=ship",
-        "fire",
-        "reschedule --by 1d"
+        "instance cancel",
+        "instance suspend",
+        "instance resume",
+        "instance delete",
+        "incident retry",
+        "instance erase",
+        "instance restart",
+        "instance modify --move pay=ship",
+        "timer fire",
+        "timer reschedule --by 1d"
       })
   void shouldRepeatHowTheFilterWasReadHoweverItIsConfirmed(String command) {
     // One instance in each state that a command applies to, and one timer.
-    skep.ok("fail " + skep.jobOf(instances.get(0)));
-    skep.ok("suspend " + instances.get(1));
-    skep.ok("cancel " + instances.get(2));
+    skep.ok("job fail " + skep.jobOf(instances.get(0)));
+    skep.ok("instance suspend " + instances.get(1));
+    skep.ok("instance cancel " + instances.get(2));
     skep.deploy(
         process(
             "order",
@@ -237,20 +209,21 @@ class BatchCommandsTest {
 
   @Test
   void shouldNotIgnoreTheValueOfIncidents() {
-    skep.ok("fail " + skep.jobOf(instances.getFirst()));
+    skep.ok("job fail " + skep.jobOf(instances.getFirst()));
 
-    skep.ok("suspend -y --incidents --tag old");
+    skep.ok("instance suspend -y --incidents --tag old");
     assertEquals(
-        instances.getFirst(), skep.single("instances --state suspended", "processInstanceKey"));
+        instances.getFirst(), skep.single("instance list --state suspended", "processInstanceKey"));
 
-    skep.ok("cancel -y --tag old --incidents=false");
+    skep.ok("instance cancel -y --tag old --incidents=false");
     assertEquals(
-        instances.subList(1, 3), skep.list("instances --state terminated", "processInstanceKey"));
+        instances.subList(1, 3),
+        skep.list("instance list --state terminated", "processInstanceKey"));
   }
 
   @Test
   void shouldBeginNothingIfNothingIsFound() {
-    assertContains("Nothing to do", skep.ok("cancel --tag new -y"));
+    assertContains("Nothing to do", skep.ok("instance cancel --tag new -y"));
     assertNoOperation();
   }
 
@@ -259,8 +232,8 @@ class BatchCommandsTest {
     skep.deploy(process("order", task("pay")));
     String refused = skep.start("order --tag old");
 
-    Result text = skep.run("modify --tag old --move pay=ship -y");
-    Result json = skep.run("modify --tag old --element pay --move pay=ship -y --json");
+    Result text = skep.run("instance modify --tag old --move pay=ship -y");
+    Result json = skep.run("instance modify --tag old --element pay --move pay=ship -y --json");
 
     assertEquals(List.of(1, 1), List.of(text.code(), json.code()));
     assertContains(
@@ -272,30 +245,30 @@ class BatchCommandsTest {
   void shouldFailIfItsOperationIsStopped() {
     skep.proxy.on(READ_OPERATION, skep.patched("{'state':'CANCELED'}"));
 
-    assertContains("It is stopped", skep.fails("cancel --all -y"));
+    assertContains("It is stopped", skep.fails("instance cancel --all -y"));
 
-    String key = skep.single("operations", "batchOperationKey");
-    skep.fails("operations " + key + " --wait");
-    assertContains("is stopped", skep.ok("operations " + key));
+    String key = skep.single("operation list", "batchOperationKey");
+    skep.fails("operation wait " + key);
+    assertContains("is stopped", skep.ok("operation show " + key));
   }
 
   @Test
   void shouldNotWaitIfDetached() {
-    skep.ok("cancel --all -y --detach");
+    skep.ok("instance cancel --all -y --detach");
 
     assertEquals(List.of(), skep.proxy.sent(READ_OPERATION));
-    skep.ok("operations " + skep.single("operations", "batchOperationKey") + " --wait");
-    assertEquals(instances, skep.list("instances --state terminated", "processInstanceKey"));
+    skep.ok("operation wait " + skep.single("operation list", "batchOperationKey"));
+    assertEquals(instances, skep.list("instance list --state terminated", "processInstanceKey"));
   }
 
   @Test
   void shouldRetryTheIncidentsThatContainALiteralText() {
-    skep.ok("fail " + skep.jobOf(instances.get(0)) + " -m 'Status 50* again'");
-    skep.ok("fail " + skep.jobOf(instances.get(1)) + " -m 'Status 503'");
+    skep.ok("job fail " + skep.jobOf(instances.get(0)) + " -m 'Status 50* again'");
+    skep.ok("job fail " + skep.jobOf(instances.get(1)) + " -m 'Status 503'");
 
-    assertContains("1 of 1 done", skep.ok("retry --error 50* -y"));
+    assertContains("1 of 1 done", skep.ok("incident retry --error 50* -y"));
 
-    assertEquals("Status 503", skep.single("incidents", "errorMessage"));
+    assertEquals("Status 503", skep.single("incident list", "errorMessage"));
   }
 
   @Test
@@ -307,15 +280,17 @@ class BatchCommandsTest {
         process(
             "parent", element("callActivity", "call", "<zeebe:calledElement processId='child'/>")));
     skep.startThree("parent");
-    List<String> jobs = skep.list("jobs", "jobKey");
-    jobs.forEach(job -> skep.ok("fail " + job));
+    List<String> jobs = skep.list("job list", "jobKey");
+    jobs.forEach(job -> skep.ok("job fail " + job));
 
-    assertContains("3 of 3 done", skep.ok("retry --process parent -y"));
-    assertEquals(instances, skep.list("incidents", "processInstanceKey"));
+    assertContains("3 of 3 done", skep.ok(RETRY_INSTANCES + " --process parent -y"));
+    assertEquals(instances, skep.list("incident list", "processInstanceKey"));
 
-    List<String> stillFailed = skep.list("incidents", "jobKey");
-    jobs.stream().filter(job -> !stillFailed.contains(job)).forEach(job -> skep.ok("fail " + job));
-    assertContains("6 of 6 done", skep.ok("retry --all -y"));
+    List<String> stillFailed = skep.list("incident list", "jobKey");
+    jobs.stream()
+        .filter(job -> !stillFailed.contains(job))
+        .forEach(job -> skep.ok("job fail " + job));
+    assertContains("6 of 6 done", skep.ok(RETRY_INSTANCES + " -y"));
   }
 
   @Test
@@ -324,15 +299,15 @@ class BatchCommandsTest {
         process(
             "parent", element("callActivity", "call", "<zeebe:calledElement processId='order'/>")));
     skep.start("parent");
-    skep.list("jobs", "jobKey").forEach(job -> skep.ok("fail " + job));
+    skep.list("job list", "jobKey").forEach(job -> skep.ok("job fail " + job));
     skep.ok(
-        "grant user:bob process-definition parent read_process_instance,update_process_instance");
-    skep.ok("grant user:bob batch * create,read");
-    skep.ok("member tenant:<default> user:bob");
+        "access grant user:bob process-definition parent read_process_instance,update_process_instance");
+    skep.ok("access grant user:bob batch * create,read");
+    skep.ok("access add-member tenant:<default> user:bob");
 
     CliFixture.eventually(
         () -> {
-          Result result = skep.runAs("bob", "retry --process parent -y");
+          Result result = skep.runAs("bob", RETRY_INSTANCES + " --process parent -y");
           assertContains("No incident was retried", result.err());
           assertEquals(1, result.code());
         });
@@ -346,17 +321,17 @@ class BatchCommandsTest {
     skep.deploy(process("own", Models.task("t")));
     skep.start("parent");
     skep.start("own");
-    skep.list("jobs", "jobKey").forEach(job -> skep.ok("fail " + job));
-    skep.ok("member tenant:<default> user:bob");
-    skep.ok("grant user:bob batch * create,read");
+    skep.list("job list", "jobKey").forEach(job -> skep.ok("job fail " + job));
+    skep.ok("access add-member tenant:<default> user:bob");
+    skep.ok("access grant user:bob batch * create,read");
     for (String id : List.of("parent", "own"))
       skep.ok(
-          "grant user:bob process-definition %s read_process_instance,update_process_instance"
+          "access grant user:bob process-definition %s read_process_instance,update_process_instance"
               .formatted(id));
     CliFixture.eventually(
-        () -> assertContains("incidents of 2 instances", skep.runAs("bob", "retry --all").err()));
+        () -> assertContains("incidents of 2 instances", skep.runAs("bob", RETRY_INSTANCES).err()));
 
-    Result result = skep.runAs("bob", "retry --all -y");
+    Result result = skep.runAs("bob", RETRY_INSTANCES + " -y");
 
     assertEquals(0, result.code(), result::toString);
     assertContains("Incidents remain in 1 instance.", result.err());
@@ -371,7 +346,7 @@ class BatchCommandsTest {
 
     CliFixture.eventually(
         () -> {
-          String entries = skep.ok("audit");
+          String entries = skep.ok("access audit");
           for (String action : List.of("ERASURE DRY RUN", "ERASURE START", "ERASURE"))
             assertTrue(
                 entries.matches("(?s).* " + action + "  [^\\n]*, tenant: <default>\\n.*"), entries);
@@ -390,39 +365,42 @@ class BatchCommandsTest {
     skep.start("broken");
     skep.start("parent");
 
-    assertContains("Retry all incidents of 3 instances?", skep.run("retry --all").err());
-    assertContains("The retry failed in 2 instances", skep.fails("retry --all -y"));
+    assertContains("Retry all incidents of 3 instances?", skep.run(RETRY_INSTANCES).err());
+    assertContains("The retry failed in 2 instances", skep.fails(RETRY_INSTANCES + " -y"));
   }
 
-  @ParameterizedTest
-  @CsvSource({"--pause, suspension", "--resume, resumption", "--stop, cancellation"})
-  void shouldControlAnOperation(String option, String call) {
-    skep.ok("cancel --all -y");
-    String key = skep.single("operations", "batchOperationKey");
-    String route = "POST /v2/batch-operations/" + key + "/" + call;
-    assertContains(key, skep.fails("operations " + key + " " + option));
+  @Test
+  void shouldControlAnOperation() {
+    skep.ok("instance cancel --all -y");
+    String key = skep.single("operation list", "batchOperationKey");
+    String route = "POST /v2/batch-operations/" + key + "/";
 
+    assertContains(key, skep.fails("operation pause " + key));
     // A test cannot keep a real operation from completing.
-    skep.proxy.on(route, _ -> Response.json(204, ""));
+    skep.proxy.on(route + "*", _ -> Response.json(204, ""));
+    assertContains("Operation " + key, skep.ok("operation pause " + key));
+    assertContains("Operation " + key, skep.ok("operation resume " + key));
+    assertContains("Operation " + key, skep.ok("operation cancel " + key));
 
-    assertContains("Operation " + key, skep.ok("operations " + key + " " + option));
-    assertEquals(2, skep.proxy.sent(route).size());
+    assertEquals(2, skep.proxy.sent(route + "suspension").size());
+    assertEquals(1, skep.proxy.sent(route + "resumption").size());
+    assertEquals(1, skep.proxy.sent(route + "cancellation").size());
   }
 
   @Test
   void shouldListOperations() {
-    skep.ok("cancel --all -y");
+    skep.ok("instance cancel --all -y");
 
     assertEquals(
         """
-        KEY               WHAT                     STATE      ITEMS  DONE  FAILED  STARTED              BY
-        ################  cancel process instance  completed  3      3     0       ####-##-## ##:##:##  demo
+        KEY               WHAT                     STATE      ITEMS  DONE  FAILED  STARTED                  BY
+        ################  cancel process instance  completed  3      3     0       ####-##-## ##:##:## UTC  demo
         """,
-        masked(skep.ok("operations")));
+        masked(skep.ok("operation list")));
 
     skep.proxy.on(
         "POST /v2/batch-operations/search",
         skep.patched("{'items':[{'state':'SUSPENDED','operationsCompletedCount':1}]}"));
-    assertContains("cancel process instance  paused  3      1     0", skep.ok("operations"));
+    assertContains("cancel process instance  paused  3      1     0", skep.ok("operation list"));
   }
 }

@@ -38,10 +38,10 @@ class ChangeCommandsTest {
     skep.deploy(
         withOthers.apply(process("order", task("pay"), task("ship"), task("late"), task("gone"))));
     String key = skep.start("order");
-    skep.ok("modify " + key + " --activate ship");
+    skep.ok("instance modify " + key + " --activate ship");
     skep.deploy(withOthers.apply(process("order", task("pay"), SEND, task("late"))));
 
-    Result result = skep.run("migrate " + key + " --map ship=send -m late=");
+    Result result = skep.run("instance migrate " + key + " --map ship=send -m late=");
 
     assertEquals(new Result(0, "Migrated the instance to order, version 2\n", ""), result);
     assertEquals(List.of("pay", "send"), skep.activeElements(key));
@@ -58,8 +58,8 @@ class ChangeCommandsTest {
     skep.deploy(process("order", task("pay"), task("ship")));
     skep.deploy(process("order", task("pay"), task("send")), "--staged");
 
-    assertContains("to order, version 2", skep.ok("migrate " + key));
-    assertContains("to order, version 3", skep.ok("migrate " + key + " --to-version 3"));
+    assertContains("to order, version 2", skep.ok("instance migrate " + key));
+    assertContains("to order, version 3", skep.ok("instance migrate " + key + " --to-version 3"));
   }
 
   @Test
@@ -68,9 +68,10 @@ class ChangeCommandsTest {
     String key = skep.start("order");
     skep.deploy(process("order", task("send")));
 
-    assertContains("--map SOURCE=TARGET", skep.fails("migrate " + key));
+    assertContains("--map SOURCE=TARGET", skep.fails("instance migrate " + key));
     assertContains(
-        "--map SOURCE=TARGET", skep.run("migrate --process order --version 1 --dry-run").err());
+        "--map SOURCE=TARGET",
+        skep.run("instance migrate --process order --version 1 --dry-run").err());
   }
 
   @Test
@@ -87,7 +88,7 @@ class ChangeCommandsTest {
         job      migrated  send          ship
         Instance ################ would be active. Nothing was changed.
         """,
-        masked(skep.ok("migrate " + key + " --map ship=send --dry-run")));
+        masked(skep.ok("instance migrate " + key + " --map ship=send --dry-run")));
     assertEquals(List.of("ship"), skep.activeElements(key));
   }
 
@@ -107,7 +108,7 @@ class ChangeCommandsTest {
         Incident at send: Expected result of the expression 'missing' to be 'STRING', but was 'NULL'. The evaluation reported the following warnings:\\n[NO_VARIABLE_FOUND] No variable found with name 'missing'
         Instance ################ would be active. Nothing was changed.
         """,
-        masked(skep.ok("modify " + skep.start("order") + " --activate send --dry-run")));
+        masked(skep.ok("instance modify " + skep.start("order") + " --activate send --dry-run")));
   }
 
   @Test
@@ -117,7 +118,7 @@ class ChangeCommandsTest {
     skep.deploy(Models.ORDER);
     skep.start("order");
 
-    Result result = skep.run("modify --process order --move pay=ship --dry-run");
+    Result result = skep.run("instance modify --process order --move pay=ship --dry-run");
 
     assertEquals(1, result.code());
     for (String key : refused) assertContains(key, result.out());
@@ -142,13 +143,13 @@ class ChangeCommandsTest {
   void shouldDistinguishKeysFromIdsInAModification() {
     skep.deploy(process("order", task("pay"), task("ship"), task("late"), task("gone")));
     String key = skep.start("order");
-    skep.ok("modify " + key + " --activate late --activate gone");
-    String pay = skep.single("jobs --type pay", "elementInstanceKey");
-    String gone = skep.single("jobs --type gone", "elementInstanceKey");
+    skep.ok("instance modify " + key + " --activate late --activate gone");
+    String pay = skep.single("job list --type pay", "elementInstanceKey");
+    String gone = skep.single("job list --type gone", "elementInstanceKey");
 
     String out =
         skep.ok(
-            "modify %s --move %s=ship --activate pay@%s --terminate late --terminate %s -s a=1"
+            "instance modify %s --move %s=ship --activate pay@%s --terminate late --terminate %s -s a=1"
                 .formatted(key, pay, key, gone));
 
     assertEquals("Modified the instance\n", out);
@@ -167,8 +168,8 @@ class ChangeCommandsTest {
     skep.startThree("order");
     skep.deploy(Models.ORDER);
 
-    skep.ok("migrate --process order --version 1 --yes");
+    skep.ok("instance migrate --process order --version 1 --yes");
 
-    assertEquals(List.of("2", "2", "2"), skep.list("instances", "processDefinitionVersion"));
+    assertEquals(List.of("2", "2", "2"), skep.list("instance list", "processDefinitionVersion"));
   }
 }

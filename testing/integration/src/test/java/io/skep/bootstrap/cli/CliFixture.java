@@ -173,12 +173,12 @@ final class CliFixture implements BeforeEachCallback, AfterEachCallback {
 
   /// Returns the key of the only job of an instance that has not been failed or completed.
   String jobOf(String instance) {
-    return single("jobs --state created --instance " + instance, "jobKey");
+    return single("job list --state created --instance " + instance, "jobKey");
   }
 
   /// Returns the ids of the active elements of an instance, sorted.
   List<String> activeElements(String instance) {
-    return json("instance " + instance)
+    return json("instance show " + instance)
         .get("activeElements")
         .valueStream()
         .filter(element -> !element.get("type").asText().equals("PROCESS"))
@@ -189,7 +189,7 @@ final class CliFixture implements BeforeEachCallback, AfterEachCallback {
 
   /// Returns the variables of an instance as `name=value`, sorted by name.
   List<String> variables(String instance) {
-    return json("instance " + instance)
+    return json("instance show " + instance)
         .get("variables")
         .valueStream()
         .map(variable -> variable.get("name").asText() + "=" + variable.get("value").asText())

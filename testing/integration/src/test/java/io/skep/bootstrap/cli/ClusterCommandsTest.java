@@ -49,43 +49,48 @@ class ClusterCommandsTest {
 
   @Test
   void shouldTakeListCheckAndDeleteABackup() {
-    List<String> taken = rows(skep.ok("backup 7"));
+    List<String> taken = rows(skep.ok("backup create 7"));
 
     assertEquals(
         List.of("Backup 7: COMPLETED", "PARTITION STATE BYTES NEW BROKER TAKEN PROBLEM"),
         taken.subList(0, 2));
     for (int partition = 1; partition <= 3; partition++)
       assertTrue(
-          taken.get(partition + 1).matches(partition + " COMPLETED [1-9][\\d,]* [\\d,]+ 0 [-# :]+"),
+          taken
+              .get(partition + 1)
+              .matches(partition + " COMPLETED [1-9][\\d,]* [\\d,]+ 0 [-# :]+ UTC"),
           taken::toString);
-    assertTrue(rows(skep.ok("backups")).get(1).matches("7 COMPLETED 3 [1-9][\\d,]* [-# :]+"));
-    assertEquals(taken, rows(skep.ok("backups 7 --check")));
+    assertTrue(
+        rows(skep.ok("backup list")).get(1).matches("7 COMPLETED 3 [1-9][\\d,]* [-# :]+ UTC"));
+    assertEquals(taken, rows(skep.ok("backup check 7")));
     eventually(
         () ->
             assertTrue(
-                rows(skep.ok("cluster")).getLast().matches("7 COMPLETED [-# :]+ [1-9][\\d,]*")));
+                rows(skep.ok("cluster show"))
+                    .getLast()
+                    .matches("7 COMPLETED [-# :]+ UTC [1-9][\\d,]*")));
 
     skep.proxy.once(
         "GET /actuator/backups/7",
         skep.patched("{'details':[{'sizeInBytes':12345,'newBytes':45}]}"));
-    assertContains("1          COMPLETED  12,345  45   0       ", skep.ok("backups 7"));
+    assertContains("1          COMPLETED  12,345  45   0       ", skep.ok("backup show 7"));
 
-    assertEquals("Deleted backup 7\n", skep.ok("backups 7 --delete"));
-    assertEquals("No backups yet. Run 'skep backup create' to take one\n", skep.ok("backups"));
+    assertEquals("Deleted backup 7\n", skep.ok("backup delete 7"));
+    assertEquals("No backups yet. Run 'skep backup create' to take one\n", skep.ok("backup list"));
 
     // Here, because the ids of backups must grow.
     skep.proxy.once("GET /actuator/backups/8", skep.patched("{'state':'FAILED'}"));
-    assertContains("Backup 8 is not complete. It is FAILED", skep.fails("backup 8"));
-    eventually(() -> assertContains("Backup 8: COMPLETED", skep.ok("backups 8")));
-    assertTrue(rows(skep.ok("backup")).getFirst().matches("Backup \\d{10}: COMPLETED"));
-    assertContains("No shipped log yet", skep.ok("backups --ranges"));
+    assertContains("Backup 8 is not complete. It is FAILED", skep.fails("backup create 8"));
+    eventually(() -> assertContains("Backup 8: COMPLETED", skep.ok("backup show 8")));
+    assertTrue(rows(skep.ok("backup create")).getFirst().matches("Backup \\d{10}: COMPLETED"));
+    assertContains("No shipped log yet", skep.ok("backup list --ranges"));
   }
 
   @Test
   void shouldShowTheLayoutAndThePlanOfAChange() {
     assertEquals(
         "BROKER  PARTITIONS\n0       1, 2, 3\nMessages and business IDs: 65538 slots on 3 of 3 partitions\n",
-        skep.ok("scale"));
+        skep.ok("cluster progress"));
 
     assertEquals(
         """
@@ -98,14 +103,14 @@ class ClusterCommandsTest {
         PARTITION_JOIN, partition 3, broker 2
         PARTITION_LEAVE, partition 3, broker 0
         """,
-        skep.ok("scale --add 1,2 --replicas 2 --dry-run"));
+        skep.ok("cluster scale --add 1,2 --replicas 2 --dry-run"));
   }
 
   @Test
   void shouldAddAPartitionAndSayWhatItsRemovalMayLose() {
     assertContains(
         "0       1, 2, 3, 4\nMessages and business IDs: 65538 slots on 4 of 4 partitions",
-        skep.ok("scale --partitions 4"));
+        skep.ok("cluster scale --partitions 4"));
 
     assertEquals(
         """
@@ -115,26 +120,27 @@ class ClusterCommandsTest {
         PARTITION_DELETE, partition 4
         Warning: The history of partition 4 moves to PostgreSQL if it is configured, otherwise to partition 1. Partition 1 deletes its oldest finished instances beyond skep.broker.history.keepSize or keepInstances. Gaps recorded for partition 4 are no longer shown
         """,
-        skep.ok("scale --partitions 3 --dry-run"));
+        skep.ok("cluster scale --partitions 3 --dry-run"));
   }
 
   @Test
   void shouldRecoverNothingIfNoBrokerIsLost() {
-    assertContains("brokers [0], but got broker 7", skep.fails("recover --remove 7"));
-    assertContains("Expected at least one broker to survive", skep.fails("recover --remove 0"));
-    assertContains("the cluster has no zones", skep.fails("recover --zone east"));
-    assertContains("either --remove or --zone", skep.fails("recover"));
+    assertContains("brokers [0], but got broker 7", skep.fails("cluster recover --remove 7"));
+    assertContains(
+        "Expected at least one broker to survive", skep.fails("cluster recover --remove 0"));
+    assertContains("the cluster has no zones", skep.fails("cluster recover --zone east"));
+    assertContains("either --remove or --zone", skep.fails("cluster recover"));
   }
 
   @Test
   void shouldFailIfItsChangeIsCancelled() {
     // Broker 1 never starts, so the change waits until it is cancelled.
-    var change = CompletableFuture.supplyAsync(() -> skep.run("scale --add 1"));
+    var change = CompletableFuture.supplyAsync(() -> skep.run("cluster scale --add 1"));
     eventually(
         () -> assertTrue(skep.proxy.sent("GET /actuator/cluster").size() > 1 || change.isDone()));
 
-    eventually(() -> assertContains("BROKER_ADD, broker 1", skep.ok("cluster --json")));
-    assertContains("Canceling change ", skep.ok("scale --cancel"));
+    eventually(() -> assertContains("BROKER_ADD, broker 1", skep.ok("cluster show --json")));
+    assertContains("Canceling change ", skep.ok("cluster cancel"));
 
     Result result = change.join();
     assertEquals(1, result.code());
@@ -151,16 +157,16 @@ class ClusterCommandsTest {
   void shouldResetTheTimeOfAPartition() {
     assertEquals(
         """
-        PARTITION  PREVIOUS TIME        TIME
-        2          ####-##-## ##:##:##  ####-##-## ##:##:##
+        PARTITION  PREVIOUS TIME            TIME
+        2          ####-##-## ##:##:## UTC  ####-##-## ##:##:## UTC
         """,
-        masked(skep.ok("reset-time --partition 2")));
+        masked(skep.ok("cluster reset-time --partition 2")));
 
     skep.proxy.on(
         "POST /actuator/cluster/reset-time",
         skep.patched("{'partitions':[{'previousTime':'2100-02-05T00:00:00Z'}]}"));
     assertEquals(
-        "2 2100-02-05 00:00:00 ####-##-## ##:##:##",
-        rows(skep.ok("reset-time --partition 2")).getLast());
+        "2 2100-02-05 00:00:00 UTC ####-##-## ##:##:## UTC",
+        rows(skep.ok("cluster reset-time --partition 2")).getLast());
   }
 }

@@ -29,6 +29,6 @@ class ConvertCommandTest {
     skep.ok("convert '" + source + "' --out '" + converted + "'");
 
     skep.ok("deploy '" + converted + "'");
-    assertEquals("payment", skep.single("jobs --instance " + skep.start("order"), "type"));
+    assertEquals("payment", skep.single("job list --instance " + skep.start("order"), "type"));
   }
 }

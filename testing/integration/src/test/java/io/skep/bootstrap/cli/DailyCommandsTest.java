@@ -25,7 +25,7 @@ class DailyCommandsTest {
     skep.post("/v2/jobs/" + job + "/failure", "{\"retries\":0,\"errorMessage\":\"SMTP 451\"}");
 
     // when
-    String incident = skep.single("incidents list --error smtp --since 1h", "incidentKey");
+    String incident = skep.single("incident list list --error smtp --since 1h", "incidentKey");
     skep.ok("note add " + incident + " Waiting");
     skep.ok("note add A-1 Other");
 
@@ -58,14 +58,13 @@ class DailyCommandsTest {
   }
 
   @Test
-  void shouldNameElementsInTablesExceptUnderEarlierNames() {
+  void shouldNameElementsInTables() {
     skep.deploy(Models.ORDER.replace("id='pay'", "id='pay' name='Charge the card'"));
     String instance = skep.start("order");
 
     assertContains("Charge the card (pay)", skep.ok("job list"));
     assertContains("Charge the card (pay)", skep.ok("instance show " + instance));
     assertContains("Charge the card (pay)", skep.ok("instance history " + instance));
-    assertFalse(skep.ok("jobs").contains("Charge"));
   }
 
   @Test

@@ -41,15 +41,16 @@ class DefinitionCommandsTest {
         order     2        ################
         """,
         masked(deployed));
-    assertContains(skep.single("processes", "processDefinitionKey"), deployed);
+    assertContains(skep.single("process list", "processDefinitionKey"), deployed);
     assertEquals(
         """
         PROCESS  VERSION  NAME  FILE        KEY
         order    2              order.bpmn  ################
         """,
-        masked(skep.ok("processes")));
-    assertEquals(List.of("1", "2"), skep.list("processes --all-versions", "version"));
-    assertEquals(List.of("model.bpmn", "order.bpmn"), skep.list("resources", "resourceName"));
+        masked(skep.ok("process list")));
+    assertEquals(List.of("1", "2"), skep.list("process list --all-versions", "version"));
+    assertEquals(
+        List.of("model.bpmn", "order.bpmn"), skep.list("process list-files", "resourceName"));
   }
 
   @Test
@@ -58,17 +59,17 @@ class DefinitionCommandsTest {
     skep.deploy(Models.ORDER, "--staged");
     skep.deploy(process("refund", task("pay")), "--staged");
 
-    assertEquals("1", skep.single("processes", "version"));
+    assertEquals("1", skep.single("process list", "version"));
     assertEquals(
         List.of(
             "order 1 model.bpmn ################",
             "order 2 model.bpmn ################ STAGED OR ROLLED BACK"),
-        CliFixture.rows(skep.ok("processes --process order --all-versions")).stream()
+        CliFixture.rows(skep.ok("process list --process order --all-versions")).stream()
             .skip(1)
             .map(String::strip)
             .sorted()
             .toList());
-    assertContains("Add --all-versions", skep.ok("processes --process refund"));
+    assertContains("Add --all-versions", skep.ok("process list --process refund"));
   }
 
   @Test
@@ -165,34 +166,35 @@ class DefinitionCommandsTest {
   @Test
   void shouldRejectDeletingAVersionWithAnInstanceOnAnyPartition() {
     skep.deploy(Models.ORDER);
-    String path = "/v2/resources/" + skep.single("processes", "processDefinitionKey") + "/deletion";
+    String path =
+        "/v2/resources/" + skep.single("process list", "processDefinitionKey") + "/deletion";
 
     for (String instance : skep.startThree("order")) {
       var refusal =
           assertThrows(AssertionError.class, () -> skep.post(path, "{'rejectIfRunning':true}"));
       assertContains("A version with running instances cannot be deleted", refusal.getMessage());
       assertContains("status=409", refusal.getMessage());
-      skep.ok("cancel " + instance);
+      skep.ok("instance cancel " + instance);
     }
 
     skep.post(path, "{'rejectIfRunning':true}");
-    assertEquals("DELETED", skep.single("resources", "state"));
+    assertEquals("DELETED", skep.single("process list-files", "state"));
   }
 
   @Test
   void shouldDrainADeletedVersionUntilItsLastInstanceOnAnyPartitionHasEnded() {
     skep.deploy(Models.ORDER);
-    String key = skep.single("processes", "processDefinitionKey");
+    String key = skep.single("process list", "processDefinitionKey");
     List<String> instances = skep.startThree("order").stream().sorted().toList();
 
     skep.post("/v2/resources/" + key + "/deletion", "{}");
 
     for (String instance : instances) {
-      assertEquals("DRAINING", skep.single("resources", "state"));
+      assertEquals("DRAINING", skep.single("process list-files", "state"));
       assertEquals(List.of(1, 0), List.of(countInState("DRAINING"), countInState("DELETED")));
-      skep.ok("cancel " + instance);
+      skep.ok("instance cancel " + instance);
     }
-    assertEquals("DELETED", skep.single("resources", "state"));
+    assertEquals("DELETED", skep.single("process list-files", "state"));
     assertEquals(List.of(0, 1), List.of(countInState("DRAINING"), countInState("DELETED")));
   }
 
@@ -209,29 +211,26 @@ class DefinitionCommandsTest {
 
     assertEquals(
         """
-        KIND  ID     VERSION  STATE   FILE        DEPLOYED             BY    KEY
-        FORM  entry  1        ACTIVE  entry.form  ####-##-## ##:##:##  demo  ################
+        KIND  ID     VERSION  STATE   FILE        DEPLOYED                 BY    KEY
+        FORM  entry  1        ACTIVE  entry.form  ####-##-## ##:##:## UTC  demo  ################
         """,
-        masked(skep.ok("resources --kind form")));
+        masked(skep.ok("process list-files --kind form")));
   }
 
   @Test
   void shouldDownloadIntoTheFolderAndOverwriteNothing() throws IOException {
     String content = deployForm();
     Path target = Files.createDirectory(folder.resolve("downloads"));
-    String line =
-        "resources --download "
-            + skep.single("resources", "resourceKey")
-            + " --to '"
-            + target
-            + "'";
+    String arguments = skep.single("process list-files", "resourceKey") + " --to '" + target + "'";
     skep.proxy.once(
         "GET /v2/deployed-files/*", skep.patched("{'resourceName':'../forms/entry.form'}"));
 
-    skep.ok(line);
+    skep.ok("process download " + arguments);
 
     assertEquals(content, Files.readString(target.resolve("entry.form")));
-    assertContains("already exists. Choose another file with --to", skep.fails(line));
+    assertContains(
+        "already exists. Choose another file with --to",
+        skep.fails("process download " + arguments));
   }
 
   private String deployForm() throws IOException {
@@ -248,13 +247,14 @@ class DefinitionCommandsTest {
     assertEquals(report, skep.ok("evaluate rate -s amount=20"));
 
     assertEquals(
-        report, skep.ok("decisions " + skep.single("decisions", "decisionEvaluationInstanceKey")));
+        report,
+        skep.ok("decision show " + skep.single("decision list", "decisionEvaluationInstanceKey")));
     assertEquals(
         """
-        KEY                 DECISION  VERSION  TIME                 INSTANCE  RULES  RESULT
-        ################-1  rate      1        ####-##-## ##:##:##            3      5
+        KEY                 DECISION  VERSION  TIME                     INSTANCE  RULES  RESULT
+        ################-1  rate      1        ####-##-## ##:##:## UTC            3      5
         """,
-        masked(skep.ok("decisions rate")));
+        masked(skep.ok("decision list --decision rate")));
   }
 
   @Test
@@ -273,7 +273,7 @@ class DefinitionCommandsTest {
 
     var keys = skep.json("evaluate price").findValuesAsText("decisionEvaluationInstanceKey");
 
-    assertEquals(List.of("", skep.single("decisions", "decisionEvaluationInstanceKey")), keys);
+    assertEquals(List.of("", skep.single("decision list", "decisionEvaluationInstanceKey")), keys);
   }
 
   @Test

@@ -101,7 +101,7 @@ class DraftCheckTest {
     String printed = skep.run("check --json '%s' '%s' '%s'".formatted(first, second, third)).out();
     assertEquals(CliFixture.parse(printed), report);
     assertTrue(rules(report).containsAll(List.of("deadlock", "deployment")), report::toString);
-    assertEquals(List.of(), skep.list("processes", "version"));
+    assertEquals(List.of(), skep.list("process list", "version"));
   }
 
   @Test
@@ -151,8 +151,8 @@ class DraftCheckTest {
   @Test
   void shouldFindOnlyDeployedDefinitionsThatTheCallerMayRead() throws IOException {
     assertEquals(ALL_MISSING, rules(check("", "caller.bpmn", CALLER)));
-    skep.ok("member tenant:<default> user:bob");
-    skep.ok("grant user:bob expression * evaluate");
+    skep.ok("access add-member tenant:<default> user:bob");
+    skep.ok("access grant user:bob expression * evaluate");
     JsonNode before = checkAs("bob", "<default>");
     assertEquals(ALL_MISSING, rules(before));
 
@@ -164,7 +164,7 @@ class DraftCheckTest {
     assertEquals(ALL_MISSING, rules(check(",'includeDeployed':false", "caller.bpmn", CALLER)));
     assertEquals(before, checkAs("bob", "<default>"));
     assertEquals(403, checkAs("bob", "blue").get("status").asInt());
-    skep.ok("grant user:bob process-definition order read_process_definition");
+    skep.ok("access grant user:bob process-definition order read_process_definition");
     assertEquals(List.of("missing-decision", "missing-form"), rules(checkAs("bob", "<default>")));
     String inOtherTenant = body(",'tenantId':'blue'", "caller.bpmn", CALLER);
     assertEquals(ALL_MISSING, rules(skep.post("/v2/drafts/check", inOtherTenant)));

@@ -44,17 +44,16 @@ class EventCommandsTest {
 
     assertEquals(
         """
-        DUE                  TYPE         PROCESS  ELEMENT  INSTANCE  FIRES               KEY
-        2100-01-02 03:04:05  START_EVENT  order    night              indefinitely (P1D)  ################
+        DUE                      TYPE         PROCESS  ELEMENT  INSTANCE  FIRES               KEY
+        2100-01-02 03:04:05 UTC  START_EVENT  order    night              indefinitely (P1D)  ################
         """,
-        masked(skep.ok("timers order --type start_event")));
+        masked(skep.ok("timer list order --type start_event")));
 
-    assertEquals("Paused the start timers of order\n", skep.ok("start-timers pause order"));
-    assertContains("indefinitely (P1D), when resumed", skep.ok("timers order"));
+    assertEquals("Paused the start timers of order\n", skep.ok("timer pause order"));
+    assertContains("indefinitely (P1D), when resumed", skep.ok("timer list order"));
 
-    assertEquals(
-        "Resumed the start timers of order\n", skep.ok("start-timers resume order --catch-up"));
-    assertEquals("false", skep.single("timers order --type start_event", "isSuspended"));
+    assertEquals("Resumed the start timers of order\n", skep.ok("timer resume order --catch-up"));
+    assertEquals("false", skep.single("timer list order --type start_event", "isSuspended"));
     assertTrue(
         parse(skep.proxy.sent("POST /v2/start-timers/resumption").getFirst().body())
             .get("catchUp")
@@ -63,8 +62,8 @@ class EventCommandsTest {
 
   @Test
   void shouldPauseStartTimersOfAnUnknownProcessOnlyInAdvance() {
-    assertContains("unknown", skep.fails("start-timers pause unknown"));
-    skep.ok("start-timers pause unknown --in-advance");
+    assertContains("unknown", skep.fails("timer pause unknown"));
+    skep.ok("timer pause unknown --in-advance");
   }
 
   @Test
@@ -72,17 +71,19 @@ class EventCommandsTest {
     skep.deploy(process("order", late(), task("pay")));
     String instance = skep.start("order");
 
-    String out = skep.ok("reschedule " + skep.single("timers", "timerKey") + " --by -30m");
+    String out =
+        skep.ok("timer reschedule " + skep.single("timer list", "timerKey") + " --by -30m");
     assertEquals(
-        "Rescheduled the timer; its key is now " + skep.single("timers", "timerKey") + "\n", out);
-    assertEquals("2099-12-31T23:30:00.000Z", skep.single("timers", "dueDate"));
+        "Rescheduled the timer; its key is now " + skep.single("timer list", "timerKey") + "\n",
+        out);
+    assertEquals("2099-12-31T23:30:00.000Z", skep.single("timer list", "dueDate"));
 
-    skep.ok("reschedule " + skep.single("timers", "timerKey") + " --to 2101-01-02");
-    assertEquals("2101-01-02T00:00:00.000Z", skep.single("timers", "dueDate"));
+    skep.ok("timer reschedule " + skep.single("timer list", "timerKey") + " --to 2101-01-02");
+    assertEquals("2101-01-02T00:00:00.000Z", skep.single("timer list", "dueDate"));
 
     assertEquals(
         "Fired the timer in instance " + instance + "\n",
-        skep.ok("fire " + skep.single("timers", "timerKey")));
+        skep.ok("timer fire " + skep.single("timer list", "timerKey")));
     assertEquals(List.of("pay"), skep.activeElements(instance));
   }
 
@@ -92,14 +93,16 @@ class EventCommandsTest {
     skep.startThree("order");
     String later = skep.start("order");
     skep.ok(
-        "reschedule " + skep.single("timers --instance " + later, "timerKey") + " --to 2101-01-01");
-    String line = "fire --process order --element late --due-before 2100-01-02";
+        "timer reschedule "
+            + skep.single("timer list --instance " + later, "timerKey")
+            + " --to 2101-01-01");
+    String line = "timer fire --process order --element late --due-before 2100-01-02";
 
     assertContains("Fire 3 timers?", skep.run(line).err());
-    assertEquals(4, skep.list("timers", "timerKey").size());
+    assertEquals(4, skep.list("timer list", "timerKey").size());
     skep.ok(line + " --yes");
 
-    assertEquals(later, skep.single("timers", "processInstanceKey"));
+    assertEquals(later, skep.single("timer list", "processInstanceKey"));
   }
 
   @Test
@@ -111,19 +114,19 @@ class EventCommandsTest {
             assertEquals(
                 """
         NAME  CORRELATION KEY  PROCESS  ELEMENT  INSTANCE          SINCE
-        paid  a                order    wait     ################  ####-##-## ##:##:##
+        paid  a                order    wait     ################  ####-##-## ##:##:## UTC
         """,
-                masked(skep.ok("messages --subscriptions"))));
-    String published = skep.ok("publish paid% --key a --keep 3600 --id first");
-    String message = skep.single("messages", "messageKey");
+                masked(skep.ok("message list-subscriptions"))));
+    String published = skep.ok("message publish paid% --key a --keep 3600 --id first");
+    String message = skep.single("message list", "messageKey");
 
-    String out = skep.ok("messages --why " + message);
+    String out = skep.ok("message show " + message);
 
     assertEquals("Published " + message + "\n", published);
     assertContains("in instance " + instance, out);
     assertEquals(
         """
-        Message 'paid%' with correlation key 'a', published ####-##-## ##:##:##: BUFFERED
+        Message 'paid%' with correlation key 'a', published ####-##-## ##:##:## UTC: BUFFERED
         The closest match is 'wait' of 'order' in instance ################
           The names differ in spelling: the message is named 'paid%', but the subscription expects 'paid'.
         """,
@@ -131,8 +134,8 @@ class EventCommandsTest {
     assertEquals(
         List.of(
             "MESSAGE NAME CORRELATION KEY ID STATE PUBLISHED BUFFERED UNTIL",
-            "################ paid% a first BUFFERED ####-##-## ##:##:## ####-##-## ##:##:##"),
-        rows(skep.ok("messages")));
+            "################ paid% a first BUFFERED ####-##-## ##:##:## UTC ####-##-## ##:##:## UTC"),
+        rows(skep.ok("message list")));
   }
 
   @Test
@@ -144,12 +147,12 @@ class EventCommandsTest {
 
     assertEquals(
         "Instance " + instance + " has the business ID A-1\n",
-        skep.ok("business-id " + instance + " A-1"));
-    skep.ok("publish paid --key k --keep 3600 --business-id B-1 -s from=B");
-    skep.ok("publish paid --key k --keep 3600 --business-id A-1 -s from=A");
-    skep.ok("complete " + skep.jobOf(instance));
+        skep.ok("instance set-business-id " + instance + " A-1"));
+    skep.ok("message publish paid --key k --keep 3600 --business-id B-1 -s from=B");
+    skep.ok("message publish paid --key k --keep 3600 --business-id A-1 -s from=A");
+    skep.ok("job complete " + skep.jobOf(instance));
 
-    eventually(() -> assertEquals("COMPLETED", skep.single("instances -b A-1", "state")));
+    eventually(() -> assertEquals("COMPLETED", skep.single("instance list -b A-1", "state")));
     assertEquals(List.of("from=\"A\"", "id=\"k\""), skep.variables(instance));
   }
 }

@@ -38,8 +38,8 @@ class ExplainCommandsTest {
 
     example.raise(skep);
 
-    eventually(() -> assertEquals(type.name(), skep.single("incidents", "errorType")));
-    String shown = skep.ok("instance " + skep.single("incidents", "processInstanceKey"));
+    eventually(() -> assertEquals(type.name(), skep.single("incident list", "errorType")));
+    String shown = skep.ok("instance show " + skep.single("incident list", "processInstanceKey"));
     example.expected().forEach(text -> assertContains(text, shown));
   }
 
@@ -78,9 +78,6 @@ class ExplainCommandsTest {
     causes.forEach(
         (variables, cause) -> {
           String key = skep.start("p -v '" + variables.replace('\'', '"') + "'");
-          String earlier = skep.ok("instance " + key);
-          assertContains(" at g: EXTRACT_VALUE_ERROR since ", earlier);
-          assertContains("Expected result of the expression", earlier);
           String shown = skep.ok("instance show " + key);
           assertContains(heading, shown);
           assertContains("\n  Cause: " + cause, shown);
@@ -88,7 +85,7 @@ class ExplainCommandsTest {
           String whole = skep.ok("instance show " + key + " --explain");
           assertContains("Expected result of the expression", whole);
           assertContains("Default: the flow to the gateway before 'Approved'", whole);
-          JsonNode answer = skep.json("instance " + key + " --explain").get("explanation");
+          JsonNode answer = skep.json("instance show " + key + " --explain").get("explanation");
           assertEquals("[\"Flow_1\"]", answer.findValue("flowIds").toString());
         });
     String waited = skep.fails("start p --wait PT10M");
@@ -103,9 +100,9 @@ class ExplainCommandsTest {
             "p",
             job("<zeebe:ioMapping><zeebe:input source='=iban' target='to'/></zeebe:ioMapping>")));
     String key = skep.start("p");
-    skep.ok("fail " + skep.jobOf(key) + " -m Refused");
+    skep.ok("job fail " + skep.jobOf(key) + " -m Refused");
 
-    String shown = skep.ok("instance " + key);
+    String shown = skep.ok("instance show " + key);
 
     assertContains("\n  Refused\n", shown);
     assertContains("\n    Input to: iban is missing\n", shown);
@@ -118,7 +115,7 @@ class ExplainCommandsTest {
 
     String error = skep.fails("start typos -s kind=b --wait=600");
 
-    var keys = new ArrayList<>(skep.list("instances", "processInstanceKey"));
+    var keys = new ArrayList<>(skep.list("instance list", "processInstanceKey"));
     keys.remove(earlier);
     String key = keys.getFirst();
     assertContains("Instance " + key + " stopped with incident ", error);
@@ -157,14 +154,14 @@ class ExplainCommandsTest {
     var canceled = new FutureTask<>(() -> skep.fails("start order --wait=600 -b two"));
     Thread waiting = Thread.startVirtualThread(interrupted);
     Thread.startVirtualThread(canceled);
-    eventually(() -> assertEquals(2, skep.list("instances", "processInstanceKey").size()));
-    String one = skep.single("instances -b one", "processInstanceKey");
-    String two = skep.single("instances -b two", "processInstanceKey");
+    eventually(() -> assertEquals(2, skep.list("instance list", "processInstanceKey").size()));
+    String one = skep.single("instance list -b one", "processInstanceKey");
+    String two = skep.single("instance list -b two", "processInstanceKey");
     for (String key : List.of(one, two))
       eventually(() -> assertFalse(skep.proxy.sent("POST */" + key + "/incidents/*").isEmpty()));
 
     waiting.interrupt();
-    skep.ok("cancel " + two);
+    skep.ok("instance cancel " + two);
 
     assertContains(
         "does not cancel the instance. See 'skep instance show " + one, interrupted.get());
@@ -186,8 +183,8 @@ class ExplainCommandsTest {
                 </zeebe:ioMapping>"""),
             Models.task("rest")));
     String key = skep.start("p -v '{\"n\":1,\"total\":10,\"day\":\"2030-01-02\"}'");
-    skep.ok("complete " + skep.jobOf(key) + " -s answer=5");
-    skep.ok("set " + key + " -s n=100 -s total=200");
+    skep.ok("job complete " + skep.jobOf(key) + " -s answer=5");
+    skep.ok("instance set " + key + " -s n=100 -s total=200");
 
     assertContains(
         """
@@ -209,7 +206,7 @@ class ExplainCommandsTest {
             total = 10
             answer = 5
         """,
-        masked(skep.ok("instance " + key + " --explain")));
+        masked(skep.ok("instance show " + key + " --explain")));
   }
 
   @Test
@@ -235,7 +232,7 @@ class ExplainCommandsTest {
             Result: 2
             user.email = 2
         """,
-        masked(skep.ok("instance " + key + " --explain")));
+        masked(skep.ok("instance show " + key + " --explain")));
   }
 
   @Test
@@ -327,7 +324,7 @@ class ExplainCommandsTest {
                 + flow("wait", "e")));
     String key = skep.start("p -s n=1");
 
-    skep.ok("complete " + skep.jobOf(key));
+    skep.ok("job complete " + skep.jobOf(key));
 
     assertEquals(List.of("true", "2"), results(key));
   }
@@ -341,7 +338,7 @@ class ExplainCommandsTest {
             element(
                 "scriptTask", "add", "<zeebe:script expression='=n + 1' resultVariable='m'/>")));
     String key = skep.start("p -s n=1");
-    String element = skep.single("jobs --instance " + key, "elementInstanceKey");
+    String element = skep.single("job list --instance " + key, "elementInstanceKey");
 
     skep.post(
         "/v2/process-instances/" + key + "/modification",
@@ -359,10 +356,10 @@ class ExplainCommandsTest {
             job(
                 "<zeebe:ioMapping><zeebe:input source='=n' target='in'/><zeebe:output source='=assert(n, n = 7)' target='out'/></zeebe:ioMapping>")));
     String key = skep.start("p -s n=1");
-    skep.ok("complete " + skep.jobOf(key));
+    skep.ok("job complete " + skep.jobOf(key));
 
-    skep.ok("set " + key + " -s n=7");
-    skep.ok("retry " + key);
+    skep.ok("instance set " + key + " -s n=7");
+    skep.ok("incident retry " + key);
 
     assertEquals(List.of("1", "7"), results(key));
   }
@@ -389,7 +386,7 @@ class ExplainCommandsTest {
 
   private List<String> results(String key) {
     return skep
-        .json("instance " + key + " --explain")
+        .json("instance show " + key + " --explain")
         .get("explanation")
         .findValues("expressions")
         .stream()

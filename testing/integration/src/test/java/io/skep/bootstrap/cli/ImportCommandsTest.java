@@ -34,8 +34,8 @@ class ImportCommandsTest {
   void shouldImportAnExportWithAProgressBarAndRetryAFailedInstance() throws IOException {
     String source = skep.start("order -s a=1");
     Path file = folder.resolve("export.jsonl");
-    skep.ok("export --models none -o '" + file + "'");
-    skep.ok("cancel " + source);
+    skep.ok("instance export --models none -o '" + file + "'");
+    skep.ok("instance cancel " + source);
     // An id with a control character, and a job whose type comes from the model.
     Files.writeString(
         file,
@@ -60,16 +60,17 @@ class ImportCommandsTest {
                     real.contentType(),
                     real.body())));
 
-    Result result = skep.run("import '" + file + "' --verbose");
+    Result result = skep.run("instance import '" + file + "' --verbose");
 
     assertEquals(0, result.code(), result::toString);
     assertEquals(2, skep.proxy.sent(route).size());
     assertTrue(result.err().matches("\rReading (?s).* \r"), result::err);
-    assertEquals(List.of("a=1"), skep.variables(skep.single("instances", "processInstanceKey")));
+    assertEquals(
+        List.of("a=1"), skep.variables(skep.single("instance list", "processInstanceKey")));
     assertContains(
         file
             + ", line 2: Instance a\\u001b of order: moved as "
-            + skep.single("instances", "processInstanceKey")
+            + skep.single("instance list", "processInstanceKey")
             + "\n",
         result.out());
     assertTrue(
@@ -81,14 +82,14 @@ class ImportCommandsTest {
   void shouldImportAnExportedInstance() {
     String source = skep.start("order -s a=1");
     Path file = folder.resolve("export.jsonl");
-    skep.ok("export -o '" + file + "'");
-    skep.ok("cancel " + source);
+    skep.ok("instance export -o '" + file + "'");
+    skep.ok("instance cancel " + source);
     skep.shell.variables.put("XDG_STATE_HOME", folder.toString());
 
-    skep.ok("import '" + file + "'");
+    skep.ok("instance import '" + file + "'");
 
-    String imported = skep.single("instances", "processInstanceKey");
-    assertContains("Imported from", skep.ok("instance " + imported));
+    String imported = skep.single("instance list", "processInstanceKey");
+    assertContains("Imported from", skep.ok("instance show " + imported));
     assertEquals(List.of("pay"), skep.activeElements(imported));
   }
 
@@ -97,7 +98,8 @@ class ImportCommandsTest {
     Path records = Files.writeString(folder.resolve("records.jsonl"), "");
     Path model = folder.resolve("missing.bpmn");
 
-    Result result = skep.run("import --from records --model '" + model + "' '" + records + "'");
+    Result result =
+        skep.run("instance import --from records --model '" + model + "' '" + records + "'");
 
     assertContains(model.toString(), result.err());
   }

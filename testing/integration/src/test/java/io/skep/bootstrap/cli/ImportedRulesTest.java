@@ -47,7 +47,7 @@ class ImportedRulesTest {
 
     assertEquals(List.of("0.4", "0.5"), deployedRules());
     assertContains("2 already here", importModels(""));
-    assertContains("Remove --rules", skep.run("import '" + file + "' --rules 0.4").err());
+    assertContains("Remove --rules", skep.run("instance import '" + file + "' --rules 0.4").err());
   }
 
   @ParameterizedTest
@@ -83,7 +83,7 @@ class ImportedRulesTest {
     deleteAll();
     actAs("0.5");
 
-    Result result = skep.run("import '" + file + "' --models-only");
+    Result result = skep.run("instance import '" + file + "' --models-only");
 
     assertEquals(1, result.code(), result::toString);
     assertContains("rules of release 0.4, but this cluster has only those of 0.5", result.out());
@@ -106,11 +106,11 @@ class ImportedRulesTest {
   }
 
   private void export() {
-    skep.ok("export --models all -o '" + file + "'");
+    skep.ok("instance export --models all -o '" + file + "'");
   }
 
   private String importModels(String options) {
-    return skep.ok("import '" + file + "' --models-only " + options);
+    return skep.ok("instance import '" + file + "' --models-only " + options);
   }
 
   private void deleteAll() {

@@ -140,7 +140,7 @@ final class IncidentCases {
   private static Case failing(String element, String options, String... expected) {
     return new Case(
         process("p", element),
-        (skep, key) -> skep.ok("fail " + skep.jobOf(key) + options),
+        (skep, key) -> skep.ok("job fail " + skep.jobOf(key) + options),
         List.of(expected));
   }
 

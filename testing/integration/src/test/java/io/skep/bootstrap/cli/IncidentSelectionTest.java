@@ -121,7 +121,8 @@ class IncidentSelectionTest {
 
     // then
     for (String command :
-        List.of("incident retry --process shop", "retry --all", "incident set --all -s n=1")) {
+        List.of(
+            "incident retry --process shop", "incident retry --all", "incident set --all -s n=1")) {
       String question = skep.run(command).err();
       for (String part :
           List.of(

@@ -46,19 +46,19 @@ class InspectionCommandsTest {
   }
 
   private void assertWaitsFor(String expected, String instance) {
-    eventually(() -> assertContains("  " + expected + "  ", skep.ok("instance " + instance)));
+    eventually(() -> assertContains("  " + expected + "  ", skep.ok("instance show " + instance)));
   }
 
   @Test
   void shouldShowWhatAnInstanceWaitsFor() {
     assertEquals(
         """
-        order, version 1: running since ####-##-## ##:##:##
+        order, version 1: running since ####-##-## ##:##:## UTC
 
-        WAITS AT  FOR                                   SINCE                KEY
-        pay       job pay, not activated by any worker  ####-##-## ##:##:##  ################
+        WAITS AT  FOR                                   SINCE                    KEY
+        pay       job pay, not activated by any worker  ####-##-## ##:##:## UTC  ################
         """,
-        masked(skep.ok("instance " + startOrder())));
+        masked(skep.ok("instance show " + startOrder())));
   }
 
   @Test
@@ -73,12 +73,12 @@ class InspectionCommandsTest {
 
     assertEquals(
         """
-        order, version 1: running since ####-##-## ##:##:##
+        order, version 1: running since ####-##-## ##:##:## UTC
 
-        WAITS AT  FOR                                        SINCE                KEY
-        order     job clean-up, not activated by any worker  ####-##-## ##:##:##  ################
+        WAITS AT  FOR                                        SINCE                    KEY
+        order     job clean-up, not activated by any worker  ####-##-## ##:##:## UTC  ################
         """,
-        masked(skep.ok("instance " + skep.start("order"))));
+        masked(skep.ok("instance show " + skep.start("order"))));
   }
 
   @Test
@@ -94,7 +94,7 @@ class InspectionCommandsTest {
     String key = skep.start("order");
 
     assertContains(
-        "skep instance modify " + key + " --activate GATEWAY", skep.ok("instance " + key));
+        "skep instance modify " + key + " --activate GATEWAY", skep.ok("instance show " + key));
     assertWaitsFor("a branch that has not arrived at joining gateway Both done (join)", key);
   }
 
@@ -113,9 +113,9 @@ class InspectionCommandsTest {
                 "ship",
                 "<zeebe:taskDefinition type='ship'/>" + input.replace("%d", "2"))));
     String key = skep.start("order");
-    skep.ok("complete " + skep.jobOf(key));
+    skep.ok("job complete " + skep.jobOf(key));
 
-    String out = skep.ok("instance " + key);
+    String out = skep.ok("instance show " + key);
 
     assertEquals(
         """
@@ -131,13 +131,13 @@ class InspectionCommandsTest {
   void shouldReadOnlyTheOldestElementsOfALargeInstanceAndThoseWithIncidents() {
     skep.deploy(process("order", forEach(task("send"))));
     String key = skep.start("order -s count=900");
-    eventually(() -> assertEquals(900, skep.list("jobs --limit 900", "jobKey").size()));
-    List<String> jobs = skep.list("jobs --limit 900", "jobKey");
-    for (int i : new int[] {0, 450, 899}) skep.ok("fail " + jobs.get(i) + " -m Refused");
-    eventually(() -> assertEquals(3, skep.list("incidents", "incidentKey").size()));
+    eventually(() -> assertEquals(900, skep.list("job list --limit 900", "jobKey").size()));
+    List<String> jobs = skep.list("job list --limit 900", "jobKey");
+    for (int i : new int[] {0, 450, 899}) skep.ok("job fail " + jobs.get(i) + " -m Refused");
+    eventually(() -> assertEquals(3, skep.list("incident list", "incidentKey").size()));
     skep.proxy.requests.clear();
 
-    String out = skep.ok("instance " + key);
+    String out = skep.ok("instance show " + key);
 
     assertEquals(6, skep.proxy.sent("GET */wait-reasons").size());
     assertEquals(3, out.lines().filter(line -> line.matches("send +its incident.*")).count(), out);
@@ -149,19 +149,19 @@ class InspectionCommandsTest {
   void shouldShowIncidentsFirstAndInFull() {
     skep.deploy(process("order", forEach(task("send"))));
     String key = skep.start("order -s count=100");
-    eventually(() -> assertEquals(100, skep.list("jobs --limit 100", "jobKey").size()));
+    eventually(() -> assertEquals(100, skep.list("job list --limit 100", "jobKey").size()));
     String frame = "at " + "a.".repeat(60);
     skep.ok(
-        "fail "
-            + skep.list("jobs --limit 100", "jobKey").get(90)
+        "job fail "
+            + skep.list("job list --limit 100", "jobKey").get(90)
             + " -m 'Refused\r\n\t"
             + frame
             + "\u001b[2J'");
 
-    List<String> lines = skep.ok("instance " + key).lines().toList();
+    List<String> lines = skep.ok("instance show " + key).lines().toList();
 
     assertContains(
-        "Incident " + skep.single("incidents", "incidentKey") + " at send", lines.get(2));
+        "Incident " + skep.single("incident list", "incidentKey") + " at send", lines.get(2));
     assertEquals(
         List.of("  with item=90, loopCounter=91", "  Refused", "      " + frame + "\\u001b[2J"),
         lines.subList(3, 6));
@@ -172,12 +172,12 @@ class InspectionCommandsTest {
             .get(heading + 1)
             .matches(
                 "send +its incident to be resolved.* "
-                    + skep.single("incidents", "elementInstanceKey")),
+                    + skep.single("incident list", "elementInstanceKey")),
         lines::toString);
     assertTrue(lines.contains("and 71 more; --all shows them"), lines::toString);
     assertEquals(
         101,
-        skep.ok("instance " + key + " --all")
+        skep.ok("instance show " + key + " --all")
             .lines()
             .filter(line -> line.startsWith("send "))
             .count());
@@ -204,15 +204,15 @@ class InspectionCommandsTest {
 
     eventually(
         () -> {
-          String out = skep.ok("instance " + key);
+          String out = skep.ok("instance show " + key);
           assertContains("  message paid with key a  ", out);
           assertEquals(
               """
-        OTHER TRIGGER                                      AT         ON
-        timer, due 2100-01-03 00:00:00, then 2 more times  late       pay
-        message stop with key a                            withdrawn  order
-        signal halt                                        halted     pay
-        condition =a > 1                                   large      order
+        OTHER TRIGGER                                          AT         ON
+        timer, due 2100-01-03 00:00:00 UTC, then 2 more times  late       pay
+        message stop with key a                                withdrawn  order
+        signal halt                                            halted     pay
+        condition =a > 1                                       large      order
 
         """,
               out.substring(out.indexOf("OTHER TRIGGER"), out.indexOf("VARIABLE")));
@@ -227,7 +227,7 @@ class InspectionCommandsTest {
             forEach(task("send")),
             "<boundaryEvent id='halted' attachedToRef='send'><signalEventDefinition signalRef='s1'/></boundaryEvent>"));
 
-    String out = skep.ok("instance " + skep.start("order -s count=3"));
+    String out = skep.ok("instance show " + skep.start("order -s count=3"));
 
     assertEquals(3, out.lines().filter(line -> line.contains("job send")).count(), out);
     assertEquals(1, out.lines().filter(line -> line.startsWith("signal halt")).count(), out);
@@ -245,9 +245,9 @@ class InspectionCommandsTest {
                 + flow("either", "late")
                 + flow("either", "paid")));
 
-    String out = skep.ok("instance " + skep.start("order -s id=a"));
+    String out = skep.ok("instance show " + skep.start("order -s id=a"));
 
-    assertContains("timer, due 2100-01-01 00:00:00", out);
+    assertContains("timer, due 2100-01-01 00:00:00 UTC", out);
     assertFalse(out.contains("OTHER TRIGGER"), out);
   }
 
@@ -261,10 +261,10 @@ class InspectionCommandsTest {
             catchEvent("large", condition("=x > 1"))));
     String key = skep.start("order -s x=0");
 
-    assertWaitsFor("timer, due 2100-01-01 00:00:00", key);
-    skep.ok("fire " + skep.single("timers", "timerKey"));
+    assertWaitsFor("timer, due 2100-01-01 00:00:00 UTC", key);
+    skep.ok("timer fire " + skep.single("timer list", "timerKey"));
     assertWaitsFor("signal halt", key);
-    assertEquals("Broadcast ################\n", masked(skep.ok("broadcast halt")));
+    assertEquals("Broadcast ################\n", masked(skep.ok("message broadcast halt")));
     assertWaitsFor("condition =x > 1", key);
   }
 
@@ -293,19 +293,19 @@ class InspectionCommandsTest {
     String job = skep.activate("pay", "'timeout':3600000").get(0).get("jobKey").asText();
     assertWaitsFor("job pay, activated by worker ada", key);
 
-    skep.ok("fail " + job + " " + options);
+    skep.ok("job fail " + job + " " + options);
 
-    assertContains("job pay, which " + description + "  ", skep.ok("instance " + key));
+    assertContains("job pay, which " + description + "  ", skep.ok("instance show " + key));
   }
 
   @Test
   void shouldNameTheLimitsAndPausesOfAJob() {
     String key = startOrder();
 
-    skep.ok("limit pay --max-active 2");
+    skep.ok("worker set-limit pay --max-active 2");
     assertWaitsFor("job pay, not activated by any worker; its type is limited to 2 at once", key);
 
-    skep.ok("pause-jobs --type pay");
+    skep.ok("job pause --type pay");
     assertWaitsFor("job pay, not activated by any worker; its type is paused", key);
   }
 
@@ -313,7 +313,7 @@ class InspectionCommandsTest {
   void shouldGiveAJobThatALimitHoldsItsOwnCode() {
     // given
     skep.deploy(Models.ORDER);
-    skep.ok("limit pay --max-active 1");
+    skep.ok("worker set-limit pay --max-active 1");
     List<String> keys = skep.startThree("order");
 
     // when
@@ -349,7 +349,7 @@ class InspectionCommandsTest {
     String key = startOrder();
     skep.proxy.on("GET /v2/process-instances/*/wait-reasons*", _ -> Response.json(404, "{}"));
 
-    var result = skep.run("instance " + key);
+    var result = skep.run("instance show " + key);
 
     assertEquals(0, result.code());
     assertContains("\npay ", result.out());
@@ -364,7 +364,7 @@ class InspectionCommandsTest {
             .mapToObj(i -> "\"amount" + i + "\":1")
             .collect(joining(",", "{", "}"));
 
-    String out = skep.ok("instance " + skep.start("order -v " + variables));
+    String out = skep.ok("instance show " + skep.start("order -v " + variables));
 
     assertEquals(1_001, out.lines().filter(line -> line.startsWith("amount")).distinct().count());
     assertEquals(2, skep.proxy.sent("POST /v2/variables/search").size());
@@ -375,9 +375,9 @@ class InspectionCommandsTest {
     skep.deploy(Models.ORDER);
     String key = skep.start("order -s a=1");
     String job = skep.jobOf(key);
-    skep.ok("fail " + job + " -m No");
-    skep.ok("retry --process order --yes");
-    skep.ok("complete " + job + " -s a=2 -s b=5");
+    skep.ok("job fail " + job + " -m No");
+    skep.ok("incident retry --process order --yes");
+    skep.ok("job complete " + job + " -s a=2 -s b=5");
     // Fixed times, so that the order does not depend on steps that share a millisecond.
     String first = "'2020-01-01T00:00:00.000Z'";
     String later = "'2020-01-01T00:01:05.000Z'";
@@ -396,19 +396,19 @@ class InspectionCommandsTest {
 
     assertEquals(
         """
-        TIME                 WHAT       NAME              DETAILS
-        2020-01-01 00:00:00  instance   order             started with version 1
-                             variable   a                 1
-        2020-01-01 00:00:00  element    start             start event, completed
-        2020-01-01 00:00:00  element    pay               service task, completed after 1 min 5 s
-        2020-01-01 00:00:00  incident   pay               resolved: No
-        2020-01-01 00:01:05  operation  ################  resolve incident, completed
-        2020-01-01 00:01:05  variable   a                 1 -> 2, by pay
-                             variable   b                 5
-        2020-01-01 00:01:05  element    ship              service task, active
+        TIME                     WHAT       NAME              DETAILS
+        2020-01-01 00:00:00 UTC  instance   order             started with version 1
+                                 variable   a                 1
+        2020-01-01 00:00:00 UTC  element    start             start event, completed
+        2020-01-01 00:00:00 UTC  element    pay               service task, completed after 1 min 5 s
+        2020-01-01 00:00:00 UTC  incident   pay               resolved: No
+        2020-01-01 00:01:05 UTC  operation  ################  resolve incident, completed
+        2020-01-01 00:01:05 UTC  variable   a                 1 -> 2, by pay
+                                 variable   b                 5
+        2020-01-01 00:01:05 UTC  element    ship              service task, active
         """,
-        masked(skep.ok("history " + key)));
-    assertEquals(List.of("2"), skep.json("history " + key).findValuesAsText("newValue"));
+        masked(skep.ok("instance history " + key)));
+    assertEquals(List.of("2"), skep.json("instance history " + key).findValuesAsText("newValue"));
   }
 
   private void patchItems(String entity, String... items) {

@@ -38,32 +38,32 @@ class JobCommandsTest {
   }
 
   private String failWithIncident() {
-    skep.ok("fail " + job + " -m No");
-    return skep.single("incidents", "incidentKey");
+    skep.ok("job fail " + job + " -m No");
+    return skep.single("incident list", "incidentKey");
   }
 
   @Test
   void shouldListJobsByAPattern() {
-    assertEquals("Completed\n", skep.ok("complete " + job + " -s a=1"));
+    assertEquals("Completed\n", skep.ok("job complete " + job + " -s a=1"));
 
-    assertEquals(job, skep.single("jobs --type pa*", "jobKey"));
+    assertEquals(job, skep.single("job list --type pa*", "jobKey"));
     assertEquals(
         """
         KEY               TYPE  STATE      RETRIES  WORKER  ELEMENT  INSTANCE          ERROR  NEXT RETRY
         ################  ship  CREATED    3                ship     ################
         ################  pay   COMPLETED  3                pay      ################
         """,
-        masked(skep.ok("jobs")));
+        masked(skep.ok("job list")));
     assertEquals(List.of("a=1"), skep.variables(instance));
   }
 
   @Test
   void shouldFailAJobWithoutRetriesByDefault() {
-    String out = skep.ok("fail " + job + " -m No");
+    String out = skep.ok("job fail " + job + " -m No");
 
     assertEquals(
         "Failed job %s; retries left: 0\nIncident %s: No\n"
-            .formatted(job, skep.single("incidents", "incidentKey")),
+            .formatted(job, skep.single("incident list", "incidentKey")),
         out);
   }
 
@@ -80,38 +80,37 @@ class JobCommandsTest {
 
     assertEquals(
         "Job " + thrower + " has thrown the error E\n",
-        skep.ok("fail " + thrower + " -m No --error E -s a=1"));
+        skep.ok("job fail " + thrower + " -m No --error E -s a=1"));
 
-    assertEquals(catching, skep.single("instances --state completed", "processInstanceKey"));
+    assertEquals(catching, skep.single("instance list --state completed", "processInstanceKey"));
     assertEquals(List.of("a=1"), skep.variables(catching));
-    assertEquals("No", skep.json("job " + thrower).get("errorMessage").asText());
+    assertEquals("No", skep.json("job show " + thrower).get("errorMessage").asText());
   }
 
   @Test
   void shouldShowTheNextTryAndNumberTheLastFailures() {
-    for (int i = 1; i < 12; i++) skep.ok("fail " + job + " --retries 3 -m busy");
-    skep.ok("fail " + job + " --retries 2 --backoff 3600 -m 'closed\n\tat Bank.pay'");
+    for (int i = 1; i < 12; i++) skep.ok("job fail " + job + " --retries 3 -m busy");
+    skep.ok("job fail " + job + " --retries 2 --backoff 3600 -m 'closed\n\tat Bank.pay'");
 
-    List<String> lines = rows(skep.ok("job " + job));
+    List<String> lines = rows(skep.ok("job show " + job));
 
     assertEquals(
         List.of(
             "Job ################ of type pay at pay in instance ################: failed, 2 retries left",
-            "Next retry at ####-##-## ##:##:##",
+            "Next retry at ####-##-## ##:##:## UTC",
             "",
             "FAILURE TIME RETRIES ERROR"),
         lines.subList(0, 4));
-    assertEquals("12 ####-##-## ##:##:## 2 closed", lines.getLast());
+    assertEquals("12 ####-##-## ##:##:## UTC 2 closed", lines.getLast());
     assertTrue(lines.size() < 4 + 12, "Expected the first failures to be left out");
-    JsonNode failed = skep.json("job " + job);
+    JsonNode failed = skep.json("job show " + job);
     assertEquals(
         Duration.ofHours(1),
         Duration.between(
             Instant.parse(failed.get("failures").findValuesAsText("time").getLast()),
             Instant.parse(failed.get("nextRetryTime").asText())));
 
-    assertEquals(
-        "Job " + job + " is waiting for a worker\n", skep.ok("job " + job + " --retry-now"));
+    assertEquals("Job " + job + " is waiting for a worker\n", skep.ok("job retry " + job));
     assertEquals(1, skep.activate("pay", "'timeout':3600000").size());
   }
 
@@ -120,10 +119,10 @@ class JobCommandsTest {
   void shouldOverrideALeaseOnlyWhenAskedTo(String command, String state) {
     skep.activate("pay", "'timeout':3600000,'withLease':true");
 
-    assertContains("add --override-lease", skep.fails(command + " " + job));
-    skep.ok(command + " " + job + " --override-lease");
+    assertContains("add --override-lease", skep.fails("job " + command + " " + job));
+    skep.ok("job " + command + " " + job + " --override-lease");
 
-    assertEquals(state, skep.single("jobs --type pay", "state"));
+    assertEquals(state, skep.single("job list --type pay", "state"));
   }
 
   @Test
@@ -132,10 +131,10 @@ class JobCommandsTest {
 
     assertEquals(
         "Retried pay in instance " + instance + "\n",
-        skep.ok("retry " + incident + " --retries 2"));
+        skep.ok("incident retry " + incident + " --retries 2"));
 
-    assertEquals("2", skep.single("jobs", "retries"));
-    assertEquals("No incidents\n", skep.ok("incidents"));
+    assertEquals("2", skep.single("job list", "retries"));
+    assertEquals("No incidents\n", skep.ok("incident list"));
   }
 
   @Test
@@ -145,12 +144,13 @@ class JobCommandsTest {
             "order", element("serviceTask", "send", "<zeebe:taskDefinition type='=missing'/>")));
     skep.start("order");
 
-    String error = skep.fails("retry " + skep.single("incidents", "incidentKey"));
+    String error = skep.fails("incident retry " + skep.single("incident list", "incidentKey"));
 
     assertEquals(
         "The retry failed with incident %s: %s\n"
             .formatted(
-                skep.single("incidents", "incidentKey"), skep.single("incidents", "errorMessage")),
+                skep.single("incident list", "incidentKey"),
+                skep.single("incident list", "errorMessage")),
         error);
   }
 
@@ -162,7 +162,7 @@ class JobCommandsTest {
         "POST /v2/jobs/search",
         skep.followedBy(() -> skep.post("/v2/jobs/" + job + "/completion", "{}")));
 
-    skep.ok("retry " + incident + " --wait 600");
+    skep.ok("incident retry " + incident + " --wait 600");
 
     assertEquals(2, skep.proxy.sent("POST /v2/jobs/search").size());
   }
@@ -171,15 +171,15 @@ class JobCommandsTest {
   void shouldEscapeControlCharactersInTablesAndJson() {
     String message =
         "\u001b[2Jgone\nnext\u009b2J" + Character.toString(0x202e) + Character.toString(0xe0001);
-    skep.ok("fail " + job + " -m '" + message + "'");
+    skep.ok("job fail " + job + " -m '" + message + "'");
 
     assertEquals(
         """
-        KEY               TYPE            PROCESS  ELEMENT  INSTANCE          SINCE                MESSAGE
-        ################  JOB_NO_RETRIES  order    pay      ################  ####-##-## ##:##:##  \\u001b[2Jgone\\nnext\\u009b2J\\u202e\\udb40\\udc01
+        KEY               TYPE            PROCESS  ELEMENT  INSTANCE          SINCE                    MESSAGE
+        ################  JOB_NO_RETRIES  order    pay      ################  ####-##-## ##:##:## UTC  \\u001b[2Jgone\\nnext\\u009b2J\\u202e\\udb40\\udc01
         """,
-        masked(skep.ok("incidents")));
-    String json = skep.ok("incidents --json");
+        masked(skep.ok("incident list")));
+    String json = skep.ok("incident list --json");
     assertTrue(json.chars().allMatch(c -> c == '\n' || (c >= ' ' && c <= '~')), json);
     assertEquals(message, parse(json).at("/items/0/errorMessage").asText());
   }
@@ -189,6 +189,6 @@ class JobCommandsTest {
     JsonNode response =
         skep.post("/v2/jobs/search", "{'sort':[{'field':'jobKey','order':'DESC'}]}");
 
-    assertEquals(response.toPrettyString() + "\n", skep.ok("jobs --json"));
+    assertEquals(response.toPrettyString() + "\n", skep.ok("job list --json"));
   }
 }

@@ -110,7 +110,7 @@ class LoginCommandsTest {
     provider.once(TOKEN, json(400, "{'error':'authorization_pending'}"));
 
     Result login = skep.run("login");
-    skep.ok("status");
+    skep.ok("cluster status");
 
     assertContains("https://p.example/d and confirm the code WXYZ", login.err());
     assertContains("as ada", login.out());
@@ -146,7 +146,7 @@ class LoginCommandsTest {
     try (var other = new StubServer()) {
       other.refuse(TOPOLOGY, 401, "Who?");
 
-      assertContains("run 'skep login'", skep.fails("status --address " + other.address()));
+      assertContains("run 'skep login'", skep.fails("cluster status --address " + other.address()));
 
       assertEquals(List.of("null"), headers(other));
     }
@@ -158,8 +158,8 @@ class LoginCommandsTest {
     issueTokensOf("bob");
     refuseOnce();
 
-    skep.ok("status");
-    skep.ok("status");
+    skep.ok("cluster status");
+    skep.ok("cluster status");
 
     assertEquals(List.of(bearer("ada"), bearer("bob"), bearer("bob")), headers(skep.proxy));
     assertTrue(form(provider.sent(TOKEN).getLast()).contains("refresh_token=after-ada"));
@@ -171,7 +171,7 @@ class LoginCommandsTest {
     provider.once(TOKEN, json(400, "{'error':'invalid_grant'}"));
     refuseOnce();
 
-    assertContains("has expired. Run 'skep login' again", skep.fails("status"));
+    assertContains("has expired. Run 'skep login' again", skep.fails("cluster status"));
   }
 
   @Test
@@ -201,11 +201,11 @@ class LoginCommandsTest {
   @Test
   void shouldRequestAClientTokenOnceTheGatewayWantsOne() throws IOException {
     useClientCredentials();
-    skep.ok("status");
+    skep.ok("cluster status");
     assertEquals(List.of(), provider.requests);
 
-    skep.ok("instances");
-    skep.ok("status");
+    skep.ok("instance list");
+    skep.ok("cluster status");
 
     assertEquals(
         List.of("null", "null", bearer("ada"), bearer("ada")),
@@ -227,7 +227,7 @@ class LoginCommandsTest {
     skep.shell.variables.remove("HOME");
     provider.once(TOKEN, json(401, "{'error':'invalid_client'}"));
 
-    skep.ok("instances");
+    skep.ok("instance list");
 
     assertEquals("Basic d29ya2VyOmElMjZi", provider.requests.getLast().authorization());
   }

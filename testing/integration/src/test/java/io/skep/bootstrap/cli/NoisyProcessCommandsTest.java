@@ -114,9 +114,9 @@ class NoisyProcessCommandsTest {
         skep.start(id + " --tenant " + tenant);
       }
     skep.ok("process pause mine --tenant eu");
-    skep.ok("member tenant:<default> user:bob");
+    skep.ok("access add-member tenant:<default> user:bob");
     skep.ok(
-        "grant user:bob process-definition mine read_process_instance,suspend_process_instance");
+        "access grant user:bob process-definition mine read_process_instance,suspend_process_instance");
 
     eventually(() -> assertEquals(0, skep.runAs("bob", "process pause mine").code()));
 

@@ -2,7 +2,6 @@ package io.skep.bootstrap.cli;
 
 import static io.skep.bootstrap.cli.CliFixture.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.cli.Shell.Result;
@@ -12,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// What the commands of a noun do beyond their earlier names.
+/// What the commands of all nouns have in common.
 @Tag("slow")
 @Tag("cli")
 class NounCommandsTest {
@@ -49,7 +48,6 @@ class NounCommandsTest {
     assertEquals(first, shown("A-1"));
     assertEquals(numbered, shown("1001"));
     assertContains("No instance has the business ID 'A-*'", skep.fails("instance show A-*"));
-    skep.fails("instance 1001");
 
     // when
     String second = skep.start("refund -b A-1");
@@ -90,14 +88,6 @@ class NounCommandsTest {
   }
 
   @Test
-  void shouldPointToAVerbThatFollowsAnOption() {
-    Result result = skep.run("job --json list");
-
-    assertEquals(2, result.code());
-    assertContains("Put the verb directly after the noun: 'skep job list ...'", result.err());
-  }
-
-  @Test
   void shouldRejectAChangeWhoseOnlyListIsEmpty() {
     assertEquals(2, skep.run("worker set-policy pay --backoff ,").code());
     skep.ok("worker set-policy pay --backoff 1s,2s");
@@ -129,11 +119,10 @@ class NounCommandsTest {
   }
 
   @Test
-  void shouldShowTheZoneOfTimesExceptUnderAnEarlierName() {
+  void shouldShowTheZoneOfTimes() {
     skep.start("order");
 
     assertContains("####-##-## ##:##:## UTC", CliFixture.masked(skep.ok("instance list")));
-    assertFalse(skep.ok("instances").contains("UTC"));
   }
 
   @Test
@@ -153,7 +142,7 @@ class NounCommandsTest {
   @Test
   void shouldSendDurationsInMilliseconds() {
     skep.ok("message publish paid --ttl 1h");
-    skep.ok("publish paid --ttl 3600");
+    skep.ok("message publish paid --ttl 3600");
 
     assertEquals(
         List.of(3_600_000L, 3_600_000L),

@@ -30,7 +30,7 @@ class RepairCommandsTest {
 
   private String startAndFail() {
     String key = skep.start("p -s iban=WRONG");
-    skep.ok("fail " + skep.jobOf(key));
+    skep.ok("job fail " + skep.jobOf(key));
     return key;
   }
 
@@ -44,19 +44,20 @@ class RepairCommandsTest {
     String key = startAndFail();
     String warning = "t keeps to = {\"account\":\"WRONG\"} from its input mapping, although iban";
 
-    assertEquals("", skep.run("set " + key + " -s other=1").err());
-    assertContains(warning, skep.run("set " + key + " -s iban=RIGHT").err());
-    assertContains("The mapping now gives {\"account\":\"RIGHT\"}", skep.ok("instance " + key));
-    assertContains(warning, skep.run("retry --all").err());
-    assertContains(warning, skep.run("retry " + key).err());
+    assertEquals("", skep.run("instance set " + key + " -s other=1").err());
+    assertContains(warning, skep.run("instance set " + key + " -s iban=RIGHT").err());
+    assertContains(
+        "The mapping now gives {\"account\":\"RIGHT\"}", skep.ok("instance show " + key));
+    assertContains(warning, skep.run("incident retry --all").err());
+    assertContains(warning, skep.run("incident retry " + key).err());
     JsonNode job = skep.activate("t", "'timeout':60000").get(0);
     assertEquals("WRONG", job.at("/variables/to/account").asText());
     skep.post("/v2/jobs/" + job.get("jobKey").asText() + "/failure", "{'retries':0}");
 
-    assertEquals("", skep.run("retry " + key + " --current-inputs").err());
+    assertEquals("", skep.run("incident retry " + key + " --current-inputs").err());
 
     assertEquals("RIGHT", received().at("/to/account").asText());
-    assertContains("=iban\n    Result: \"RIGHT\"", skep.ok("instance " + key + " --explain"));
+    assertContains("=iban\n    Result: \"RIGHT\"", skep.ok("instance show " + key + " --explain"));
   }
 
   @Test
@@ -64,43 +65,44 @@ class RepairCommandsTest {
     skep.deploy(process("p", job(mapping("iban", "account"))));
     String key = startAndFail();
 
-    skep.ok("set " + skep.single("incidents", "elementInstanceKey") + " -s account=RIGHT");
+    skep.ok(
+        "instance set " + skep.single("incident list", "elementInstanceKey") + " -s account=RIGHT");
 
-    String shown = skep.ok("instance " + key);
+    String shown = skep.ok("instance show " + key);
     assertContains("The next attempt receives:\n    account = \"RIGHT\"", shown);
     assertFalse(shown.contains("Result: \"WRONG\""), shown);
-    assertContains("Earlier result: \"WRONG\"", skep.ok("instance " + key + " --explain"));
-    assertEquals("", skep.run("retry " + key).err());
+    assertContains("Earlier result: \"WRONG\"", skep.ok("instance show " + key + " --explain"));
+    assertEquals("", skep.run("incident retry " + key).err());
   }
 
   @Test
   void shouldRetryABatchWithCurrentInputsAndReportAMappingThatFails() {
     skep.deploy(process("p", job(mapping("assert(iban, iban != null)", "iban"))));
-    skep.ok("set " + startAndFail() + " -s iban=RIGHT");
+    skep.ok("instance set " + startAndFail() + " -s iban=RIGHT");
     String broken = startAndFail();
-    skep.ok("set " + broken + " -s iban=null");
+    skep.ok("instance set " + broken + " -s iban=null");
 
-    String error = skep.run("retry --all --current-inputs -y").toString();
+    String error = skep.run("incident retry --all --current-inputs -y").toString();
 
     assertContains("Expected to evaluate the input mappings of element 't' again", error);
     assertEquals("RIGHT", received().get("iban").asText());
-    assertEquals(broken, skep.single("incidents", "processInstanceKey"));
-    assertContains("The mapping now fails", skep.ok("instance " + broken));
+    assertEquals(broken, skep.single("incident list", "processInstanceKey"));
+    assertContains("The mapping now fails", skep.ok("instance show " + broken));
   }
 
   @Test
   void shouldSayThatTheRetriesWereSetIfTheRetryIsRejected() {
     skep.deploy(process("p", job(mapping("assert(iban, iban != null)", "iban"))));
     String key = startAndFail();
-    String job = skep.single("incidents", "jobKey");
-    skep.ok("set " + key + " -s iban=null");
+    String job = skep.single("incident list", "jobKey");
+    skep.ok("instance set " + key + " -s iban=null");
 
-    var result = skep.run("retry " + key + " --current-inputs --retries 5");
+    var result = skep.run("incident retry " + key + " --current-inputs --retries 5");
 
     assertEquals(1, result.code());
     assertContains("Expected to evaluate the input mappings of element 't' again", result.err());
     assertContains("The retries of job " + job + " were set to 5", result.err());
-    assertFalse(skep.run("retry " + key + " --current-inputs").err().contains("were set"));
+    assertFalse(skep.run("incident retry " + key + " --current-inputs").err().contains("were set"));
   }
 
   @Test
@@ -112,9 +114,9 @@ class RepairCommandsTest {
             element("subProcess", "sub", mapping("iban", "account"))
                 .replace("</subProcess>", content + "</subProcess>")));
     String key = startAndFail();
-    skep.ok("set " + key + " -s iban=RIGHT");
+    skep.ok("instance set " + key + " -s iban=RIGHT");
 
-    String warning = skep.run("retry " + key + " --current-inputs").err();
+    String warning = skep.run("incident retry " + key + " --current-inputs").err();
 
     assertContains("sub keeps account = \"WRONG\"", warning);
   }
@@ -124,9 +126,9 @@ class RepairCommandsTest {
     skep.deploy(Models.ORDER);
     String key = skep.start("order -s a=1");
 
-    assertContains("has another one", skep.fails("set " + key + " -s a=2 --expect a=0"));
-    assertContains("not to exist", skep.fails("set " + key + " -s a=2 --expect-absent a"));
-    skep.ok("set " + key + " -s a=3 --expect a=1 --expect-absent b");
+    assertContains("has another one", skep.fails("instance set " + key + " -s a=2 --expect a=0"));
+    assertContains("not to exist", skep.fails("instance set " + key + " -s a=2 --expect-absent a"));
+    skep.ok("instance set " + key + " -s a=3 --expect a=1 --expect-absent b");
 
     assertEquals(List.of("a=3"), skep.variables(key));
   }
@@ -139,14 +141,14 @@ class RepairCommandsTest {
     skep.proxy.once(
         "POST /v2/variables/search*",
         skep.followedBy(
-            () -> skep.ok("set " + key + " -s 'o={\"street\":\"Mian\",\"paid\":true}'")));
+            () -> skep.ok("instance set " + key + " -s 'o={\"street\":\"Mian\",\"paid\":true}'")));
 
-    String error = skep.fails("set " + key + " --edit o");
+    String error = skep.fails("instance set " + key + " --edit o");
 
     Path kept = Path.of(error.substring(error.lastIndexOf(" is in ") + 7).strip());
     assertContains("\"Main\"", Files.readString(kept));
     Files.delete(kept);
-    skep.ok("set " + key + " --edit o");
+    skep.ok("instance set " + key + " --edit o");
     assertEquals(List.of("o={\"street\":\"Main\",\"paid\":true}"), skep.variables(key));
   }
 }

@@ -27,7 +27,7 @@ class RepairedValuesTest {
   private String failing(String element, String variables) {
     skep.deploy(process("p", element));
     String key = skep.start("p " + variables);
-    skep.ok("fail " + skep.jobOf(key));
+    skep.ok("job fail " + skep.jobOf(key));
     return key;
   }
 

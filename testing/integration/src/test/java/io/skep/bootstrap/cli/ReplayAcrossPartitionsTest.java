@@ -114,7 +114,7 @@ class ReplayAcrossPartitionsTest {
     Await.within(Duration.ofMinutes(1))
         .until(
             "the end",
-            () -> skep.list("instances --state completed", "processInstanceKey").contains(key));
+            () -> skep.list("instance list --state completed", "processInstanceKey").contains(key));
     return Routing.ofKey(messageKey) != Routing.ofKey(Long.parseLong(key));
   }
 }

@@ -54,7 +54,7 @@ class ReplayCommandsTest {
 
   private String runOrder(String id, int amount) {
     String key = skep.start("order -s id=" + id);
-    skep.ok("complete %s -s amount=%d -s iban=%s".formatted(skep.jobOf(key), amount, IBAN));
+    skep.ok("job complete %s -s amount=%d -s iban=%s".formatted(skep.jobOf(key), amount, IBAN));
     skep.post(
         "/v2/messages/publication",
         "{'name':'paid','correlationKey':'%s','timeToLive':60000,'tenantId':'<default>','variables':{'paid':true}}"
@@ -67,7 +67,7 @@ class ReplayCommandsTest {
     Await.within(Duration.ofMinutes(1))
         .until(
             "the end",
-            () -> skep.list("instances --state completed", "processInstanceKey").contains(key));
+            () -> skep.list("instance list --state completed", "processInstanceKey").contains(key));
   }
 
   @Test
@@ -85,7 +85,7 @@ class ReplayCommandsTest {
     appliesPermissionsAndMasks();
     saysWhyInstancesCannotBeReplayed();
 
-    assertEquals(List.of("1", "1", "1"), skep.list("processes", "version"));
+    assertEquals(List.of("1", "1", "1"), skep.list("process list", "version"));
   }
 
   private void groupsByFirstDifference(List<String> keys) throws IOException {
@@ -199,13 +199,13 @@ class ReplayCommandsTest {
     String probing = "replay " + file(order("iban"));
     assertTrue(skep.ok(probing).contains(IBAN));
 
-    skep.ok("member tenant:<default> user:bob");
+    skep.ok("access add-member tenant:<default> user:bob");
     assertEquals(1, skep.runAs("bob", probing).code());
-    skep.ok("grant user:bob expression * evaluate");
+    skep.ok("access grant user:bob expression * evaluate");
     assertTrue(skep.runAs("bob", probing).out().startsWith("No ended"));
-    skep.ok("grant user:bob process-definition order read_process_instance");
+    skep.ok("access grant user:bob process-definition order read_process_instance");
     assertTrue(skep.runAs("bob", probing).out().contains("you may not read it"));
-    skep.ok("grant user:bob process-definition order read_process_definition");
+    skep.ok("access grant user:bob process-definition order read_process_definition");
 
     String refused = skep.runAs("bob", probing + " --json").out();
     assertTrue(refused.contains("reads the masked variable 'iban'"), refused);
@@ -221,15 +221,16 @@ class ReplayCommandsTest {
     assertEquals(1, skep.runAs("bob", partly + " --fail-on-difference").code());
 
     skep.post("/v2/tenants", "{'tenantId':'blue','name':'Blue'}");
-    skep.ok("member tenant:blue user:eve");
-    skep.ok("grant user:eve expression * evaluate");
-    skep.ok("grant user:eve process-definition * read_process_instance,read_process_definition");
+    skep.ok("access add-member tenant:blue user:eve");
+    skep.ok("access grant user:eve expression * evaluate");
+    skep.ok(
+        "access grant user:eve process-definition * read_process_instance,read_process_definition");
     assertTrue(skep.runAs("eve", "replay " + file(ORDER)).out().startsWith("No ended"));
   }
 
   private void saysWhyInstancesCannotBeReplayed() throws IOException {
     String modified = skep.start("order -s id=m -s amount=1");
-    skep.ok("modify " + modified + " --move pay=charge");
+    skep.ok("instance modify " + modified + " --move pay=charge");
     awaitEnd(modified);
     String placed =
         skep.post(

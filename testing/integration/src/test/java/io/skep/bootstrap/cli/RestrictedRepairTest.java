@@ -32,22 +32,23 @@ class RestrictedRepairTest {
             "p",
             job("<zeebe:ioMapping><zeebe:input source='=iban' target='to'/></zeebe:ioMapping>")));
     String key = skep.start("p -s iban=OLD -s n=1");
-    skep.ok("fail " + skep.jobOf(key));
-    skep.ok("set " + key + " -s iban=HIDDEN");
-    skep.ok("member tenant:<default> user:bob");
-    skep.ok("grant user:bob process-definition p update_process_instance");
-    String set = "set " + key + " -s x=1";
+    skep.ok("job fail " + skep.jobOf(key));
+    skep.ok("instance set " + key + " -s iban=HIDDEN");
+    skep.ok("access add-member tenant:<default> user:bob");
+    skep.ok("access grant user:bob process-definition p update_process_instance");
+    String set = "instance set " + key + " -s x=1";
     eventually(() -> assertEquals(0, skep.runAs("bob", set).code()));
 
     for (String guess : new String[] {" --expect n=1", " --expect n=2", " --expect-absent n"})
       assertContains("READ_PROCESS_INSTANCE", skep.runAs("bob", set + guess).err());
 
-    skep.ok("grant user:bob process-definition * read_process_instance,read_process_definition");
+    skep.ok(
+        "access grant user:bob process-definition * read_process_instance,read_process_definition");
     eventually(() -> assertEquals(0, skep.runAs("bob", set + " --expect n=1").code()));
     String right = skep.runAs("bob", set + " --expect iban=HIDDEN").err();
     assertContains("REVEAL", right);
     assertEquals(right, skep.runAs("bob", set + " --expect iban=other").err());
-    String shown = skep.runAs("bob", "instance " + key).out();
+    String shown = skep.runAs("bob", "instance show " + key).out();
     assertContains("although iban has changed", shown);
     assertFalse(shown.contains("HIDDEN"), shown);
 
@@ -55,11 +56,11 @@ class RestrictedRepairTest {
   }
 
   private void assertNoMaskIsBypassedByABatch(String key) {
-    skep.ok("grant user:bob batch * create,read");
+    skep.ok("access grant user:bob batch * create,read");
     String set = "incident set --all --dry-run ";
     eventually(() -> assertEquals(0, skep.runAs("bob", set + "-s n=2").code()));
     assertContains("EVALUATE", skep.runAs("bob", set + "--feel n=n+1").err());
-    skep.ok("grant user:bob expression * evaluate");
+    skep.ok("access grant user:bob expression * evaluate");
     eventually(() -> assertEquals(0, skep.runAs("bob", set + "--feel n=n+1").code()));
 
     for (String mode : new String[] {"--dry-run", "--yes"}) {

@@ -52,11 +52,11 @@ class RulesCommandsTest {
   @Test
   void shouldListOnlyRulesThatAreNotTheCurrentOnes() {
     skep.ok(deploy);
-    assertFalse((skep.ok("process list") + skep.ok("resources")).contains("RULES"));
+    assertFalse((skep.ok("process list") + skep.ok("process list-files")).contains("RULES"));
 
     skep.ok(deploy + "--rules 0.5");
 
-    for (String list : List.of("process list --all-versions", "resources order")) {
+    for (String list : List.of("process list --all-versions", "process list-files order")) {
       List<String> rows = rows(skep.ok(list));
       assertTrue(rows.getFirst().endsWith("KEY RULES"), rows::toString);
       assertEquals(1, rows.stream().filter(row -> row.endsWith("# 0.5")).count(), rows::toString);

@@ -30,12 +30,14 @@ class ScenarioCommandsTest {
     String key = skep.start("expense -s employee=Ada");
     String save = "--from %s --to '%s'".formatted(key, folder);
     assertContains("still running", skep.fails("test " + save));
-    skep.ok("set " + key + " -s amount=250");
-    skep.ok("retry " + key);
-    skep.ok("complete " + skep.single("tasks", "userTaskKey") + " -s approved=true");
-    skep.ok("complete " + skep.jobOf(key));
+    skep.ok("instance set " + key + " -s amount=250");
+    skep.ok("incident retry " + key);
+    skep.ok("task complete " + skep.single("task list", "userTaskKey") + " -s approved=true");
+    skep.ok("job complete " + skep.jobOf(key));
     eventually(
-        () -> assertEquals(key, skep.single("instances --state completed", "processInstanceKey")));
+        () ->
+            assertEquals(
+                key, skep.single("instance list --state completed", "processInstanceKey")));
 
     // when
     String output = skep.ok("test " + save);

@@ -36,16 +36,16 @@ class StatisticsCommandsTest {
     skep.start("order");
     skep.deploy(Models.ORDER);
     keys = skep.startThree("order");
-    skep.ok("complete " + skep.jobOf(keys.get(0)));
-    skep.ok("complete " + skep.jobOf(keys.get(0)));
-    skep.ok("cancel " + keys.get(1));
-    skep.ok("fail " + skep.jobOf(keys.get(2)));
+    skep.ok("job complete " + skep.jobOf(keys.get(0)));
+    skep.ok("job complete " + skep.jobOf(keys.get(0)));
+    skep.ok("instance cancel " + keys.get(1));
+    skep.ok("job fail " + skep.jobOf(keys.get(2)));
   }
 
   @Test
   void shouldCountTheInstancesAndElementsOfAVersion() {
     List<String> lines =
-        rows(skep.ok("durations order --version=2 --to=2100-01-01 --from=2020-01-01"));
+        rows(skep.ok("process durations order --version=2 --to=2100-01-01 --from=2020-01-01"));
 
     String times = "( \\d[\\dhms. ]*){3}";
     assertTrue(lines.stream().anyMatch(line -> line.matches("2 1 1 1 1" + times)), lines::toString);
@@ -62,13 +62,12 @@ class StatisticsCommandsTest {
             """
         {'versions': [{'medianMs': 60000, 'p95Ms': 9000000, 'maxMs': null}],
          'elements': [{'elementId': 'a', 'medianMs': null}, {'elementId': 'b', 'medianMs': 0}, {'elementId': 'c', 'medianMs': 1250}],
-         'isIncomplete': true, 'oldestEndDate': '2020-03-01T12:00:00.000Z'}"""));
+         'oldestEndDate': '2020-03-01T12:00:00.000Z'}"""));
 
     assertEquals(
         """
-        From 2020-02-29 00:00:00 to 2020-03-02 00:00:00 UTC
-        The history has a gap in this period. Instances that ended during the gap are not counted
-        The history has no instance that ended before 2020-03-01 12:00:00
+        From 2020-02-29 00:00:00 UTC to 2020-03-02 00:00:00 UTC
+        The history has no instance that ended before 2020-03-01 12:00:00 UTC
 
         VERSION  COMPLETED  CANCELED  ACTIVE  INCIDENTS  MEDIAN  P95     MAX
         2        0          0         1       0          1m      2h 30m
@@ -78,7 +77,7 @@ class StatisticsCommandsTest {
         b        0          0         1       0          0ms
         a        0          0         1       0
         """,
-        skep.ok("durations order --version=2 --last=2d --to=2020-03-02"));
+        skep.ok("process durations order --version=2 --last=2d --to=2020-03-02"));
   }
 
   @Test
@@ -112,7 +111,7 @@ class StatisticsCommandsTest {
   void shouldShowEveryValueOfAMember() {
     // given
     for (int zip = 101; zip <= 152; zip++) startWithZip(zip);
-    skep.ok("cancel " + startWithZip(152));
+    skep.ok("instance cancel " + startWithZip(152));
 
     // when
     List<String> lines = rows(skep.ok("process durations order --group-by=customer.zip"));
@@ -129,7 +128,7 @@ class StatisticsCommandsTest {
     String target =
         "<extensionElements><zeebe:properties><zeebe:property name='skep.targetTime' value='PT1H'/></zeebe:properties></extensionElements>";
     skep.deploy(process("quick", target, task("pay")));
-    skep.ok("complete " + skep.jobOf(skep.start("quick")));
+    skep.ok("job complete " + skep.jobOf(skep.start("quick")));
     skep.start("quick");
 
     // when
@@ -144,7 +143,7 @@ class StatisticsCommandsTest {
   @Test
   void shouldPrintEachTableAsCsv() {
     // given
-    skep.ok("cancel " + startWithZip("'=1+1'"));
+    skep.ok("instance cancel " + startWithZip("'=1+1'"));
 
     // when
     String durations = skep.ok("process durations order --csv");
@@ -168,8 +167,8 @@ class StatisticsCommandsTest {
   @Test
   void shouldExportEndedInstancesAndMarkAnIncompletePeriod(@TempDir Path folder) throws Exception {
     // given
-    skep.ok("cancel " + startWithZip("'01067'"));
-    skep.ok("cancel " + startWithZip(12.5));
+    skep.ok("instance cancel " + startWithZip("'01067'"));
+    skep.ok("instance cancel " + startWithZip(12.5));
     String export = "instance export-csv --process=order --column=customer.zip";
     Path file = folder.resolve("ended.csv");
 
@@ -211,19 +210,19 @@ class StatisticsCommandsTest {
 
   @Test
   void shouldBeginRowsAtRoundTimes() {
-    List<String> lines = rows(skep.ok("throughput --last=1d --to=2020-03-02T10:20+01:00"));
+    List<String> lines = rows(skep.ok("process throughput --last=1d --to=2020-03-02T10:20+01:00"));
 
     assertEquals(
         List.of(
             "FROM (UTC) STARTED COMPLETED CANCELED INCIDENTS",
-            "2020-03-01 09:00:00 0 0 0 0",
-            "2020-03-01 10:00:00 0 0 0 0"),
+            "2020-03-01 09:00:00 UTC 0 0 0 0",
+            "2020-03-01 10:00:00 UTC 0 0 0 0"),
         lines.subList(0, 3));
   }
 
   @Test
   void shouldSumTheRows() {
-    String line = "throughput --last=3d --to=" + Instant.now().plus(Duration.ofDays(1));
+    String line = "process throughput --last=3d --to=" + Instant.now().plus(Duration.ofDays(1));
 
     List<String> lines = rows(skep.ok(line));
 

@@ -36,12 +36,12 @@ class StatusCommandsTest {
     skep.proxy.on(
         "GET /v2/topology",
         skep.patched("{'clusterSize': 2, 'partitionsCount': 2, 'brokers': [" + json + "]}"));
-    return skep.ok("status").lines().skip(2).toList();
+    return skep.ok("cluster status").lines().skip(2).toList();
   }
 
   @Test
   void shouldShowAHealthyBroker() {
-    String version = skep.json("status").get("gatewayVersion").asText();
+    String version = skep.json("cluster status").get("gatewayVersion").asText();
 
     eventually(
         () ->
@@ -51,7 +51,7 @@ class StatusCommandsTest {
                         + version,
                     "BROKER ADDRESS VERSION LEADS FOLLOWS UNHEALTHY",
                     "0 127.0.0.1:\\d+ \\S+ 1 2 3"),
-                rows(skep.ok("status"))));
+                rows(skep.ok("cluster status"))));
     eventually(
         () ->
             assertLinesMatch(
@@ -67,7 +67,7 @@ class StatusCommandsTest {
                     "3 HEALTHY 0 0 leader READY",
                     "",
                     "There are no backups: no store is configured"),
-                rows(skep.ok("cluster --check"))));
+                rows(skep.ok("cluster show --check"))));
   }
 
   @Test
@@ -123,7 +123,7 @@ class StatusCommandsTest {
                     "",
                     "PARTITION HEALTH LEADER REPLICAS HISTORY",
                     "1 HEALTHY a_0 a_0 leader READY"),
-                rows(skep.ok("cluster")).subList(2, 12)));
+                rows(skep.ok("cluster show")).subList(2, 12)));
   }
 
   @Test
@@ -165,11 +165,11 @@ class StatusCommandsTest {
         1 of 21; skep backup list shows all
 
         Broker 1: silent
-        History of partition 1: a gap from the beginning to 2020-03-01 12:00:00
+        History of partition 1: a gap from the beginning to 2020-03-01 12:00:00 UTC
         Exporter lines on partition 1: disk full
         Backup 21: no room
         """,
-        skep.ok("cluster"));
-    assertContains("the cluster is unhealthy", skep.fails("cluster --check"));
+        skep.ok("cluster show"));
+    assertContains("the cluster is unhealthy", skep.fails("cluster show --check"));
   }
 }

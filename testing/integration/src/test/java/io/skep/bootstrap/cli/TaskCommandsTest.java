@@ -39,7 +39,7 @@ class TaskCommandsTest {
 
   private String createTask(String options) {
     String instance = skep.start("order " + options);
-    return skep.json("tasks")
+    return skep.json("task list")
         .get("items")
         .valueStream()
         .filter(item -> item.get("processInstanceKey").asText().equals(instance))
@@ -50,7 +50,7 @@ class TaskCommandsTest {
   }
 
   private String field(String name) {
-    return skep.json("task " + task).get(name).asText();
+    return skep.json("task show " + task).get(name).asText();
   }
 
   @Test
@@ -59,23 +59,23 @@ class TaskCommandsTest {
     createTask("-b B-1 -s amount=1200 -s group=sales");
     createTask("-b A-2 -s amount=900 -s group=sales");
     createTask("-b A-3 -s amount=1200 -s group=it");
-    skep.ok("assign " + createTask("-b A-4 -s amount=1200 -s group=sales") + " bob");
-    skep.ok("task " + createTask("-b A-5 -s amount=1200 -s group=sales") + " --due 2100-01-01");
-    skep.ok("complete " + createTask("-b A-6 -s amount=1200 -s group=sales"));
+    skep.ok("task assign " + createTask("-b A-4 -s amount=1200 -s group=sales") + " bob");
+    skep.ok("task set " + createTask("-b A-5 -s amount=1200 -s group=sales") + " --due 2100-01-01");
+    skep.ok("task complete " + createTask("-b A-6 -s amount=1200 -s group=sales"));
 
     assertEquals(
         """
-        KEY               TASK     ASSIGNEE  GROUPS  PRIORITY  SINCE                DUE                  INSTANCE          BUSINESS ID  amount
-        ################  Approve            sales   50        ####-##-## ##:##:##  2020-01-01 00:00:00  ################  A-1          1200
+        KEY               TASK     ASSIGNEE  GROUPS  PRIORITY  SINCE                    DUE                      INSTANCE          BUSINESS ID  amount
+        ################  Approve            sales   50        ####-##-## ##:##:## UTC  2020-01-01 00:00:00 UTC  ################  A-1          1200
         """,
         masked(
             skep.ok(
-                "tasks --unassigned --group sales --business-id A-* -w amount>1000 --due-before 2020-03-01T09:30Z --show amount")));
+                "task list --unassigned --group sales --business-id A-* -w amount>1000 --due-before 2020-03-01T09:30Z --show amount")));
   }
 
   @Test
   void shouldShowWhatWasEnteredAndByWhom() {
-    skep.ok("complete " + task + " --as demo -s approved=true");
+    skep.ok("task complete " + task + " --as demo -s approved=true");
 
     assertEquals(
         """
@@ -85,9 +85,9 @@ class TaskCommandsTest {
           Business ID   A-1
           Groups        sales
           Priority      50
-          Created       ####-##-## ##:##:##
-          Due           2020-01-01 00:00:00
-          Ended         ####-##-## ##:##:##
+          Created       ####-##-## ##:##:## UTC
+          Due           2020-01-01 00:00:00 UTC
+          Ended         ####-##-## ##:##:## UTC
           Completed by  demo
 
         Documentation
@@ -99,30 +99,31 @@ class TaskCommandsTest {
             "approved" : true
           }
         """,
-        masked(skep.ok("task " + task)));
+        masked(skep.ok("task show " + task)));
   }
 
   @Test
   void shouldAssignClaimAndUnassign() {
-    assertEquals("Assigned to bob\n", skep.ok("assign " + task + " bob"));
+    assertEquals("Assigned to bob\n", skep.ok("task assign " + task + " bob"));
     assertEquals("bob", field("assignee"));
 
-    assertContains("assigned", skep.fails("claim " + task + " ada"));
-    assertEquals("Assigned to ada\n", skep.ok("claim " + task + " ada --force"));
+    assertContains("assigned", skep.fails("task claim " + task + " ada"));
+    assertEquals("Assigned to ada\n", skep.ok("task claim " + task + " ada --force"));
     assertEquals("ada", field("assignee"));
 
-    assertEquals("Unassigned\n", skep.ok("unassign " + task));
-    assertEquals(task, skep.single("tasks --unassigned", "userTaskKey"));
+    assertEquals("Unassigned\n", skep.ok("task unassign " + task));
+    assertEquals(task, skep.single("task list --unassigned", "userTaskKey"));
   }
 
   @Test
   void shouldChangeDatesAndPriority() {
-    skep.ok("task " + task + " --follow-up 2100-01-01");
-    assertContains("Follow-up     2100-01-01 23:59:59", skep.ok("task " + task));
+    skep.ok("task set " + task + " --follow-up 2100-01-01");
+    assertContains("Follow-up     2100-01-01 23:59:59", skep.ok("task show " + task));
 
     assertEquals(
         "Changed\n",
-        skep.ok("task " + task + " --due 2100-03-01T09:30+01:00 --follow-up none --priority 80"));
+        skep.ok(
+            "task set " + task + " --due 2100-03-01T09:30+01:00 --follow-up none --priority 80"));
 
     assertEquals(Instant.parse("2100-03-01T08:30:00Z"), Instant.parse(field("dueDate")));
     assertEquals("null", field("followUpDate"));
@@ -136,27 +137,27 @@ class TaskCommandsTest {
     // Brokers of an earlier version cannot assign such a task.
     skep.proxy.refuse("POST /v2/user-tasks/*/assignment", 404, "no such user task");
 
-    assertContains(job + " is job-based", skep.fails("claim " + job + " bob"));
+    assertContains(job + " is job-based", skep.fails("task claim " + job + " bob"));
   }
 
   @Test
   void shouldCompleteATaskWhereTheServerCannotSearch() {
     skep.proxy.once("POST /v2/tasks/search", _ -> Response.problem(501, "no history"));
 
-    assertEquals(new Result(0, "Completed\n", ""), skep.run("complete " + task));
+    assertEquals(new Result(0, "Completed\n", ""), skep.run("task complete " + task));
 
     assertEquals("COMPLETED", field("state"));
   }
 
   @Test
   void shouldCompleteATaskOfAnyAssigneeUnlessAUserIsNamed() {
-    skep.ok("assign " + task + " bob");
+    skep.ok("task assign " + task + " bob");
 
-    assertContains("bob", skep.fails("complete " + task + " --as demo"));
-    skep.ok("complete " + task + " -s ok=true");
+    assertContains("bob", skep.fails("task complete " + task + " --as demo"));
+    skep.ok("task complete " + task + " -s ok=true");
 
     assertContains(
         "\"completedBy\":null", skep.proxy.sent("POST /v2/tasks/*/completion").getLast().body());
-    assertEquals(parse("{'ok':true}"), skep.json("task " + task).get("completionVariables"));
+    assertEquals(parse("{'ok':true}"), skep.json("task show " + task).get("completionVariables"));
   }
 }

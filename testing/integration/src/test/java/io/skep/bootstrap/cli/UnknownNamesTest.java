@@ -19,38 +19,38 @@ class UnknownNamesTest {
   /// A command, the mistyped name for its `%s`, and the name that was meant.
   private static final String TYPOS =
       """
-      pause-jobs --type %s | shp | ship
-      resume-jobs --type %s | shp | ship
-      limit %s --max-active 1 | shp | ship
-      retry-policy %s --backoff 1s | shp | ship
-      jobs --type %s | shp | ship
-      workers %s | shp | ship
-      resume-jobs --process %s | ordr | order
+      job pause --type %s  | shp | ship
+      job resume --type %s  | shp | ship
+      worker set-limit %s --max-active 1 | shp | ship
+      worker set-policy %s --backoff 1s | shp | ship
+      job list --type %s | shp | ship
+      worker show %s | shp | ship
+      job resume --process %s  | ordr | order
       start %s | ordr | order
-      instances %s | ordr | order
-      incidents --process %s | ordr | order
-      tasks --process %s | ordr | order
-      timers %s | ordr | order
-      durations %s | ordr | order
-      throughput %s | ordr | order
-      resources %s | ordr | order
-      retry --process %s -y | ordr | order
-      cancel --process %s -y --json | ordr | order
-      restart --process %s -y | ordr | order
-      erase --process %s --dry-run | ordr | order
-      fire --process %s -y | ordr | order
-      start-timers pause %s | ordr | order
-      suspend --process order --element %s -y | shpi | ship
-      modify --process order --move %s=wait --dry-run | shpi | ship
-      publish %s | payd | paid
-      messages %s | piad | paid
-      broadcast %s | hatl | halt
+      instance list %s | ordr | order
+      incident list --process %s | ordr | order
+      task list --process %s | ordr | order
+      timer list %s | ordr | order
+      process durations %s | ordr | order
+      process throughput %s | ordr | order
+      process list-files %s | ordr | order
+      incident retry --process %s -y | ordr | order
+      instance cancel --process %s -y --json | ordr | order
+      instance restart --process %s -y | ordr | order
+      instance erase --process %s --dry-run | ordr | order
+      timer fire --process %s -y | ordr | order
+      timer pause %s        | ordr | order
+      instance suspend --process order --element %s -y | shpi | ship
+      instance modify --process order --move %s=wait --dry-run | shpi | ship
+      message publish %s | payd | paid
+      message list %s | piad | paid
+      message broadcast %s | hatl | halt
       evaluate %s | rat | rate
-      decisions %s | rat | rate
-      tasks --assignee %s | dmeo | demo
-      why user:%s | dmeo | demo
-      why role:%s | admn | admin
-      instances --tenant %s | <defalt> | <default>
+      decision list --decision %s | rat | rate
+      task list --assignee %s | dmeo | demo
+      access explain user:%s | dmeo | demo
+      access explain role:%s | admn | admin
+      instance list --tenant %s | <defalt> | <default>
       """;
 
   @RegisterExtension final CliFixture skep = new CliFixture();
@@ -78,26 +78,27 @@ class UnknownNamesTest {
 
   @Test
   void shouldPauseATypeBeforeItsModelIsDeployed() {
-    var result = skep.run("pause-jobs --type ship");
+    var result = skep.run("job pause --type ship");
 
     assertEquals(0, result.code());
     assertEquals("Paused the jobs of type ship\n", result.out());
     assertEquals("Warning: found no model or job with the type 'ship'.\n", result.err());
-    assertEquals("ship", skep.single("limit", "jobType"));
+    assertEquals("ship", skep.single("worker list-limits", "jobType"));
   }
 
   @Test
   void shouldSayThatAChangeHadNothingToDo() {
     skep.deploy(process("order", Models.element("userTask", "check", "<zeebe:userTask/>")));
     skep.start("order");
-    skep.ok("pause-jobs --type pay");
+    skep.ok("job pause --type pay");
 
-    assertContains("jobs of type pay are already paused", skep.ok("pause-jobs --type pay"));
-    assertContains("jobs of type ship are not paused", skep.ok("resume-jobs --type ship"));
-    assertContains("jobs of process order are not paused", skep.ok("resume-jobs --process order"));
-    assertContains("pay has no limit", skep.ok("limit pay --remove"));
-    assertContains("pay has no retry policy", skep.ok("retry-policy pay --remove"));
-    assertContains("has no assignee", skep.ok("unassign " + skep.single("tasks", "userTaskKey")));
-    assertContains("no scheduled start timer", skep.run("start-timers pause order").err());
+    assertContains("jobs of type pay are already paused", skep.ok("job pause --type pay"));
+    assertContains("jobs of type ship are not paused", skep.ok("job resume --type ship"));
+    assertContains("jobs of process order are not paused", skep.ok("job resume --process order"));
+    assertContains("pay has no limit", skep.ok("worker delete-limit pay"));
+    assertContains("pay has no retry policy", skep.ok("worker delete-policy pay"));
+    assertContains(
+        "has no assignee", skep.ok("task unassign " + skep.single("task list", "userTaskKey")));
+    assertContains("no scheduled start timer", skep.run("timer pause order").err());
   }
 }

@@ -63,7 +63,8 @@ class ImportedReleasesTest {
   }
 
   private String move(String options) {
-    return run(0, "import --from skep %s --models-only %s".formatted(old.address, options));
+    return run(
+        0, "instance import --from skep %s --models-only %s".formatted(old.address, options));
   }
 
   private static void assertHas(String part, String text) {
@@ -126,8 +127,9 @@ class ImportedReleasesTest {
     Path file = directory.resolve("all.jsonl");
 
     // when
-    String exported = run(0, "export %s -o %s --address %s".formatted(keys, file, old.address));
-    String imported = run(0, "import " + file);
+    String exported =
+        run(0, "instance export %s -o %s --address %s".formatted(keys, file, old.address));
+    String imported = run(0, "instance import " + file);
 
     // then
     assertHas("its guard counts from zero", exported);
@@ -141,7 +143,7 @@ class ImportedReleasesTest {
     assertFalse(hasPolicy(here, "file-a"));
 
     Files.writeString(file, Files.readString(file).replace("\"STAGED\"", "\"LATER\""));
-    assertHas("Expected one of [RELEASED, STAGED, ROLLED_BACK]", run(1, "import " + file));
+    assertHas("Expected one of [RELEASED, STAGED, ROLLED_BACK]", run(1, "instance import " + file));
   }
 
   @Test
@@ -151,11 +153,13 @@ class ImportedReleasesTest {
     String release = old.release(task("part-a", "two"), task("part-b", "broken"));
     send(old, "PATCH", "/releases/" + release + "/rollout", TERMS);
     Path file = directory.resolve("part.jsonl");
-    run(0, "export %s -o %s --address %s".formatted(old.start("part-a"), file, old.address));
+    run(
+        0,
+        "instance export %s -o %s --address %s".formatted(old.start("part-a"), file, old.address));
     Files.writeString(file, Files.readString(file).replace("type=\\\"broken", "kind=\\\"broken"));
 
     // when, then
-    assertHas("its release is incomplete", run(1, "import --models-only " + file));
+    assertHas("its release is incomplete", run(1, "instance import --models-only " + file));
     assertHas("\"rollout\":null", statusOf(here, "part-a"));
   }
 

@@ -235,7 +235,7 @@ class MoveBetweenSkepsTest {
         String key = old.start("cut");
         String filter = "{'processDefinitionId':{'$like':'cut*'},'state':'%s'}";
         String command =
-            "import --from skep %s --address %s --process cut --delete-source"
+            "instance import --from skep %s --address %s --process cut --delete-source"
                 .formatted(proxy.address("old"), proxy.address("here"));
 
         // when
@@ -270,7 +270,7 @@ class MoveBetweenSkepsTest {
           });
 
       // when
-      type("import --from skep %s --address %s --process changes --delete-source"
+      type("instance import --from skep %s --address %s --process changes --delete-source"
               .formatted(old.address, proxy.address("here")))
           .expect(1, "it has changed", "1 refused");
     }
@@ -366,8 +366,9 @@ class MoveBetweenSkepsTest {
     Path file = directory.resolve("all.jsonl.gz");
 
     // when
-    type("export --process filed -o " + file + " --address " + old.address).expect(0, "1 instance");
-    type("import " + file).expect(0, "1 moved");
+    type("instance export --process filed -o " + file + " --address " + old.address)
+        .expect(0, "1 instance");
+    type("instance import " + file).expect(0, "1 moved");
 
     // then
     String task =
@@ -419,7 +420,7 @@ class MoveBetweenSkepsTest {
     old.deploy(task("faulty", "t"));
     String keys = old.start("faulty") + " " + old.start("faulty");
     Path file = directory.resolve("faulty.jsonl");
-    type("export " + keys + " -o " + file + " --address " + old.address).expect(0);
+    type("instance export " + keys + " -o " + file + " --address " + old.address).expect(0);
     String whole = Files.readString(file);
     int last = whole.lastIndexOf("\"elementId\":\"a\"");
     String before = whole.substring(0, last);
@@ -427,18 +428,18 @@ class MoveBetweenSkepsTest {
 
     // when, then
     Files.writeString(file, before);
-    type("import " + file).expect(1, "line 3", "The file is truncated");
+    type("instance import " + file).expect(1, "line 3", "The file is truncated");
     Files.writeString(file, before + rest.replaceFirst("\"a\"", "\"b\""));
-    type("import " + file).expect(1, "line 3", "$.children[0].elementId");
+    type("instance import " + file).expect(1, "line 3", "$.children[0].elementId");
     assertEquals(List.of(), here.versions("faulty"));
 
     Files.writeString(file, before + rest.replaceFirst("SERVICE_TASK", "USER_TASK"));
-    type("import " + file).expect(1, "line 3", "$.children[0].type", "--skip-refused");
+    type("instance import " + file).expect(1, "line 3", "$.children[0].type", "--skip-refused");
     assertEquals(List.of(), here.states("faulty"));
 
-    type("import --skip-refused " + file).expect(1, "1 moved, 1 refused");
+    type("instance import --skip-refused " + file).expect(1, "1 moved, 1 refused");
     Files.writeString(file, whole);
-    type("import " + file).expect(0, "1 moved, 1 already here");
+    type("instance import " + file).expect(0, "1 moved, 1 already here");
     assertEquals(List.of("ACTIVE", "ACTIVE"), here.states("faulty"));
   }
 
@@ -446,13 +447,14 @@ class MoveBetweenSkepsTest {
   void shouldRefuseToMoveAClusterIntoItselfByAnotherAddress() throws IOException {
     old.deploy(task("self", "t"));
     try (var proxy = new BreakingProxy(Map.of("old", old))) {
-      type("import --from skep %s --address %s".formatted(old.address, proxy.address("old")))
+      type("instance import --from skep %s --address %s"
+              .formatted(old.address, proxy.address("old")))
           .expect(2, "Expected another cluster");
     }
   }
 
   private Result move(String options) {
-    return type("import --from skep " + old.address + " " + options + table());
+    return type("instance import --from skep " + old.address + " " + options + table());
   }
 
   private String table() {

@@ -165,7 +165,7 @@ class TenantDocumentsTest {
     Path file = directory.resolve("out.jsonl");
 
     // when
-    String printed = skep(List.of("export", key, "-o", file.toString()));
+    String printed = skep(List.of("instance", "export", key, "-o", file.toString()));
 
     // then
     assertTrue(printed.contains("which does not exist"), printed);
@@ -240,7 +240,7 @@ class TenantDocumentsTest {
   }
 
   private String importing(Path file, String... options) {
-    var arguments = new ArrayList<>(List.of("import", file.toString()));
+    var arguments = new ArrayList<>(List.of("instance", "import", file.toString()));
     arguments.addAll(List.of(options));
     return skep(arguments);
   }
