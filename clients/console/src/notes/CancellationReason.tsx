@@ -10,7 +10,7 @@ export const ReasonField = () => (
   </Field>
 );
 
-/** What the form's `ReasonField` adds to the request. Nothing if it is empty, so that older servers accept that. */
+/** What the form's `ReasonField` adds to the request. Nothing if it is empty. */
 export function reasonIn(form: HTMLFormElement) {
   const reason = String(new FormData(form).get('reason') ?? '').trim();
   return reason ? { reason } : {};

@@ -1,5 +1,5 @@
 // The versions on the cluster that files are opened from and compared with.
-import { get, Problem, request, search, unlessForbidden } from '../api/client';
+import { get, request, search, unlessForbidden } from '../api/client';
 import { decode } from '../api/encoding';
 import type { DecisionDefinition, DeployedFile, ProcessDefinition } from '../api/types';
 import { READ_DECISION, READ_PROCESS, READ_RESOURCE } from '../app/needs';
@@ -63,13 +63,6 @@ export async function readVersion(kind: Kind, key: string): Promise<ModelFile> {
 
 export const mayRead = (kind: Kind, id: string) => may(READ_RESOURCE, id) || (kind === 'bpmn' && may(READ_PROCESS, id));
 
-/** During an upgrade, a broker may not know a filter. */
-const unlessUnknown = <T>(answer: Promise<T>, instead: () => T | Promise<T>) =>
-  answer.catch((problem: unknown) => {
-    if (problem instanceof Problem && problem.status === 501) return instead();
-    throw problem;
-  });
-
 async function newest<T>(entity: string, filter: object, field: string, limit: number, signal?: AbortSignal) {
   return (await search<T>(entity, { filter, sort: [{ field, order: 'DESC' }], limit, signal })).items;
 }
@@ -100,13 +93,11 @@ export const latestOf = async (file: Place, id: string) => (await versionsOf(fil
 
 /** The staged and rolled-back versions of an ID, the newest first. */
 export const withheldOf = (place: Place, id: string, limit: number) =>
-  unlessUnknown(versionsOf(place, [id], limit, { isWithheld: true }), () => []);
+  versionsOf(place, [id], limit, { isWithheld: true });
 
 /** The version of an ID that new instances get, apart from a rollout. */
 export async function defaultOf(place: Place, id: string) {
-  const [released] = await unlessUnknown(versionsOf(place, [id], 1, { isWithheld: false }), () =>
-    versionsOf(place, [id], 1),
-  );
+  const [released] = await versionsOf(place, [id], 1, { isWithheld: false });
   if (released || place.kind === 'bpmn') return released;
   // A decision or form whose only version was rolled back stays in use.
   const withheld = await withheldOf(place, id, MOST_TAGGED);
@@ -176,10 +167,7 @@ export async function mentioning(tenantId: string, id: string) {
   // XML can escape any other character.
   const text = { $like: `*${id.replace(/[^\w.-]+/g, '*')}*` };
 
-  const found = await unlessUnknown(
-    findFiles({ kind: 'PROCESS', tenantId, isWithheld: false, text }, MOST_MEMBERS),
-    () => [],
-  );
+  const found = await findFiles({ kind: 'PROCESS', tenantId, isWithheld: false, text }, MOST_MEMBERS);
   const ids = [...new Set(found.map((one) => one.resourceId))].slice(0, MOST_CALLERS);
   if (!ids.length || !may(READ_PROCESS)) return [];
   const defaults = await newest<ProcessDefinition>(

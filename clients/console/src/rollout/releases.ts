@@ -1,6 +1,6 @@
 // Releases and staging policies, for the pages that list, deploy or delete files.
 import { about } from '../api/changes';
-import { get, Problem, unlessForbidden } from '../api/client';
+import { get, unlessForbidden } from '../api/client';
 import type { Release, ReleaseList, ReleaseMember, RolloutStatus, StagingPolicyList } from '../api/types';
 import { to } from '../app/address';
 import { useLive } from '../app/live';
@@ -26,14 +26,9 @@ export function memberIds({ members }: Release) {
   return first.join(', ') + (others ? ` and ${counted(others, 'other')}` : '');
 }
 
-/** Empty without the permission, and while some brokers run a release that has no such list. */
+/** Empty without the permission. */
 async function itemsOf<T extends { items: unknown[] }>(path: string, signal?: AbortSignal): Promise<T['items']> {
-  try {
-    return may(READ_PROCESS) ? ((await unlessForbidden(get<T>(path, signal), null))?.items ?? []) : [];
-  } catch (problem) {
-    if (problem instanceof Problem && problem.code === 'UPGRADE_PENDING') return [];
-    throw problem;
-  }
+  return may(READ_PROCESS) ? ((await unlessForbidden(get<T>(path, signal), null))?.items ?? []) : [];
 }
 
 export const readReleases = (signal?: AbortSignal) => itemsOf<ReleaseList>('releases', signal);

@@ -78,7 +78,7 @@ components:
       type: object
       description: GET /actuator/info
       properties:
-        nodeId: {type: integer, format: int32, description: Absent on a gateway and before release 0.6.}
+        nodeId: {type: integer, format: int32, description: Absent on a gateway.}
     ConfiguredValue:
       type: object
       description: One of the properties of GET /actuator/configprops

@@ -29,7 +29,7 @@ import type { OpenFile } from './Workspace';
 
 const CONFLICT = 'The file was changed outside the editor. Choose first which version to keep.';
 
-/** The newest version may be staged or rolled back. Brokers of release 0.4 have no such versions, and do not answer. */
+/** The newest version may be staged or rolled back. */
 async function defaultKeyOf(file: ModelFile, id: string) {
   const statuses = await readRollouts().catch(() => []);
   const status = statuses.find((one) => one.processDefinitionId === id && one.tenantId === file.tenantId);

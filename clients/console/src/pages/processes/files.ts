@@ -1,5 +1,5 @@
 // What is deployed, as the versions of each process, form and so on.
-import { Problem, searchAll } from '../../api/client';
+import { searchAll } from '../../api/client';
 import type { DeployedFile, ProcessDefinition } from '../../api/types';
 import { READ_RESOURCE } from '../../app/needs';
 import { may } from '../../app/user';
@@ -20,25 +20,15 @@ export interface Versions {
 
 export const MOST_FILES = 10_000;
 
-async function readWithheld(signal: AbortSignal) {
-  const filter = { kind: { $neq: 'PROCESS' }, isWithheld: true };
-  try {
-    return await searchAll<DeployedFile>('deployed-files', { filter, signal }, MOST_FILES);
-  } catch (problem) {
-    // During an upgrade, a broker may not know the filter. Nothing is withheld then.
-    if (problem instanceof Problem && problem.status === 501) return [];
-    throw problem;
-  }
-}
-
 /** With the processes whose definitions the user may read, though not their files. */
 export async function readFiles(signal: AbortSignal): Promise<ListedFile[]> {
   const newest = <T>(entity: string, field: string) =>
     searchAll<T>(entity, { sort: [{ field, order: 'DESC' }], signal }, MOST_FILES);
+  const filter = { kind: { $neq: 'PROCESS' }, isWithheld: true };
   const [files, definitions, withheld] = await Promise.all([
     newest<DeployedFile>('deployed-files', 'resourceKey'),
     may(READ_RESOURCE, '*') ? [] : newest<ProcessDefinition>('process-definitions', 'processDefinitionKey'),
-    readWithheld(signal),
+    searchAll<DeployedFile>('deployed-files', { filter, signal }, MOST_FILES),
   ]);
   const listed = new Set(files.map((one) => one.resourceKey));
   const withheldKeys = new Set(withheld.map((one) => one.resourceKey));

@@ -114,7 +114,7 @@ export function Work({ task, contents, note }: { task: Task; contents: Contents;
     }
     if (isClaimed)
       await claim(task).catch((problem: { status?: number }) => {
-        // Until all brokers are upgraded, a job cannot be assigned. If the job is gone, the completion reports that.
+        // If the job is gone, the completion reports that.
         if (!isJob || problem.status !== 404) throw problem;
       });
     const { memberUpdates } = entries;

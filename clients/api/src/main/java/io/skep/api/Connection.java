@@ -91,13 +91,10 @@ public final class Connection implements AutoCloseable {
 
   /// The same with another timeout than that of the connection.
   public Response send(Request request, Duration limit) throws IOException, InterruptedException {
-    if (request.body().length >= COMPRESSED_FROM_BYTES
-        && TAKES_GZIP.matcher(base + request.path()).matches()) {
-      Response response = sendAuthorized(request.compressed(), limit);
-      // Servers before release 0.6 take no compressed body.
-      if (response.status() != 415) return response;
-    }
-    return sendAuthorized(request, limit);
+    boolean isCompressed =
+        request.body().length >= COMPRESSED_FROM_BYTES
+            && TAKES_GZIP.matcher(base + request.path()).matches();
+    return sendAuthorized(isCompressed ? request.compressed() : request, limit);
   }
 
   private Response sendAuthorized(Request request, Duration limit)

@@ -4,22 +4,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Recognizes the server's errors that have a message but no code: the problems of releases up to
-/// 0.4, and the failures that batch operations and dry runs report. `ErrorTextsTest` ties each text
-/// to the class that produces it.
+/// Recognizes the server's errors that have a message but no code, such as the failures that batch
+/// operations and dry runs report. `ErrorTextsTest` ties each text to the class that produces it.
 public final class FrozenTexts {
   private static final Pattern AWAITED_INSTANCE =
       Pattern.compile("Expected process instance (\\d+) to end");
 
   private FrozenTexts() {}
 
-  /// Returns the code that belongs to a message, or `null` if these clients need none.
-  public static @Nullable ProblemCode codeOf(String message) {
-    if (message.contains("history.enabled")) return ProblemCode.HISTORY_DISABLED;
-    if (message.contains("a lease token must be provided")) return ProblemCode.JOB_LEASED;
-    if (message.contains("no mapping instruction defined")) return ProblemCode.UNMAPPED_ELEMENT;
-    if (message.contains("it was canceled")) return ProblemCode.INSTANCE_CANCELED;
-    return null;
+  /// Whether a message says that a migration lacks the mapping of an element.
+  public static boolean isUnmappedElement(String message) {
+    return message.contains("no mapping instruction defined");
   }
 
   /// Whether a message says that the server has no such route, which has no code of its own.

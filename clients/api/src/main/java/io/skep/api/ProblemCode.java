@@ -7,12 +7,10 @@ public enum ProblemCode {
   HISTORY_DISABLED,
   INSTANCE_CANCELED,
   JOB_LEASED,
-  UNMAPPED_ELEMENT,
-  UPGRADE_PENDING;
+  UNMAPPED_ELEMENT;
 
-  /// Whether the body of a refusal has this code, or means the same on a server without codes.
+  /// Whether the body of a refusal has this code.
   public boolean isCodeOf(JsonNode problem) {
-    if (problem.has("code")) return name().equals(problem.path("code").asText());
-    return FrozenTexts.codeOf(problem.path("detail").asText()) == this;
+    return name().equals(problem.path("code").asText());
   }
 }

@@ -18,12 +18,12 @@ class ConnectionTest {
   private static final int LARGE = 2_000_000;
 
   /// Returns the encoding and the decoded size of each request that the server has received.
-  private static List<String> send(String path, int bytes, boolean takesGzip)
+  private static List<String> send(String path, int bytes)
       throws IOException, InterruptedException {
-    return send("", path, bytes, takesGzip);
+    return send("", path, bytes);
   }
 
-  private static List<String> send(String root, String path, int bytes, boolean takesGzip)
+  private static List<String> send(String root, String path, int bytes)
       throws IOException, InterruptedException {
     var received = new CopyOnWriteArrayList<String>();
     var server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -34,7 +34,7 @@ class ConnectionTest {
           InputStream body = exchange.getRequestBody();
           int size = (isGzip ? new GZIPInputStream(body) : body).readAllBytes().length;
           received.add((isGzip ? "gzip " : "plain ") + size);
-          exchange.sendResponseHeaders(isGzip && !takesGzip ? 415 : 204, -1);
+          exchange.sendResponseHeaders(204, -1);
           exchange.close();
         });
     server.start();
@@ -51,20 +51,15 @@ class ConnectionTest {
 
   @Test
   void shouldCompressOnlyLargeDeploymentsAndConversions() throws Exception {
-    assertEquals(List.of("gzip " + LARGE), send("/v2/deployments", LARGE, true));
-    assertEquals(List.of("gzip " + LARGE), send("/v2/conversions", LARGE, true));
-    assertEquals(List.of("plain 100"), send("/v2/deployments", 100, true));
-    assertEquals(List.of("plain " + LARGE), send("/v2/documents", LARGE, true));
+    assertEquals(List.of("gzip " + LARGE), send("/v2/deployments", LARGE));
+    assertEquals(List.of("gzip " + LARGE), send("/v2/conversions", LARGE));
+    assertEquals(List.of("plain 100"), send("/v2/deployments", 100));
+    assertEquals(List.of("plain " + LARGE), send("/v2/documents", LARGE));
   }
 
   @Test
   void shouldCompressHoweverTheAddressIsSplit() throws Exception {
-    assertEquals(List.of("gzip " + LARGE), send("/v2", "/deployments", LARGE, true));
-    assertEquals(List.of("gzip " + LARGE), send("/proxy/v2", "/releases?a=b", LARGE, true));
-  }
-
-  @Test
-  void shouldSendThePlainBodyToAServerThatRefusesCompression() throws Exception {
-    assertEquals(List.of("gzip " + LARGE, "plain " + LARGE), send("/v2/deployments", LARGE, false));
+    assertEquals(List.of("gzip " + LARGE), send("/v2", "/deployments", LARGE));
+    assertEquals(List.of("gzip " + LARGE), send("/proxy/v2", "/releases?a=b", LARGE));
   }
 }

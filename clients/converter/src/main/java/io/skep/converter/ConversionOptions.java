@@ -12,14 +12,8 @@ import java.util.Set;
 /// @param starter whether the application runs the Spring Boot starter, whose workers evaluate the
 ///   expressions and scripts that FEEL cannot
 /// @param beans the names of the application's beans, as far as they are known
-/// @param checksTypes whether a decision refuses a value that does not fit its column's type, and a
-///   mapping derives the type of a value that it computes
 public record ConversionOptions(
-    String correlationKey,
-    Map<String, String> keysByMessage,
-    boolean starter,
-    Set<String> beans,
-    boolean checksTypes) {
+    String correlationKey, Map<String, String> keysByMessage, boolean starter, Set<String> beans) {
   /// Senders of Camunda 7 mostly choose an instance by its business key, or else by its id.
   public static final String BUSINESS_ID_OR_KEY =
       "get or else(camunda.processInstance.businessId, string(camunda.processInstance.key))";
@@ -31,7 +25,7 @@ public record ConversionOptions(
 
   /// Correlates by [#BUSINESS_ID_OR_KEY].
   public static ConversionOptions defaults() {
-    return new ConversionOptions(BUSINESS_ID_OR_KEY, Map.of(), false, Set.of(), true);
+    return new ConversionOptions(BUSINESS_ID_OR_KEY, Map.of(), false, Set.of());
   }
 
   /// The same with this key for messages that have none of their own.
@@ -39,7 +33,7 @@ public record ConversionOptions(
   /// @param feel with or without a leading `=`
   /// @throws IllegalArgumentException if it is blank
   public ConversionOptions withCorrelationKey(String feel) {
-    return new ConversionOptions(bare(feel), keysByMessage, starter, beans, checksTypes);
+    return new ConversionOptions(bare(feel), keysByMessage, starter, beans);
   }
 
   /// The same with this key for one message.
@@ -49,21 +43,14 @@ public record ConversionOptions(
   public ConversionOptions withCorrelationKey(String messageName, String feel) {
     var keys = new HashMap<>(keysByMessage);
     keys.put(messageName, bare(feel));
-    return new ConversionOptions(correlationKey, keys, starter, beans, checksTypes);
+    return new ConversionOptions(correlationKey, keys, starter, beans);
   }
 
   /// The same for an application that runs the Spring Boot starter.
   ///
   /// @param beanNames may be empty. A bean that is not listed is recognized only by a method call.
   public ConversionOptions withStarter(Collection<String> beanNames) {
-    return new ConversionOptions(
-        correlationKey, keysByMessage, true, Set.copyOf(beanNames), checksTypes);
-  }
-
-  /// The same with the output of release 0.5: decisions refuse no value, and mappings derive no
-  /// type.
-  public ConversionOptions withoutTypeChecks() {
-    return new ConversionOptions(correlationKey, keysByMessage, starter, beans, false);
+    return new ConversionOptions(correlationKey, keysByMessage, true, Set.copyOf(beanNames));
   }
 
   /// FEEL, without `=`.

@@ -189,15 +189,6 @@ class LostTypesTest {
     assertFalse(run.conversions.getFirst().findings().toString().contains("Java type"));
   }
 
-  @Test
-  void shouldConvertForAnEarlierStarterAsBefore() {
-    Run run = new Run(STARTER.withoutTypeChecks(), interrupted("${5}")).start("{}");
-
-    run.pass(Duration.ofHours(1));
-
-    assertEquals("null", run.variable("v__type"));
-  }
-
   private static Resource interrupted(String value) {
     return around(
         "<userTask id='x'><extensionElements><c:inputOutput><c:outputParameter name='v'>%s</c:outputParameter></c:inputOutput></extensionElements></userTask>%s"

@@ -2,10 +2,8 @@ package io.skep.converter;
 
 import static io.skep.converter.Models.around;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
 
 import java.util.List;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -50,14 +48,6 @@ class ResultTypesTest {
     assertEquals("'" + type + "'", run.variable("r__type"), run.incidents()::toString);
     assertEquals(
         run(ConversionOptions.defaults(), decision, mapper).variable("r"), run.variable("r"));
-  }
-
-  @Test
-  void shouldGiveAnEarlierStarterOnlyTheTypeOfASingleEntry() {
-    ConversionOptions earlier = STARTER.withoutTypeChecks();
-
-    assertEquals("'Double'", run(earlier, "limit", "singleEntry").variable("r__type"));
-    assertNull(run(earlier, "offer", "singleResult").variable("r__type"));
   }
 
   private static Run run(ConversionOptions options, String decision, String mapper) {

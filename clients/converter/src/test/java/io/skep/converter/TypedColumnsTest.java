@@ -58,7 +58,6 @@ class TypedColumnsTest {
     // given
     Resource file = decisions(type, expression);
     var run = new Run(file);
-    var earlier = new Run(ConversionOptions.defaults().withoutTypeChecks(), file);
 
     for (String decision : DECISIONS) {
       // when
@@ -70,7 +69,6 @@ class TypedColumnsTest {
           failure.matches("(?is).*: Expected %s of the type %s, but.*".formatted(subject, type)),
           failure);
     }
-    assertEquals("", earlier.failureOf("input", "{'v': " + value + "}"));
   }
 
   @ParameterizedTest

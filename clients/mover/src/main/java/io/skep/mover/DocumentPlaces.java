@@ -33,22 +33,12 @@ final class DocumentPlaces {
   /// A tenant that has no documents, and so reads only those of all tenants.
   private static final String STRANGER = "skep-import.no-such-tenant";
 
-  private enum Support {
-    TENANTS,
-    /// An older version that does not keep tenants apart.
-    NOT_NEEDED,
-    /// An older version that would give a document to all tenants of its uploader.
-    MISSING
-  }
-
   private final Endpoint api;
   private final boolean isDryRun;
   private final SortedSet<String> shared = new ConcurrentSkipListSet<>();
 
   /// The tenants that would get the ids in a dry run, by id.
   private final Map<String, String> reserved = new ConcurrentHashMap<>();
-
-  private @Nullable Support support;
 
   DocumentPlaces(Endpoint api, boolean isDryRun) {
     this.api = api;
@@ -61,10 +51,6 @@ final class DocumentPlaces {
   /// @return its id at the target
   /// @throws ClientException if the tenant has other content under the id, or the target refuses it
   String store(String id, String tenantId, DocumentMetadata metadata, byte[] content) {
-    if (support() == Support.MISSING)
-      throw new ClientException(
-          "Expected to store document '%s' for tenant '%s' only, but this version of the cluster would expose it to all of your tenants. Upgrade the cluster first"
-              .formatted(id, tenantId));
     String hash = hash(content);
     String copyId = copyId(id, tenantId);
     try {
@@ -101,8 +87,7 @@ final class DocumentPlaces {
     ObjectNode metadata = Json.object();
     if (given.json() instanceof ObjectNode all) metadata.setAll(all);
     metadata.retain(METADATA).removeNulls();
-    // An older gateway refuses a field that it does not know, but would ignore a query parameter.
-    if (support() == Support.TENANTS) metadata.put("tenantId", tenantId);
+    metadata.put("tenantId", tenantId);
     try {
       api.send(
           new Multipart()
@@ -132,7 +117,7 @@ final class DocumentPlaces {
 
   private boolean isOfAllTenants(String id) {
     try {
-      return support() == Support.TENANTS && read(id, STRANGER) != null;
+      return read(id, STRANGER) != null;
     } catch (Refusal e) {
       // Multi-tenancy is off.
       if (e.status() == 400) return false;
@@ -155,35 +140,6 @@ final class DocumentPlaces {
   private static String path(String id, String tenantId) {
     String query = tenantId.isEmpty() ? "" : "?tenantId=" + Endpoint.encoded(tenantId);
     return "/documents/" + Endpoint.encoded(id) + query;
-  }
-
-  private synchronized Support support() {
-    if (support == null) {
-      if (knowsTenants()) support = Support.TENANTS;
-      else support = isSingleTenant() ? Support.NOT_NEEDED : Support.MISSING;
-    }
-    return support;
-  }
-
-  /// A version that knows the parameter refuses an impossible tenant. If the caller may not read
-  /// documents, the upload decides.
-  private boolean knowsTenants() {
-    try {
-      api.bytes(path("skep-import", "*"));
-      return false;
-    } catch (Refusal e) {
-      return e.status() != 404;
-    }
-  }
-
-  /// With multi-tenancy, a request that names no tenant is refused.
-  private boolean isSingleTenant() {
-    try {
-      api.post("/expression/evaluation", Json.object().put("expression", "=1"));
-      return true;
-    } catch (Refusal _) {
-      return false;
-    }
   }
 
   /// SHA-256, in hexadecimal digits.

@@ -26,10 +26,9 @@ class ErrorTextsTest {
   /// The files that may examine the text of an error.
   private static final Set<String> EXCEPTIONS =
       Set.of(
-          // Stored errors and earlier releases have no codes.
+          // Stored errors have no codes.
           "problem/FrozenTexts.java",
           "api/FrozenTexts.java",
-          "client/FrozenTexts.java",
           // A rejected deployment has one code, and a text that lists all problems of all files.
           // These classes find the file, the line or advice for each problem.
           "definition/DeploymentFiles.java",
@@ -115,7 +114,7 @@ class ErrorTextsTest {
     assertEquals(List.of(), unused, "These exceptions are no longer needed");
   }
 
-  /// If this fails, restore the message: stored data and earlier releases depend on it.
+  /// If this fails, restore the message: stored data and clients depend on it.
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -135,14 +134,9 @@ class ErrorTextsTest {
           problem/FrozenTexts | Budget | SKEP_MEMORY
           problem/FrozenTexts | InstanceSizeLimit | SKEP_MEMORY
           problem/FrozenTexts | Runaways | SKEP_MEMORY
-          api/FrozenTexts | HistorySettings | history.enabled
-          api/FrozenTexts | Leases | a lease token must be provided
           api/FrozenTexts | MigrationPlan | no mapping instruction defined
-          api/FrozenTexts | DeferredRequests | it was canceled
           api/FrozenTexts | DeferredRequests | "Expected process instance %d to end
           api/FrozenTexts | RouteTable | "Expected an endpoint of this API
-          client/FrozenTexts | StoredResponses | The request has run once
-          client/FrozenTexts | UserTasks | waits for a listener
           """)
   void shouldKeepFrozenTexts(String reader, String producer, String text) {
     assertTrue(codeOf(reader).contains(text.replace("%d", "(\\\\d+)")), reader);
@@ -154,7 +148,6 @@ class ErrorTextsTest {
     String constant = "(?m)^  ([A-Z_]+)[,;]$";
     var used = new ArrayList<>(groups(constant, codeOf("api/ProblemCode")));
     for (Source source : SOURCES) used.addAll(groups("\\.hasCode\\(\"(\\w+)\"", source.text()));
-    used.addAll(groups("return \"(\\w+)\"", codeOf("client/FrozenTexts")));
     assertFalse(used.isEmpty());
 
     used.removeAll(groups(constant, codeOf("problem/ProblemCode")));

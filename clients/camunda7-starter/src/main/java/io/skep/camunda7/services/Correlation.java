@@ -32,7 +32,6 @@ public final class Correlation {
   /// For how many possible receivers the types of replaced variables are looked up.
   private static final int MAX_TYPE_LOOKUPS = 10;
 
-  /// Is left out instead of being `false`, because servers before release 0.6 refuse it.
   private static final String SKIP_START_EVENTS = "skipStartEvents";
 
   private final Cluster cluster;

@@ -1,7 +1,6 @@
 package io.skep.cli.batch;
 
 import io.skep.api.FrozenTexts;
-import io.skep.api.ProblemCode;
 
 /// Explains how to fix a migration that the engine rejects because an element is not mapped.
 public final class MappingHint {
@@ -12,6 +11,6 @@ public final class MappingHint {
 
   /// Whether the failure of an item of a batch operation or dry run is about an unmapped element.
   public static boolean appliesTo(String rejection) {
-    return FrozenTexts.codeOf(rejection) == ProblemCode.UNMAPPED_ELEMENT;
+    return FrozenTexts.isUnmappedElement(rejection);
   }
 }

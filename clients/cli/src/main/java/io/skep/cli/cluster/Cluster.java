@@ -32,7 +32,7 @@ public final class Cluster implements Runnable {
   /// Printed in full below the tables, which would truncate them.
   private final List<String> problems = new ArrayList<>();
 
-  /// By node ID. Earlier releases report no names.
+  /// By node ID.
   private final Map<Long, String> names = new HashMap<>();
 
   @Override

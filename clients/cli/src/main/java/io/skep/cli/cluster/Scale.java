@@ -90,7 +90,7 @@ public final class Scale implements Runnable {
       throw new Problem("Change %s was canceled before it completed".formatted(plan.changeId()));
   }
 
-  /// Node IDs are sent as numbers, which earlier releases require.
+  /// The API takes a node ID as a number, and a name as a text.
   static @Nullable List<Object> ids(@Nullable List<String> brokers) {
     if (brokers == null) return null;
     return brokers.stream()

@@ -177,14 +177,9 @@ public final class ShowBackups implements Runnable, Keyboard.User {
         BackupTables.backups(backups, namesClusters),
         "No backups yet. Run 'skep backup create' to take one");
     if (backups.isEmpty()) return;
-    try {
-      RuntimeBackupState state = state();
-      showBelow(BackupTables.ranges(state, this::isWanted));
-      showClusters(state);
-    } catch (Problem.Refusal e) {
-      // Brokers of earlier releases take "state" for an invalid ID.
-      if (!e.isInvalid()) throw e;
-    }
+    RuntimeBackupState state = state();
+    showBelow(BackupTables.ranges(state, this::isWanted));
+    showClusters(state);
   }
 
   private void showBelow(Table table) {

@@ -7,7 +7,6 @@ import io.skep.api.model.TriggeredBackup;
 import io.skep.cli.connection.Monitoring;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
-import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -45,16 +44,8 @@ public final class TakeBackup implements Runnable {
   }
 
   private JsonNode begin() {
-    if (id == null) {
-      try {
-        return monitoring.send("POST", "/backups", Json.object());
-      } catch (Problem.Refusal e) {
-        if (!e.isInvalid()) throw e;
-        // Brokers of earlier releases do not choose an ID.
-        id = Instant.now().getEpochSecond();
-      }
-    }
-    return monitoring.send("POST", "/backups", ShowBackups.request(id));
+    return monitoring.send(
+        "POST", "/backups", id == null ? Json.object() : ShowBackups.request(id));
   }
 
   private StoredBackup await(long backupId) {

@@ -46,8 +46,8 @@ public final class ElementLabels {
   private Map<String, String> read(String processDefinitionKey) {
     var found = new HashMap<String, String>();
     try {
-      for (var model : ModelDescriptions.find(server, processDefinitionKey).stream().toList())
-        for (ModelElement each : model.elements()) found.put(each.elementId(), each.name());
+      for (ModelElement each : ModelDescriptions.of(server, processDefinitionKey).elements())
+        found.put(each.elementId(), each.name());
     } catch (Problem.Refusal _) {
       // The list is still useful with IDs.
     }

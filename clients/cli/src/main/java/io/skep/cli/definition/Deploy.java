@@ -7,7 +7,6 @@ import io.skep.cli.connection.ChangingServer;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
 import io.skep.cli.output.Table;
-import io.skep.cli.rollout.RunningRollouts;
 import io.skep.cli.rollout.Staging;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -37,16 +36,12 @@ public final class Deploy implements Runnable {
   public void run() {
     Multipart upload = files.read();
     if (isStaged) upload.text("staged", "true");
-    var staging = new Staging(server, output);
-    if (isStaged) staging.requireSupport();
-    var rollouts = isStaged ? RunningRollouts.NONE : RunningRollouts.read(server);
     Deployment answer = files.send("/deployments", upload, server);
     if (!output.tookJson(answer) && !answer.hasRelease()) print(answer);
     DeploymentFiles.warn(answer, output);
     // It was ignored or staged instead, and the message names the command that overrides that.
     if (answer.hasRelease()) throw new Problem(answer.release().message());
-    if (isStaged) staging.report(answer);
-    else rollouts.warnOfEnded(answer, output);
+    if (isStaged) new Staging(server, output).report(answer);
   }
 
   private void print(Deployment answer) {

@@ -98,14 +98,7 @@ final class ReplayReport {
           List.of(input.processDefinitionId(), input.elementId(), input.kind(), input.source()),
           new Needed(input, input.count()),
           (known, more) -> new Needed(known.input, known.count + more.count));
-    // A server of release 0.5 has the unused models only in its groups.
-    List<ReplayUnusedModel> unused =
-        page.hasUnusedModels()
-            ? page.unusedModels()
-            : page.groups().stream()
-                .flatMap(each -> each.unusedModels().stream())
-                .distinct()
-                .toList();
+    List<ReplayUnusedModel> unused = page.unusedModels();
     if (!hasPages) {
       unusedModels.addAll(unused);
       unusedAcceptances.addAll(page.unusedAcceptances());
@@ -142,7 +135,6 @@ final class ReplayReport {
     return sorted(byDescription.values());
   }
 
-  /// Empty for a server of release 0.5.
   List<Sum> differences() {
     return sorted(byId.values());
   }
@@ -165,7 +157,6 @@ final class ReplayReport {
     return changes.values();
   }
 
-  /// Empty for a server of release 0.5.
   Collection<Needed> unrecordedInputs() {
     return unrecordedInputs.values();
   }

@@ -74,7 +74,7 @@ public final class Instance implements Runnable {
             .where("state", "ACTIVE")
             .all(server, Incident::new);
     List<Variable> variables = variables();
-    var waits = new WaitDescriptions(Long.toString(key), active, server, output);
+    var waits = new WaitDescriptions(Long.toString(key), active, server);
     var triggers = OtherTriggers.of(waits.otherTriggers());
     List<Note> notes = NoteTable.read(key, server);
     var all = Json.object();

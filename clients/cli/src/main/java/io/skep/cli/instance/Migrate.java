@@ -126,9 +126,7 @@ public final class Migrate implements Runnable {
                     !type.isAskedFor() && type.backlog() + type.active() + type.incidents() > 0);
   }
 
-  /// A server of an earlier release reports no rules.
   private void warnOfOtherRules(Model source, ProcessDefinition target) {
-    if (!target.hasRules()) return;
     var own =
         new Search("process-definitions")
             .where("processDefinitionKey", source.key())

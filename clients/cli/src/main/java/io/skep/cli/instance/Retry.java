@@ -162,7 +162,6 @@ public final class Retry implements Runnable {
     }
   }
 
-  /// Without the option, the body is one that older servers accept.
   private ObjectNode resolution() {
     return withCurrentInputs ? Json.object().put("withCurrentInputs", true) : Json.object();
   }

@@ -8,7 +8,6 @@ import io.skep.api.model.WaitReason;
 import io.skep.api.model.WaitReasonList;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
-import io.skep.cli.output.Problem;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -23,18 +22,12 @@ final class WaitDescriptions {
   private final Map<String, List<WaitReason>> ownByElement;
   private final String instance;
 
-  WaitDescriptions(String instance, List<ElementInstance> active, Server server, Output output) {
+  WaitDescriptions(String instance, List<ElementInstance> active, Server server) {
     this.instance = instance;
     var keys = new LinkedHashSet<String>();
     active.forEach(element -> keys.add(element.elementInstanceKey()));
     keys.addLast(instance);
-    try {
-      read(List.copyOf(keys), server);
-    } catch (Problem.Refusal e) {
-      if (!e.isNotFound()) throw e;
-      output.warn(
-          "The gateway does not report wait reasons and other triggers. Upgrade it, or use the skep command of its release");
-    }
+    read(List.copyOf(keys), server);
     ownByElement =
         reasons.stream()
             .filter(reason -> !isOtherTrigger(reason))

@@ -55,7 +55,7 @@ public final class Complete implements Runnable {
     try {
       return new Search("tasks").where("userTaskKey", key).first(server, Task::new) != null;
     } catch (Problem.Refusal _) {
-      // The server keeps no history, or is of a version without this search.
+      // The server keeps no history.
       return false;
     }
   }

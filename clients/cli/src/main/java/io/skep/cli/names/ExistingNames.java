@@ -59,9 +59,7 @@ record ExistingNames(Server server, @Nullable String tenant, @Nullable String pr
         };
     List<String> models = isInModels ? newestModels(kind) : List.of();
     for (String key : models) {
-      var model = ModelDescriptions.find(server, key);
-      if (model.isEmpty()) return null;
-      names.addAll(namesIn(model.get(), kind));
+      names.addAll(namesIn(ModelDescriptions.of(server, key), kind));
       if (names.contains(name)) return null;
     }
     return new Others(names, models.size() < MAX_MODELS);

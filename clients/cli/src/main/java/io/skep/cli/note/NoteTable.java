@@ -5,7 +5,6 @@ import io.skep.api.model.Note;
 import io.skep.api.model.NotePage;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
-import io.skep.cli.output.Problem;
 import io.skep.cli.output.Table;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -17,19 +16,13 @@ public final class NoteTable {
 
   private NoteTable() {}
 
-  /// Returns the notes of an instance, oldest first. There are none on a server of an earlier
-  /// release.
+  /// Returns the notes of an instance, oldest first.
   public static List<Note> read(long instanceKey, Server server) {
-    try {
-      return new Search("notes")
-          .where("processInstanceKey", instanceKey)
-          .limit(ALL)
-          .ask(server, NotePage::new)
-          .items();
-    } catch (Problem.Refusal e) {
-      if (e.isNotFound() || e.isNotImplemented()) return List.of();
-      throw e;
-    }
+    return new Search("notes")
+        .where("processInstanceKey", instanceKey)
+        .limit(ALL)
+        .ask(server, NotePage::new)
+        .items();
   }
 
   /// A table with one row for each note.

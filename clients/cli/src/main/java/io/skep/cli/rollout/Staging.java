@@ -70,28 +70,8 @@ public record Staging(Server server, Output output) {
                 report.command("roll-out")));
   }
 
-  /// An earlier release would ignore the option, and give all new instances to the new version.
-  ///
-  /// @throws Problem if the server has no rollouts
-  public void requireSupport() {
-    try {
-      server.get("/rollouts");
-    } catch (Problem.Refusal e) {
-      // The deployment itself reports any other problem, and needs no permission to read.
-      if (e.isNotFound())
-        throw new Problem(
-            "The server cannot stage a deployment. Upgrade it to release 0.5. Nothing was deployed",
-            e);
-    }
-  }
-
   /// Says what `--staged` has staged, and names the next command.
-  ///
-  /// @throws Problem if the gateway has ignored the option
   public void report(Deployment deployment) {
-    if (!deployment.hasIsStaged())
-      throw new Problem(
-          "A gateway of an earlier release has deployed the files without staging them. All new instances get these versions");
     if (output.isJson()) return;
     if (!deployment.isStaged()) {
       output.say(NOTHING);
@@ -120,7 +100,7 @@ public record Staging(Server server, Output output) {
     StatusReport.warn(release.status().warnings(), output);
   }
 
-  /// The deployment that has the staged versions; `null` while the cluster has no releases.
+  /// The deployment that has the staged versions; `null` if the user may not read it.
   private @Nullable ReleaseReport releaseOf(
       Deployment deployment, List<DeployedProcess> processes) {
     try {

@@ -13,8 +13,6 @@ import java.util.stream.Collectors;
 ///
 /// @param oldestEndDate empty if the history has no ended instance
 record Coverage(boolean isIncomplete, List<HistoryLoss> losses, String oldestEndDate) {
-  private static final String GAP =
-      "The history has a gap in this period. Instances that ended during the gap are not counted";
 
   /// @param answer of durations or of throughput, which report this in the same properties
   static Coverage of(View answer) {
@@ -24,8 +22,6 @@ record Coverage(boolean isIncomplete, List<HistoryLoss> losses, String oldestEnd
 
   /// One line for each reason why instances are missing; none if the period is complete.
   List<String> warnings() {
-    // Servers before release 0.6 report only gaps, and no losses.
-    if (losses.isEmpty()) return isIncomplete ? List.of(GAP) : List.of();
     return losses.stream()
         .collect(Collectors.groupingBy(HistoryLoss::cause, LinkedHashMap::new, Collectors.toList()))
         .values()
@@ -43,7 +39,8 @@ record Coverage(boolean isIncomplete, List<HistoryLoss> losses, String oldestEnd
           "Incomplete: deleted instances that ran %s %s are not counted"
               .formatted(
                   first.hasFrom() ? "between " + Output.time(first.from()) + " and" : "before", to);
-      case "GAP" -> GAP;
+      case "GAP" ->
+          "The history has a gap in this period. Instances that ended during the gap are not counted";
       default -> "Possibly incomplete: a broker cannot report whether instances are missing";
     };
   }

@@ -22,7 +22,7 @@ final class TaskChange {
     } catch (Problem.Refusal e) {
       if (!e.isNotFound() || !hasJob(server, key)) throw e;
       throw new Problem(
-          "Task %d is job-based, and does not support this change. It can be completed, and assigned once all brokers are upgraded. For other changes, add zeebe:userTask to the model"
+          "Task %d is job-based, and does not support this change. It can be assigned and completed. For other changes, add zeebe:userTask to the model"
               .formatted(key),
           e);
     }

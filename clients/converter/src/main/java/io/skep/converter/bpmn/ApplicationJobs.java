@@ -104,7 +104,6 @@ final class ApplicationJobs {
   /// @return the local variable that must hold these variables
   String evaluateResult(Element call, String target, boolean isLocal, String source) {
     String variable = "_evaluated" + ++variables;
-    // The starter of release 0.4 ignores `result`, and only clears that variable.
     ObjectNode step = JsonNodeFactory.instance.objectNode().put("variable", variable);
     step.set("result", expression(source).put("target", target).put("local", isLocal));
     add(new Listener(call, "end", EVALUATE_RESULTS), step);

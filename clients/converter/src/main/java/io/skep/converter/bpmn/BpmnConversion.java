@@ -62,9 +62,7 @@ public final class BpmnConversion {
     mappings = new Mappings(expressions, options.starter(), report);
     tasks = new Tasks(model, expressions, mappings, options.starter(), report);
     calls = new Calls(expressions, mappings, options.starter(), report);
-    decisions =
-        new Decisions(
-            neighbours.decisions(), expressions, mappings, calls, options.checksTypes(), report);
+    decisions = new Decisions(neighbours.decisions(), expressions, mappings, calls, report);
     timers = new Timers(expressions, report);
     userTasks = new UserTasks(expressions, timers, report);
     forms =

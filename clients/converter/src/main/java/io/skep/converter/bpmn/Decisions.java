@@ -14,22 +14,18 @@ final class Decisions {
   private final Expressions expressions;
   private final Mappings mappings;
   private final Calls calls;
-  private final boolean typesRows;
   private final Report report;
 
-  /// @param typesRows whether rows and lists keep their Java types, and not only a single entry
   Decisions(
       Map<String, ResultShape> shapes,
       Expressions expressions,
       Mappings mappings,
       Calls calls,
-      boolean typesRows,
       Report report) {
     this.shapes = shapes;
     this.expressions = expressions;
     this.mappings = mappings;
     this.calls = calls;
-    this.typesRows = typesRows;
     this.report = report;
   }
 
@@ -59,7 +55,7 @@ final class Decisions {
             "If a listener needs it, make that a start listener of the next element.");
       }
     }
-    if (shape != null && (typesRows || mapper.equals("singleEntry")))
+    if (shape != null)
       ResultTypes.of(shape, mapper, value)
           .ifPresent(type -> mappings.setType(task, variable, type));
     if (variable.isEmpty() || mentionsResult(task)) {

@@ -194,7 +194,7 @@ final class Expressions {
   /// date. Null for any other mapping.
   @Nullable String computedType(Element mapping) {
     boolean isPlain = mapping.is("outputParameter") && mapping.children().isEmpty();
-    if (!options.checksTypes() || (!isPlain && !mapping.is("out"))) return null;
+    if (!isPlain && !mapping.is("out")) return null;
     Juel value =
         withoutTypeInFeel(mapping, isPlain ? mapping.text() : mapping.get("sourceExpression"));
     Juel type = value == null || JavaTypes.mayBeHarmless(value) ? null : ComputedTypes.of(value);

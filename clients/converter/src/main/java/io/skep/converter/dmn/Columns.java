@@ -17,12 +17,9 @@ final class Columns {
       Pattern.compile("\"\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d\"");
 
   private final Report report;
-  private final boolean checksTypes;
 
-  /// @param checksTypes whether a value that does not fit fails the evaluation
-  Columns(Report report, boolean checksTypes) {
+  Columns(Report report) {
     this.report = report;
-    this.checksTypes = checksTypes;
   }
 
   void convertOutputs(Element table) {
@@ -52,15 +49,14 @@ final class Columns {
     Element decision = expression.parent();
     Element variable =
         decision != null && decision.is("decision") ? decision.child("variable") : null;
-    if (!checksTypes || variable == null) return;
+    if (variable == null) return;
     convertOutput(textOf(expression), typeOf(variable));
     // The engine would take this type for a date without a time, and refuse every valid value.
     if (typeOf(variable).equals("date")) variable.take("typeRef");
   }
 
-  private String typeOf(Element element) {
-    String type = element.get("typeRef");
-    return checksTypes ? type.toLowerCase(Locale.ROOT) : type;
+  private static String typeOf(Element element) {
+    return element.get("typeRef").toLowerCase(Locale.ROOT);
   }
 
   /// @param isWritten false if the original has no expression, so that Camunda 7 checks nothing
@@ -76,7 +72,7 @@ final class Columns {
           expression,
           "Dates are now ISO 8601 strings. This one is compared by its local time, without its offset.",
           "Check that it is written in the time zone of the entries.");
-    } else if (checksTypes && isWritten && type.equals("string") && isFeelPath(text.text())) {
+    } else if (isWritten && type.equals("string") && isFeelPath(text.text())) {
       // Camunda 7 gets a whole number from FEEL as a Long, so 10.0 becomes "10".
       if (entries.stream().anyMatch(Columns::spellsValue))
         text.setText(
@@ -91,7 +87,7 @@ final class Columns {
   /// Adds the check of a type, and returns false if none is needed.
   private boolean check(Element text, String type, boolean converts) {
     String feel = text.text();
-    if (!checksTypes || !TypeChecks.exist(type) || TypeChecks.alwaysFits(feel, type)) return false;
+    if (!TypeChecks.exist(type) || TypeChecks.alwaysFits(feel, type)) return false;
     text.setText(TypeChecks.around(feel, type, PATH.matcher(feel).matches(), converts));
     return true;
   }

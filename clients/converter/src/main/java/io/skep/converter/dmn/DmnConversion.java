@@ -33,7 +33,7 @@ public final class DmnConversion {
   /// Converts the file, and returns whether it changed.
   public boolean convert(ConversionOptions options) {
     if (Platform.of(definitions).equals(Platform.NAME)) return false;
-    var columns = new Columns(report, options.checksTypes());
+    var columns = new Columns(report);
     var cells = new Cells(definitions, columns, options.starter(), report);
     for (Element element : definitions.tree()) {
       if (!element.namespace().equals(definitions.namespace())) continue;

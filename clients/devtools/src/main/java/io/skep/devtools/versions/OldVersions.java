@@ -2,7 +2,6 @@ package io.skep.devtools.versions;
 
 import io.skep.api.Endpoint;
 import io.skep.api.Json;
-import io.skep.api.ProblemCode;
 import io.skep.api.Search;
 import io.skep.api.model.DeployedFile;
 import io.skep.api.model.Release;
@@ -83,8 +82,8 @@ final class OldVersions {
       if (!key.isEmpty() && new Release(server.get("/releases/" + key)).isProtected())
         reasonsToStay.put(previous.resourceKey(), "just replaced by release " + key);
     } catch (Problem.Refusal e) {
-      // The cluster has no releases yet.
-      if (!e.isNotFound() && !e.hasCode(ProblemCode.UPGRADE_PENDING)) throw e;
+      // The version is in no release.
+      if (!e.isNotFound()) throw e;
     }
   }
 

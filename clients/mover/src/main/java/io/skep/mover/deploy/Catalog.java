@@ -1,5 +1,6 @@
 package io.skep.mover.deploy;
 
+import io.skep.api.ClientException;
 import io.skep.api.Endpoint;
 import io.skep.api.Json;
 import io.skep.api.ProblemCode;
@@ -49,20 +50,15 @@ public final class Catalog {
   private final Map<Long, byte[]> contents = new HashMap<>();
   private final ClusterReleases releases;
 
-  /// The rules of all versions, if the cluster is too old to report them.
-  private final String rulesOfRelease;
-
-  private @Nullable Boolean takesRules;
-
-  private Catalog(Endpoint api, String rulesOfRelease) {
+  private Catalog(Endpoint api) {
     this.api = api;
-    this.rulesOfRelease = rulesOfRelease;
     releases = new ClusterReleases(api);
   }
 
   /// Lists all versions. Their files are fetched when they are needed.
   ///
   /// @param api at `/v2`
+  /// @throws ClientException if the cluster is too old to report all that an import must keep
   public static Catalog of(Endpoint api) {
     var search = new Search("deployed-files").sorted("resourceKey", "ASC");
     search.matching("state", Json.object().put("$neq", "DELETED"));
@@ -71,7 +67,7 @@ public final class Catalog {
     int deployment = 0;
     List<DeployedFile> items = search.stream(api, DeployedFile::new).toList();
     Set<String> withheld = withheldKeys(api);
-    var catalog = new Catalog(api, withheld == null ? "0.4" : "0.5");
+    var catalog = new Catalog(api);
     for (DeployedFile item : items) {
       var name = new Name(Kind.valueOf(item.kind()), item.tenantId(), item.resourceId());
       long key = Long.parseLong(item.resourceKey());
@@ -88,8 +84,8 @@ public final class Catalog {
               item.resourceName(),
               deployment,
               isActive,
-              withheld != null && withheld.contains(item.resourceKey()),
-              catalog.rulesOf(name, item));
+              withheld.contains(item.resourceKey()),
+              rulesOf(name, item, api));
       together.add(entry);
       catalog.entries.add(entry);
       catalog.byDeployment.computeIfAbsent(deployment, _ -> new ArrayList<>()).add(entry);
@@ -99,39 +95,18 @@ public final class Catalog {
     return catalog;
   }
 
-  private @Nullable String rulesOf(Name name, DeployedFile item) {
+  private static @Nullable String rulesOf(Name name, DeployedFile item, Endpoint api) {
     if (name.kind() != Kind.PROCESS && name.kind() != Kind.DECISIONS) return null;
-    return item.hasRules() ? item.rules() : rulesOfRelease;
+    if (item.hasRules()) return item.rules();
+    throw new ClientException(
+        "The cluster at %s runs a release before 0.6. Upgrade it first".formatted(api.base()));
   }
 
-  /// The rules of every version in a cluster before release 0.6; `null` if a deployment can request
-  /// rules.
-  @Nullable String fixedRules() {
-    if (takesRules == null) takesRules = knowsRules();
-    return takesRules ? null : rulesOfRelease;
-  }
-
-  private boolean knowsRules() {
-    try {
-      new Search("process-definitions").without("rules").limit(1).ask(api);
-      return true;
-    } catch (Refusal e) {
-      // An earlier release does not know the filter. The deployment reports any other problem.
-      return e.status() != 400;
-    }
-  }
-
-  /// `null` for a release before 0.5, which does not know the filter, and withholds nothing.
-  private static @Nullable Set<String> withheldKeys(Endpoint api) {
-    try {
-      return new Search("deployed-files")
-          .where("isWithheld", true).all(api, DeployedFile::new).stream()
-              .map(DeployedFile::resourceKey)
-              .collect(Collectors.toSet());
-    } catch (Refusal e) {
-      if (e.status() == 400 || e.status() == 501) return null;
-      throw e;
-    }
+  private static Set<String> withheldKeys(Endpoint api) {
+    return new Search("deployed-files")
+        .where("isWithheld", true).all(api, DeployedFile::new).stream()
+            .map(DeployedFile::resourceKey)
+            .collect(Collectors.toSet());
   }
 
   /// As [#of], but empty if the cluster keeps no history.
@@ -139,7 +114,7 @@ public final class Catalog {
     try {
       return of(api);
     } catch (Refusal e) {
-      if (ProblemCode.HISTORY_DISABLED.isCodeOf(e.body())) return new Catalog(api, "0.5");
+      if (ProblemCode.HISTORY_DISABLED.isCodeOf(e.body())) return new Catalog(api);
       throw e;
     }
   }

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.api.Endpoint;
 import io.skep.api.Json;
-import io.skep.api.ProblemCode;
 import io.skep.api.Refusal;
 import io.skep.api.model.Release;
 import io.skep.api.model.ReleaseList;
@@ -31,8 +30,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// The rollouts, releases and staging policies of a Skep at one moment. Release 0.5 has only
-/// rollouts, and earlier ones have none of them.
+/// The rollouts, releases and staging policies of a Skep at one moment.
 final class ClusterReleases {
   private static final Release NO_RELEASE = new Release(MissingNode.getInstance());
   private static final ReleaseRollout NO_ROLLOUT = new ReleaseRollout(MissingNode.getInstance());
@@ -62,10 +60,8 @@ final class ClusterReleases {
     try {
       return api.get("/" + list);
     } catch (Refusal e) {
-      boolean isEarlier =
-          e.status() == 404 || e.status() == 501 || ProblemCode.UPGRADE_PENDING.isCodeOf(e.body());
-      if (e.status() == 403) unread.add("the " + list.replace('-', ' '));
-      else if (!isEarlier) throw e;
+      if (e.status() != 403) throw e;
+      unread.add("the " + list.replace('-', ' '));
       return MissingNode.getInstance();
     }
   }

@@ -108,7 +108,7 @@ public final class Deployer {
     for (Deployment deployment : needed) {
       var files = new ArrayList<Resource>();
       for (Resource file : deployment.resources()) {
-        List<String> faults = faultsOf(file);
+        List<String> faults = file.faults();
         if (faults.isEmpty()) files.add(file);
         else placed.accept(refused(deployment.tenantId(), file, faults));
       }
@@ -162,14 +162,6 @@ public final class Deployer {
             .sorted()
             .collect(Collectors.joining(", "));
     report.explain(versions, "The deployment of %s %s".formatted(members, predicate));
-  }
-
-  private List<String> faultsOf(Resource file) {
-    String fixed = file.rules() == null ? null : catalog.fixedRules();
-    if (fixed == null || fixed.equals(file.rules())) return file.faults();
-    return List.of(
-        "It runs by the rules of release %s, but this cluster has only those of %s. Upgrade it first"
-            .formatted(file.rules(), fixed));
   }
 
   private void place(Deployment deployment, List<Resource> files, Consumer<Placement> placed) {
@@ -403,7 +395,7 @@ public final class Deployer {
     for (Resource file : files) {
       body.file("resources", file.name(), file.content());
       String rules = file.rules();
-      if (rules != null && catalog.fixedRules() == null)
+      if (rules != null)
         body.text("rules", "text/plain", files.size() == 1 ? rules : file.name() + "=" + rules);
     }
     var versions = new LinkedHashMap<Name, Integer>();

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.api.Endpoint;
 import io.skep.api.Json;
-import io.skep.api.ProblemCode;
 import io.skep.api.Refusal;
 import io.skep.api.Search;
 import io.skep.api.model.DeployedFile;
@@ -35,10 +34,6 @@ public final class SkepSource implements Source {
   private final SkepApi instances;
   private final String sourceName;
   private final ObjectNode filter = Json.object();
-
-  /// `null` until the first instance is read. Most clusters have none, which saves a search for
-  /// each.
-  private volatile @Nullable Boolean hasNotes;
 
   /// `null` until the deployments are read.
   private volatile @Nullable Catalog catalog;
@@ -122,38 +117,12 @@ public final class SkepSource implements Source {
     if (instance == null) return null;
     var notes = new Notes();
     InstanceTree tree = InstanceTree.of(instance);
-    // Release 0.5 has notes, but does not export them.
-    boolean areExported = tree.members().stream().anyMatch(each -> each.node().has("userNotes"));
-    long left = areExported ? 0 : countNotes(tree);
-    if (left != 0) notes.lost("", "Notes stay at the source: it has " + (left < 0 ? "many" : left));
     for (InstanceTree.Part part : tree.parts())
       if (part.hasActivatedJob())
         notes.read(
             part.elementId(),
             "A worker has activated the job. It can be activated here after the job timeout");
     return new Reading(instance, notes);
-  }
-
-  /// Returns -1 if there are more than a search counts.
-  private long countNotes(InstanceTree tree) {
-    Boolean hasAny = hasNotes;
-    if (hasAny == null) hasNotes = hasAny = countNotes(Json.object()) != 0;
-    if (!hasAny) return 0;
-    ObjectNode ofMembers = Json.object();
-    var keys = ofMembers.putObject("processInstanceKey").putArray("$in");
-    tree.members().forEach(member -> keys.add(member.node().path("id").asText()));
-    return countNotes(ofMembers);
-  }
-
-  private long countNotes(ObjectNode conditions) {
-    try {
-      return new Search("notes").matching(conditions).count(api);
-    } catch (Refusal e) {
-      // An earlier release has no notes, and neither has a cluster without a history.
-      boolean isEarlier = e.status() == 404 || e.status() == 501;
-      if (isEarlier || ProblemCode.HISTORY_DISABLED.isCodeOf(e.body())) return 0;
-      throw e;
-    }
   }
 
   @Override

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 public final class SkepClient {
   public static final String DEFAULT_TENANT = "<default>";
 
-  /// The server converts decisions for an agent without a version as release 0.5 did.
+  /// Without the version, a server of release 0.6 converts decisions without their type checks.
   static final String USER_AGENT = "skep-spring/0.6";
 
   private static final int PAGE_ITEMS = 1_000;

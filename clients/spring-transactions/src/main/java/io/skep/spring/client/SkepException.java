@@ -33,7 +33,7 @@ public final class SkepException extends RuntimeException {
       @Nullable String code,
       @Nullable Throwable cause) {
     super(message, causeToShow(message, cause));
-    this.code = code == null ? FrozenTexts.codeOf(message) : code;
+    this.code = code == null ? "" : code;
     isUnsent = cause instanceof ConnectException || cause instanceof HttpConnectTimeoutException;
     this.status = status;
     this.fromGateway = fromGateway;
@@ -67,8 +67,7 @@ public final class SkepException extends RuntimeException {
     return fromGateway && status == expected;
   }
 
-  /// Returns whether the gateway answered with this problem code, such as `JOB_LEASED`. Gateways up
-  /// to release 0.4 send no codes.
+  /// Returns whether the gateway answered with this problem code, such as `JOB_LEASED`.
   public boolean hasCode(String expected) {
     return fromGateway && code.equals(expected);
   }

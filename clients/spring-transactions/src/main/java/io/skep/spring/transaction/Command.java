@@ -28,7 +28,7 @@ public final class Command {
   enum Kind {
     START,
     MESSAGE,
-    /// A message with a [#FILTER]. Release 0.4 leaves a row of this kind or the next to others.
+    /// A message with a [#FILTER].
     SELECTION,
     SIGNAL,
     JOB_RESULT,
@@ -113,7 +113,7 @@ public final class Command {
   }
 
   /// Delivers a message to the one instance that a filter selects. The outbox repeats it as it does
-  /// [#correlate]. Needs a server of release 0.5 or later.
+  /// [#correlate].
   ///
   /// @param filter as in `POST /v2/messages/delivery`, but its `processInstanceKey` may be any
   ///   instance ID
@@ -149,7 +149,7 @@ public final class Command {
 
   /// Broadcasts a signal after the earlier commands, and after the delegates and listeners of the
   /// instances that may be about to subscribe to it. It waits at most a minute, or without a
-  /// transaction for the request timeout. Needs a server of release 0.5 or later.
+  /// transaction for the request timeout.
   ///
   /// @param followsSignal whether it also waits for earlier signals of this kind
   public static Command signalAfterDelegates(

@@ -29,8 +29,7 @@ public final class ReceiverLookup {
   ///
   /// @param request the body for `POST /v2/messages/delivery/dry-run`
   /// @param waits whether to wait for busy instances, for the request timeout but at most a minute
-  /// @throws SkepException with the status 409 if the receivers are ambiguous, and with 503 if the
-  ///   server is older than release 0.5
+  /// @throws SkepException with the status 409 if the receivers are ambiguous
   public MessageDelivery ofMessage(Map<String, ?> request, boolean waits) {
     return new MessageDelivery(post("/v2/messages/delivery/dry-run", request, waits));
   }
@@ -78,15 +77,6 @@ public final class ReceiverLookup {
     Duration timeout = client.requestTimeout();
     long waitMs = waits ? Math.min(timeout.toMillis(), MAX_WAIT.toMillis()) : 0;
     ObjectNode body = SkepClient.json().valueToTree(request);
-    try {
-      return client.post(path, body.put("requestTimeout", waitMs), timeout.plusMillis(waitMs));
-    } catch (SkepException e) {
-      // These routes report no missing item. The status lets stored commands outlast an upgrade.
-      if (!e.isRejection(404) && !e.isRejection(405)) throw e;
-      throw new SkepException(
-          503,
-          "Expected a Skep server of release 0.5 or later, but it lacks the route %s. Upgrade the server before the application"
-              .formatted(path));
-    }
+    return client.post(path, body.put("requestTimeout", waitMs), timeout.plusMillis(waitMs));
   }
 }

@@ -87,9 +87,8 @@ class OutboxTest extends OutboxFixture {
     gateway.handler =
         _ ->
             gateway.received.size() < 3
-                ? problem(
-                    409,
-                    "Expected to change user task with key '1', but it waits for a listener of type 'ASSIGNING_LISTENER'")
+                ? new Response(
+                    409, "{\"status\":409,\"detail\":\"busy\",\"code\":\"TASK_LISTENER_RUNNING\"}")
                 : OK;
     outbox.start();
 

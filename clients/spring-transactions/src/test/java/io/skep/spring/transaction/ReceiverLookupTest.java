@@ -62,23 +62,6 @@ class ReceiverLookupTest extends OutboxFixture {
   }
 
   @Test
-  void shouldKeepAMessageUntilAnOlderServerIsUpgraded() {
-    // given
-    gateway.handler = _ -> problem(404, "no such route");
-    commit(Command.deliver("paid", Map.of(), Map.of()));
-    outbox.start();
-    String sql = "select count(*) from skep_outbox where outcome like '%Upgrade the server%'";
-    AWAIT.until("the reason", () -> jdbc.queryForObject(sql, Integer.class) == 1);
-
-    // when
-    gateway.handler = request -> request.path().equals(CORRELATION) ? OK : WAITING;
-    awaitIdle();
-
-    // then
-    assertEquals(1, sentTo(CORRELATION).size());
-  }
-
-  @Test
   void shouldBroadcastSignalsInOrderAfterEarlierCommandsAndDelegates() {
     // given
     var busy = new Response(200, "{\"processInstanceKeys\":[\"" + KEY + "\"]}");

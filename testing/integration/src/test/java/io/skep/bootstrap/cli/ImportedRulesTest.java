@@ -4,7 +4,6 @@ import static io.skep.bootstrap.cli.CliFixture.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import io.skep.cli.Shell.Result;
 import io.skep.cli.StubServer.Handler;
 import io.skep.cli.StubServer.Response;
 import java.io.IOException;
@@ -16,10 +15,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/// The rules of models in exports and imports, also from and to earlier releases.
+/// The rules of models in exports and imports.
 @Tag("slow")
 @Tag("migration")
 class ImportedRulesTest {
@@ -50,17 +47,16 @@ class ImportedRulesTest {
     assertContains("Remove --rules", skep.run("instance import '" + file + "' --rules 0.4").err());
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"0.4", "0.5"})
-  void shouldExportTheRulesOfASourceThatReportsNone(String release) {
-    actAs(release);
-    export();
-    skep.proxy.on("*", skep.forwarding());
-    deleteAll();
+  @Test
+  void shouldRefuseASourceThatReportsNoRules() {
+    Handler real = skep.forwarding();
+    skep.proxy.on(
+        "POST /v2/deployed-files/search",
+        request -> Response.json(200, real.handle(request).body().replaceAll(RULES, "")));
 
-    importModels("");
-
-    assertEquals(List.of(release, release), deployedRules());
+    assertContains(
+        "runs a release before 0.6. Upgrade it first",
+        skep.fails("instance export --models all -o '" + file + "'"));
   }
 
   @Test
@@ -75,34 +71,6 @@ class ImportedRulesTest {
     deleteAll();
     assertFalse(importModels("--rules 0.4").contains("--rules"));
     assertEquals(List.of("0.4", "0.4"), deployedRules());
-  }
-
-  @Test
-  void shouldGiveAnEarlierTargetOnlyTheModelsWithItsRules() {
-    export();
-    deleteAll();
-    actAs("0.5");
-
-    Result result = skep.run("instance import '" + file + "' --models-only");
-
-    assertEquals(1, result.code(), result::toString);
-    assertContains("rules of release 0.4, but this cluster has only those of 0.5", result.out());
-    assertEquals(List.of("rates"), deployed("resourceId"));
-    assertFalse(skep.proxy.sent("POST /v2/deployments").getLast().body().contains("\"rules\""));
-  }
-
-  /// An earlier release reports no rules, and refuses the filters that it does not know.
-  private void actAs(String release) {
-    Handler real = skep.forwarding();
-    skep.proxy.on(
-        "POST /v2/*/search",
-        request -> {
-          if (request.body().contains("\"rules\"")
-              || (release.equals("0.4") && request.body().contains("isWithheld")))
-            return Response.problem(400, "Unknown filter");
-          Response response = real.handle(request);
-          return Response.json(response.status(), response.body().replaceAll(RULES, ""));
-        });
   }
 
   private void export() {

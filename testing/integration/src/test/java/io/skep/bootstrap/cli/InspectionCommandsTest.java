@@ -16,7 +16,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.skep.cli.StubServer.Response;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -342,18 +341,6 @@ class InspectionCommandsTest {
     skep.deploy(process("order", element("userTask", "check", assigned)));
 
     assertWaitsFor("ada to complete the task", skep.start("order"));
-  }
-
-  @Test
-  void shouldShowAnInstanceWithoutReasonsIfTheGatewayIsOlder() {
-    String key = startOrder();
-    skep.proxy.on("GET /v2/process-instances/*/wait-reasons*", _ -> Response.json(404, "{}"));
-
-    var result = skep.run("instance show " + key);
-
-    assertEquals(0, result.code());
-    assertContains("\npay ", result.out());
-    assertContains("does not report wait reasons", result.err());
   }
 
   @Test

@@ -107,7 +107,7 @@ class JobTypeCommandsTest {
     assertContains("'ship (eu)' is paused", skep.ok("worker list"));
     assertEquals("/v2/workers?minutes=15", skep.proxy.sent("GET /v2/workers").getFirst().target());
 
-    skep.proxy.refuse("GET /v2/job-types", 404, "An older gateway has no such route");
+    skep.proxy.refuse("GET /v2/job-types", 403, "Permission denied");
     assertContains("ship (eu)", skep.ok("worker list"));
   }
 

@@ -6,7 +6,6 @@ import static io.skep.bootstrap.cli.Models.element;
 import static io.skep.bootstrap.cli.Models.process;
 import static io.skep.bootstrap.cli.Models.task;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -70,13 +69,5 @@ class NoteCommandsTest {
     assertContains("Reason, by demo:\n  Ordered twice\n", skep.ok("instance show " + instance));
     String reason = "Reason, by demo:\n  Test data\n";
     eventually(() -> assertContains(reason, skep.ok("instance show " + other)));
-  }
-
-  @Test
-  void shouldShowAnInstanceWhileABrokerKnowsNoNotes() {
-    skep.proxy.refuse("POST /v2/notes/search", 501, "Upgrade");
-
-    assertFalse(skep.ok("instance show " + instance).contains("Upgrade"));
-    assertContains("Upgrade", skep.fails("note list " + instance));
   }
 }

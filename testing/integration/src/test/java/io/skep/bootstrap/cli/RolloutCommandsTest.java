@@ -75,10 +75,10 @@ class RolloutCommandsTest {
   }
 
   @Test
-  void shouldNameTheCommandsForProcessesIfTheServerHasNoReleases() throws IOException {
+  void shouldNameTheCommandsForProcessesIfTheReleaseCannotBeRead() throws IOException {
     stageSecondVersion();
     String key = skep.single("release list", "deploymentKey");
-    skep.proxy.on("GET /v2/releases/" + key, _ -> Response.problem(404, "No such route"));
+    skep.proxy.on("GET /v2/releases/" + key, _ -> Response.problem(403, "Permission denied"));
 
     assertContains(
         "Next:\n  skep process set-rollout order --version 2 --percent 5\n",
@@ -99,16 +99,6 @@ class RolloutCommandsTest {
     assertEquals(List.of(), skep.list("process list-rollouts --tenant <default>", "tenantId"));
     skep.ok("process promote order --version 1 --tenant eu");
     assertEquals(1, startedVersion("--tenant eu"));
-  }
-
-  @Test
-  void shouldNotReportAStagingThatAnEarlierReleaseWouldIgnore() throws IOException {
-    skep.proxy.once("GET /v2/rollouts", _ -> Response.problem(404, "No such route"));
-    assertContains("Nothing was deployed", skep.fails(staging(Models.ORDER)));
-    assertEquals(List.of(), skep.proxy.sent("POST /v2/deployments"));
-
-    skep.proxy.once("POST /v2/deployments", _ -> Response.json(200, "{\"deployments\": []}"));
-    assertContains("without staging them", skep.fails(staging(Models.ORDER)));
   }
 
   private Result deployPlain(String model, String options) throws IOException {
@@ -135,35 +125,6 @@ class RolloutCommandsTest {
     assertEquals(4, startedVersion(""));
     skep.ok("release rollback " + parse(ending.out()).get("deploymentKey").asText());
     assertEquals(1, startedVersion(""));
-  }
-
-  @Test
-  void shouldFindTheEndedRolloutItselfIfTheServerHasNoReleases() throws IOException {
-    stageSecondVersion();
-    skep.ok("process set-rollout order --percent 5");
-    skep.proxy.on("GET /v2/staging-policies", _ -> Response.problem(404, "No such route"));
-    skep.proxy.once("POST /v2/deployments", skep.patched("{'warnings':[]}"));
-
-    assertEquals(
-        """
-        Warning: this deployment has ended the rollout of version 2 of order. Version 3 gets all new instances. To return to the earlier default:
-          skep process rollback order --to-version 1
-        """,
-        deployPlain(process("order", task("bill")), "").err());
-  }
-
-  @Test
-  void shouldDeployIfTheServerCannotListRollouts() throws IOException {
-    skep.proxy.on("GET /v2/staging-policies", _ -> Response.problem(404, "No such route"));
-    skep.proxy.once("GET /v2/rollouts", _ -> Response.problem(404, "No such route"));
-    assertEquals("", deployPlain(Models.ORDER, "").err());
-
-    skep.proxy.once("GET /v2/rollouts", _ -> Response.problem(503, "No leader"));
-    assertContains(
-        "cannot check whether this deployment has ended a rollout. No leader",
-        deployPlain(TAGGED, "").err());
-
-    assertEquals(2, startedVersion(""));
   }
 
   @Test

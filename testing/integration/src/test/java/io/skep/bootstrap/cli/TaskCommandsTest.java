@@ -134,10 +134,8 @@ class TaskCommandsTest {
   void shouldSayWhyATaskWithAJobDoesNotTakeAChange() {
     skep.deploy(process("order", "<userTask id='approve'/>"));
     String job = createTask("");
-    // Brokers of an earlier version cannot assign such a task.
-    skep.proxy.refuse("POST /v2/user-tasks/*/assignment", 404, "no such user task");
 
-    assertContains(job + " is job-based", skep.fails("task claim " + job + " bob"));
+    assertContains(job + " is job-based", skep.fails("task set " + job + " --priority 80"));
   }
 
   @Test

@@ -19,8 +19,6 @@ import java.util.List;
 
 /// Reads a conversion request, runs the converter and writes its results.
 final class ConversionCall {
-  /// The user agent of the Spring libraries up to release 0.5.
-  private static final String EARLIER_STARTER = "skep-spring";
 
   private ConversionCall() {}
 
@@ -35,9 +33,6 @@ final class ConversionCall {
     if (files.isEmpty()) throw body.missing("files");
     ConversionOptions options = options(body);
     body.refuseRest();
-    // An application converts its files at every start. After an upgrade of only the server, it
-    // must get the same bytes, or its restart would deploy new versions with other results.
-    if (EARLIER_STARTER.equals(request.header("user-agent"))) options = options.withoutTypeChecks();
 
     long bytes = checkedFootprint(files);
     HeapBudget room = request.room();

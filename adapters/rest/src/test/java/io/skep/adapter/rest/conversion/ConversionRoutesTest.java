@@ -114,10 +114,8 @@ class ConversionRoutesTest {
     assertTrue(problem.detail().contains(message), problem.detail());
   }
 
-  @ParameterizedTest
-  @CsvSource({"skep-spring, number(string(n))", "skep-spring/0.6, assert(", "curl/8, assert("})
-  void shouldCheckTheTypesOfColumnsExceptForAnEarlierStarter(String agent, String expected)
-      throws Exception {
+  @Test
+  void shouldCheckTheTypesOfColumns() throws Exception {
     // given
     String table =
         """
@@ -129,12 +127,11 @@ class ConversionRoutesTest {
     String body = "{\"starter\":true,\"files\":[%s]}".formatted(file("t.dmn", table));
 
     // when
-    JsonNode files =
-        convert(body, (name, _) -> new ProcessReader.Document(ResourceKind.FILE, name, ""), agent);
+    JsonNode files = convert(body);
 
     // then
     String result = content(files.at("/files/0/results/0"));
-    assertTrue(result.contains("<text>" + expected), result);
+    assertTrue(result.contains("<text>assert("), result);
   }
 
   @Test
@@ -159,15 +156,9 @@ class ConversionRoutesTest {
   }
 
   private static JsonNode convert(String body, ProcessReader reader) throws Exception {
-    return convert(body, reader, null);
-  }
-
-  private static JsonNode convert(String body, ProcessReader reader, String agent)
-      throws Exception {
     var table = new RouteTable();
     new ConversionRoutes(reader).addTo(table);
-    var head =
-        RequestHead.of("POST", "/v2/conversions", name -> name.equals("user-agent") ? agent : null);
+    var head = RequestHead.of("POST", "/v2/conversions", _ -> null);
     var request =
         new Request(
             head, Map.of(), Map.of(), body.getBytes(UTF_8), Caller.ANYBODY, TenantScope.OFF);
