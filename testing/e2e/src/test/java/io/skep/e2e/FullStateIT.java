@@ -126,7 +126,6 @@ class FullStateIT {
         .with("ZEEBE_BROKER_CLUSTER_PARTITIONSCOUNT", PARTITIONS)
         .with("ZEEBE_BROKER_CLUSTER_REPLICATIONFACTOR", 1)
         .with("SKEP_BROKER_STATE_RESIDENTINSTANCES", 1_000)
-        .with("SKEP_BROKER_HISTORY_FROMSTART", true)
         .withLongRequestTimeout();
   }
 

@@ -45,10 +45,7 @@ class LimitsIT {
   @TempDir Path directory;
 
   private SkepProcess smallBroker() {
-    return SkepProcess.broker(directory)
-        .with("SKEP_MEMORY", "256m")
-        .with("SKEP_BROKER_HISTORY_FROMSTART", true)
-        .withLongRequestTimeout();
+    return SkepProcess.broker(directory).with("SKEP_MEMORY", "256m").withLongRequestTimeout();
   }
 
   @Test

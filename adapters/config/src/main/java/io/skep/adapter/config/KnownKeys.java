@@ -99,7 +99,14 @@ final class KnownKeys {
       Lists.concat(
           harmless("SKEP_LOG_LEVEL and ZEEBE_LOG_LEVEL set the log level", "zeebe.log.*"),
           harmless("This is a client setting", "zeebe.client.*"),
-          harmless("Use skep restore to restore a backup", "zeebe.restore.*"));
+          harmless("Use skep restore to restore a backup", "zeebe.restore.*"),
+          harmless(
+              "An enabled history is always recorded from the start",
+              "skep.broker.history.fromStart"),
+          refused(
+              OFF,
+              "Make your clients omit null and empty properties from the filters of changes",
+              "skep.gateway.batch.ignoreNulls"));
 
   private KnownKeys() {}
 

@@ -285,7 +285,7 @@ final class Reference {
     var text =
         new StringBuilder(
             """
-            ## Keys of Zeebe that are not supported
+            ## Keys that are not supported
 
             | Key | Explanation | Effect if set |
             |---|---|---|

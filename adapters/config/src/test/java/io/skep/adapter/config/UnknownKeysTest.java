@@ -24,6 +24,16 @@ class UnknownKeysTest {
   }
 
   @ParameterizedTest
+  @EnumSource(Role.class)
+  void shouldStopIfClientsMayRelyOnIgnoredNulls(Role role) {
+    // when
+    String problem = given.yaml("skep.gateway.batch.ignoreNulls: true").problem(role);
+
+    // then
+    assertTrue(problem.contains("Make your clients omit null"), problem);
+  }
+
+  @ParameterizedTest
   @CsvSource({
     "zeebe.broker.netwrk.host, zeebe.broker.network.host",
     "zeebe.broker.cluster.clustersiez, zeebe.broker.cluster.clusterSize",

@@ -5048,13 +5048,10 @@ components:
       required: [items]
       properties:
         items: {type: array, items: {$ref: '#/components/schemas/ElementStatistics'}}
-        page: {$ref: '#/components/schemas/FoundPage', deprecated: true, description: 'Never sent, because the response contains all items.', x-extension: true}
     ElementStatisticsRequest:
       type: object
       properties:
         filter: {$ref: '#/components/schemas/ProcessInstanceFilter'}
-        sort: {type: array, items: {$ref: '#/components/schemas/SortOrder'}, deprecated: true, description: 'Validated as in the process instance search, but has no effect.'}
-        page: {$ref: '#/components/schemas/Page', deprecated: true, description: 'Has no effect, because the response contains all items.'}
         excludeMultiInstanceBodies: {type: boolean, description: 'Counts only the items of a multi-instance activity, and not also its body, which has the same element ID. An active body still counts if it has an incident or no active item, as while a listener runs.', x-extension: true}
     ElementWithVariables:
       type: object
@@ -6853,7 +6850,6 @@ components:
       required: [items]
       properties:
         items: {type: array, items: {$ref: '#/components/schemas/SequenceFlow'}}
-        page: {$ref: '#/components/schemas/FoundPage', deprecated: true, description: 'Never sent, because the response contains all items.', x-extension: true}
     ResolveIncidentRequest:
       type: object
       properties:

@@ -21,13 +21,6 @@ public final class HistoryKeys {
           "Whether process instances and their related data are searchable. See"
               + " [History](../operate/history.md)");
 
-  static final Key<Boolean> FROM_START =
-      Key.of(
-          "skep.broker.history.fromStart",
-          ValueType.bool(),
-          "true",
-          "Has no effect: an enabled history is always recorded from the broker's start");
-
   static final Key<Duration> KEEP_FOR =
       Key.of(
           "skep.broker.history.keepFor",
@@ -131,7 +124,6 @@ public final class HistoryKeys {
   public static final List<Key<?>> ALL =
       List.of(
           ENABLED,
-          FROM_START,
           KEEP_FOR,
           FOLLOW_CONTROLLED_CLOCK,
           KEEP_INSTANCES,

@@ -81,13 +81,6 @@ public final class RestKeys {
           "false",
           "Whether the port of the REST API also serves [Camunda 7's REST API](engine-rest.md) for external task workers and simple clients");
 
-  static final Key<Boolean> BATCH_IGNORES_NULLS =
-      Key.of(
-          "skep.gateway.batch.ignoreNulls",
-          bool(),
-          "false",
-          "Whether the filter of a batch operation or a restart [ignores](rest.md#safeguards) `null` and `[]` beside any condition, as in release 0.4. For clients that cannot omit unset properties. A script that lacks a `businessId` then changes all instances that its other conditions select");
-
   static final Key<List<String>> STRICT_USER_AGENTS =
       Key.of(
           "skep.gateway.strictUserAgents",
@@ -114,7 +107,6 @@ public final class RestKeys {
           FORM_HOSTS,
           MCP_ENABLED,
           ENGINE_REST_ENABLED,
-          BATCH_IGNORES_NULLS,
           STRICT_USER_AGENTS);
 
   private RestKeys() {}
@@ -162,7 +154,6 @@ public final class RestKeys {
         Objects.requireNonNullElse(configuration.of(FORM_HOSTS), List.of()),
         configuration.of(MCP_ENABLED),
         configuration.of(ENGINE_REST_ENABLED),
-        configuration.of(BATCH_IGNORES_NULLS),
         configuration.of(TracingKeys.LINK, ""),
         strictUserAgents(configuration),
         configuration.manual());

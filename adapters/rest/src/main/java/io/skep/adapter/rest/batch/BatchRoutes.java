@@ -45,20 +45,14 @@ public final class BatchRoutes implements RouteTable.Source {
   private final Batches batches;
   private final BatchStart start;
   private final BatchDryRunCall dryRun;
-  private final ChangeFilterReader filters;
 
   @Inject
   public BatchRoutes(
-      BatchSelection selection,
-      Batches batches,
-      BatchStart start,
-      BatchDryRunCall dryRun,
-      ChangeFilterReader filters) {
+      BatchSelection selection, Batches batches, BatchStart start, BatchDryRunCall dryRun) {
     this.selection = selection;
     this.batches = batches;
     this.start = start;
     this.dryRun = dryRun;
-    this.filters = filters;
   }
 
   @Override
@@ -168,7 +162,7 @@ public final class BatchRoutes implements RouteTable.Source {
   }
 
   private CompletionStage<Response> updateJobs(Request request, Run run) {
-    ChangeFilter filter = filters.read(Entity.JOB, request, "changeset");
+    ChangeFilter filter = ChangeFilterReader.read(Entity.JOB, request, "changeset");
     SearchReader.checkNames(
         needed(ReadCall.body(request), "changeset"),
         Set.of("retries", "timeout", "priority"),
@@ -182,12 +176,12 @@ public final class BatchRoutes implements RouteTable.Source {
   }
 
   private CompletionStage<Response> rescheduleTimers(Request request, Run run) {
-    ChangeFilter filter = filters.read(Entity.TIMER, request, "dueDate", "shiftBy");
+    ChangeFilter filter = ChangeFilterReader.read(Entity.TIMER, request, "dueDate", "shiftBy");
     return run.of(request, BatchWork.rescheduling(TimerRoutes.change(request.body())), filter);
   }
 
   private CompletionStage<Response> triggerTimers(Request request, Run run) {
-    ChangeFilter filter = filters.read(Entity.TIMER, request);
+    ChangeFilter filter = ChangeFilterReader.read(Entity.TIMER, request);
     return run.of(request, BatchWork.of(BatchType.TRIGGER_TIMER), filter);
   }
 
@@ -224,7 +218,7 @@ public final class BatchRoutes implements RouteTable.Source {
   // ---- the request
 
   private ChangeFilter filter(Request request, String... others) {
-    return filters.read(Entity.PROCESS_INSTANCE, request, others);
+    return ChangeFilterReader.read(Entity.PROCESS_INSTANCE, request, others);
   }
 
   private static String[] with(String name, String[] others) {

@@ -21,13 +21,11 @@ public final class DeletionRoutes implements RouteTable.Source {
 
   private final BatchSelection selection;
   private final BatchStart start;
-  private final ChangeFilterReader filters;
 
   @Inject
-  public DeletionRoutes(BatchSelection selection, BatchStart start, ChangeFilterReader filters) {
+  public DeletionRoutes(BatchSelection selection, BatchStart start) {
     this.selection = selection;
     this.start = start;
-    this.filters = filters;
   }
 
   @Override
@@ -63,6 +61,6 @@ public final class DeletionRoutes implements RouteTable.Source {
   }
 
   private ChangeFilter decisions(Request request) {
-    return filters.read(Entity.DECISION_INSTANCE, request);
+    return ChangeFilterReader.read(Entity.DECISION_INSTANCE, request);
   }
 }

@@ -43,18 +43,13 @@ public final class IncidentBatchRoutes implements RouteTable.Source {
   private final BatchSelection selection;
   private final BatchStart start;
   private final IncidentVariables variables;
-  private final ChangeFilterReader filters;
 
   @Inject
   public IncidentBatchRoutes(
-      BatchSelection selection,
-      BatchStart start,
-      IncidentVariables variables,
-      ChangeFilterReader filters) {
+      BatchSelection selection, BatchStart start, IncidentVariables variables) {
     this.selection = selection;
     this.start = start;
     this.variables = variables;
-    this.filters = filters;
   }
 
   @Override
@@ -117,11 +112,11 @@ public final class IncidentBatchRoutes implements RouteTable.Source {
   }
 
   private ChangeFilter filterOfResolution(Request request) {
-    return filters.readOfIncidents(request, ConfirmedIncidents.EXPECTED, CURRENT_INPUTS);
+    return ChangeFilterReader.readOfIncidents(request, ConfirmedIncidents.EXPECTED, CURRENT_INPUTS);
   }
 
   private ChangeFilter filterOfUpdate(Request request) {
-    return filters.readOfIncidents(
+    return ChangeFilterReader.readOfIncidents(
         request, ConfirmedIncidents.EXPECTED, "name", "value", "expression", "retry");
   }
 

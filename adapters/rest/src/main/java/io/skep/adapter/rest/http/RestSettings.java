@@ -28,7 +28,6 @@ import java.util.List;
 ///   `https://*.example.com`; empty for none
 /// @param mcpEnabled whether the routes under `/mcp` are served
 /// @param engineRestEnabled whether the routes under `/engine-rest` are served
-/// @param batchIgnoresNulls whether the filter of a change may have nulls beside any condition
 /// @param traceLink where a browser finds a trace, with `{traceId}` in it; empty if that is not
 ///   known
 /// @param strictUserAgents the beginnings of the user agents that get the strict view of the API
@@ -50,7 +49,6 @@ public record RestSettings(
     List<String> formHosts,
     boolean mcpEnabled,
     boolean engineRestEnabled,
-    boolean batchIgnoresNulls,
     String traceLink,
     List<String> strictUserAgents,
     Path manual) {

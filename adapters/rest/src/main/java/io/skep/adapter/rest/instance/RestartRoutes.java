@@ -28,12 +28,10 @@ public final class RestartRoutes implements RouteTable.Source {
   };
 
   private final Restarts restarts;
-  private final ChangeFilterReader filters;
 
   @Inject
-  RestartRoutes(Restarts restarts, ChangeFilterReader filters) {
+  RestartRoutes(Restarts restarts) {
     this.restarts = restarts;
-    this.filters = filters;
   }
 
   @Override
@@ -58,7 +56,7 @@ public final class RestartRoutes implements RouteTable.Source {
   }
 
   private ChangeFilter filter(Request request) {
-    return filters.read(Entity.PROCESS_INSTANCE, request, OF_PLAN);
+    return ChangeFilterReader.read(Entity.PROCESS_INSTANCE, request, OF_PLAN);
   }
 
   private CompletionStage<Response> preview(Request request) {

@@ -19,20 +19,19 @@ public record ChangeFilter(Condition condition, ExpectedCount expected) {
   public static final String EXPECTED_COUNT = "expectedCount";
 
   /// See [ChangeFilterReader].
-  static ChangeFilter of(
-      Entity entity, @Nullable JsonNode body, boolean ignoresNulls, String... others) {
+  static ChangeFilter of(Entity entity, @Nullable JsonNode body, String... others) {
     if (body == null) throw noFilter();
-    return read(entity, body, false, ignoresNulls, others);
+    return read(entity, body, false, others);
   }
 
   /// Reads the body of an erasure, which accepts no empty part at all.
   public static ChangeFilter ofErasure(@Nullable JsonNode body) {
     if (body == null) throw noFilter();
-    return read(Entity.PROCESS_INSTANCE, body, true, false);
+    return read(Entity.PROCESS_INSTANCE, body, true);
   }
 
   private static ChangeFilter read(
-      Entity entity, JsonNode body, boolean isErasure, boolean ignoresNulls, String... others) {
+      Entity entity, JsonNode body, boolean isErasure, String... others) {
     JsonNode filter = body.path("filter");
     boolean isAll = body.has("all") && ValueReader.flag(body.get("all"), "all");
     if (!filter.isObject() && !(isAll && filter.isMissingNode())) throw noFilter();
@@ -42,7 +41,7 @@ public record ChangeFilter(Condition condition, ExpectedCount expected) {
     Condition condition = new FilterReader(entity).read(filter, "filter");
     long most = Long.MAX_VALUE;
     if (isErasure) EmptyParts.OF_ERASURE.check(filter);
-    else most = EmptyParts.checkChange(entity, filter, isAll, ignoresNulls);
+    else most = EmptyParts.checkChange(entity, filter, isAll);
     if (body.has("all") && isAll != filter.valueStream().allMatch(ComparisonReader::isNothing))
       throw Problem.invalid(
           "Expected either a filter with conditions or 'all': true, but got "

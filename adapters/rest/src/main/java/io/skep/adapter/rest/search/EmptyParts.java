@@ -43,19 +43,14 @@ record EmptyParts(boolean ignoresLists, boolean ignoresAll, boolean isErasure) {
   ///
   /// @param filter one that [FilterReader] accepts
   /// @param isAll whether the request says that it means all items
-  /// @param ignoresNulls whether the operator allows unset properties in every filter
   /// @return how many items it may select at most
   /// @throws Problem if a part has no value
-  static long checkChange(Entity entity, JsonNode filter, boolean isAll, boolean ignoresNulls) {
+  static long checkChange(Entity entity, JsonNode filter, boolean isAll) {
     // The client's filters of these have no list by which to recognize it.
     boolean isUnknown = entity == Entity.JOB || entity == Entity.DECISION_INSTANCE;
     var usual = new EmptyParts(hasLists(filter) || isUnknown, false, false);
-    // A lone null is a missing value even then.
-    boolean isAllowed =
-        ignoresNulls
-            && (hasLists(filter) || !filter.valueStream().allMatch(ComparisonReader::isNothing));
     try {
-      (isAll || isAllowed || namesKeys(filter) ? IGNORED : usual).check(filter);
+      (isAll || namesKeys(filter) ? IGNORED : usual).check(filter);
       return Long.MAX_VALUE;
     } catch (Problem refusal) {
       // A business ID names an instance too, but only if no other instance has the same.

@@ -15,6 +15,7 @@ import io.skep.port.in.access.Operation;
 import io.skep.port.in.query.InstanceStatistics;
 import jakarta.inject.Inject;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -69,6 +70,7 @@ public final class ElementCounts implements RouteTable.Source {
     long key = request.key("key");
     JsonNode body = ReadCall.body(request);
     boolean withoutBodies = takeFlag(body, "excludeMultiInstanceBodies");
+    if (body instanceof ObjectNode) SearchReader.checkNames(body, Set.of("filter"), "");
     Condition filter = SearchReader.filter(Entity.PROCESS_INSTANCE, body);
     boolean hasState = body != null && body.path("filter").has("state");
     var counts =

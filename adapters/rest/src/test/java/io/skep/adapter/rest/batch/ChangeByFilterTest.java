@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.adapter.rest.http.TestClient;
-import io.skep.adapter.rest.search.ChangeFilterReader;
 import io.skep.adapter.rest.search.SearchFixture;
 import io.skep.domain.view.Entity;
 import java.util.List;
@@ -22,7 +21,7 @@ class ChangeByFilterTest {
       "'tags':[],'variables':null,'state':null,'startDate':null,'endDate':null,'tenantId':null,"
           + "'hasIncident':null,'elementId':null,'processDefinitionKey':null";
 
-  private SearchFixture api = withTwoInstances(new SearchFixture());
+  private final SearchFixture api = withTwoInstances(new SearchFixture());
 
   private static SearchFixture withTwoInstances(SearchFixture api) {
     for (long key : List.of(K + 10, K + 20)) {
@@ -204,15 +203,10 @@ class ChangeByFilterTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"'businessId':null", "'tags':[]", "'businessId':null,'$or':null," + UNSET})
-  void shouldIgnoreUnsetPropertiesBesideAnyConditionIfThatIsConfigured(String unset) {
+  void shouldRefuseUnsetPropertiesBesideACondition(String unset) {
     String body = "{'filter':{'processDefinitionId':{'$eq':'ship','$like':null}," + unset + "}}";
+
     assertRefused(400, "to have a value", post(CANCEL, body));
-
-    api = withTwoInstances(new SearchFixture(new ChangeFilterReader(true)));
-
-    assertRefused(400, "to have a value", post(CANCEL, "{'filter':{'businessId':null}}"));
-    assertTrue(post(CANCEL, body).startsWith("200 "));
-    assertEquals(1, api.batches.getLast().items().size());
   }
 
   @Test

@@ -62,7 +62,6 @@ public final class FakeEngine implements CommandGateway, JobActivation {
             List.of(),
             false,
             false,
-            false,
             "",
             List.of(),
             Path.of("manual"));

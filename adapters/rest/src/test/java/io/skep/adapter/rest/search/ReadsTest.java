@@ -271,6 +271,7 @@ class ReadsTest {
         items.toString());
     assertEquals(6, api.json(call).at("/items/0/active").intValue());
     assertThrows(Problem.class, () -> api.json(call, "{'excludeMultiInstanceBodies':'yes'}"));
+    assertThrows(Problem.class, () -> api.json(call, "{'page':{'limit':1}}"));
   }
 
   private static Object[] body(String state, boolean hasIncident) {

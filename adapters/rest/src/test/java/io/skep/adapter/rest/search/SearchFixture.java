@@ -59,10 +59,6 @@ public final class SearchFixture {
   private TenantScope tenants = TenantScope.OFF;
 
   public SearchFixture() {
-    this(new ChangeFilterReader(false));
-  }
-
-  public SearchFixture(ChangeFilterReader filters) {
     ResponseValidation.allowIncompleteItems();
     var recorded = new RecordedBatches(batches);
     var start = new BatchStart(cluster.selection, recorded);
@@ -85,9 +81,8 @@ public final class SearchFixture {
                 start,
                 new BatchDryRunCall(
                     cluster.selection,
-                    (work, items, tenantIds) -> dryRuns.tryOut(work, items, tenantIds)),
-                filters),
-            new DeletionRoutes(cluster.selection, start, filters),
+                    (work, items, tenantIds) -> dryRuns.tryOut(work, items, tenantIds))),
+            new DeletionRoutes(cluster.selection, start),
             new VariableNameRoutes(cluster.queries),
             new ElementCounts(cluster.instances),
             new InstanceCounts(cluster.instances),
