@@ -13,7 +13,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /// What the arguments ask for. Read by hand: a library for it takes longer to load than the rest of
@@ -85,25 +84,22 @@ public record CommandLine(Task task, Role role, List<Path> configFiles, List<Str
           "Usage: skep help [NOUN] [VERB]\nLists the commands, the verbs of a noun, or the options of a command.\n\n"
               + PLAIN_OPTIONS;
       case "restore" -> RestoreArguments.restoreHelp() + OPTIONS;
-      case "backup", "backups" -> RestoreArguments.verifyHelp() + OPTIONS;
+      case "backup" -> RestoreArguments.verifyHelp() + OPTIONS;
       default -> GENERAL_HELP.formatted(CommandHelp.overview());
     };
   }
-
-  /// The noun, and the earlier name of its commands.
-  private static final Set<String> BACKUP = Set.of("backup", "backups");
 
   /// Whether the arguments begin with `backup verify`, which needs the server's code although the
   /// other verbs of `backup` belong to the client.
   public static boolean isVerification(List<String> arguments) {
     return arguments.size() >= 2
-        && BACKUP.contains(arguments.getFirst())
+        && arguments.getFirst().equals("backup")
         && arguments.get(1).equals("verify");
   }
 
   /// The `--KEY=VALUE` arguments of `skep backup`, which configure the store that it reads.
   public static List<String> storeSettings(List<String> arguments) {
-    if (!BACKUP.contains(arguments.getFirst())) return List.of();
+    if (!arguments.getFirst().equals("backup")) return List.of();
     return arguments.stream().filter(each -> each.matches("(?s)--\\w+\\.[^=]+=.*")).toList();
   }
 
@@ -149,6 +145,8 @@ public record CommandLine(Task task, Role role, List<Path> configFiles, List<Str
         settings.add(argument.substring(2));
         own.add(argument);
       } else if (argument.startsWith("-")) {
+        if (!words.isEmpty() && !isVerification(words) && !isCommand(words.getFirst()))
+          throw unknown(words);
         throw new UsageException(
             "Unknown option %s. Use --config, --KEY=VALUE or --help".formatted(argument));
       } else {
@@ -178,8 +176,7 @@ public record CommandLine(Task task, Role role, List<Path> configFiles, List<Str
       throw new UsageException("Add a command, such as broker, deploy, start or instance list");
     }
     String command = words.getFirst();
-    if (!command.equals("train") && !CommandNames.OF_THE_PROGRAM.contains(command))
-      throw unknown(words);
+    if (!isCommand(command)) throw unknown(words);
     if (command.equals("help")) return of(Task.SHOW_HELP);
     boolean isConfig = command.equals("config");
     if (words.size() > (isConfig ? 2 : 1)) {
@@ -209,12 +206,9 @@ public record CommandLine(Task task, Role role, List<Path> configFiles, List<Str
   private static UsageException unknown(List<String> words) {
     String typed = words.getFirst();
     List<String> names =
-        Stream.of(
+        Stream.concat(
                 CommandNames.OF_THE_PROGRAM.stream(),
-                CommandNames.all().stream().map(CommandEntry::head),
-                CommandNames.all().stream().map(CommandEntry::earlierName))
-            .flatMap(each -> each)
-            .filter(name -> !name.isEmpty())
+                CommandNames.all().stream().map(CommandEntry::head))
             .toList();
     Optional<String> later = words.stream().filter(names::contains).findFirst();
     List<String> nouns =
@@ -231,17 +225,15 @@ public record CommandLine(Task task, Role role, List<Path> configFiles, List<Str
             .min(Comparator.comparingInt(name -> Distance.between(name, typed)));
     if (nearest.isPresent() && !names.contains(typed))
       return new UsageException(
-          "Unknown command '%s'. Did you mean '%s'?".formatted(typed, currentName(nearest.get())));
+          "Unknown command '%s'. Did you mean '%s'?".formatted(typed, nearest.get()));
     return new UsageException(
         later
             .map("Put '%s' first, and its options after it"::formatted)
             .orElse("Unknown command '%s'".formatted(typed)));
   }
 
-  private static String currentName(String word) {
-    List<CommandEntry> successors = CommandNames.ofEarlierName(word);
-    boolean isCurrent = successors.isEmpty() || !CommandNames.ofNoun(word).isEmpty();
-    return isCurrent ? word : successors.getFirst().name();
+  private static boolean isCommand(String word) {
+    return word.equals("train") || CommandNames.OF_THE_PROGRAM.contains(word);
   }
 
   private static CommandLine of(Task task) {

@@ -57,11 +57,8 @@ public final class Scale implements Runnable {
   @Override
   public void run() {
     boolean isChange = added != null || removed != null || partitions != null || replicas != null;
-    if (cancel && (isChange || dryRun))
-      throw new Problem(
-          "Use --cancel without another change or --dry-run. Run them as separate commands");
     if (cancel) cancel();
-    if (isChange || dryRun) change();
+    if (isChange) change();
     else show(follow());
   }
 
@@ -93,7 +90,7 @@ public final class Scale implements Runnable {
       throw new Problem("Change %s was canceled before it completed".formatted(plan.changeId()));
   }
 
-  /// Node IDs are sent as numbers, which earlier releases require.
+  /// The API takes a node ID as a number, and a name as a text.
   static @Nullable List<Object> ids(@Nullable List<String> brokers) {
     if (brokers == null) return null;
     return brokers.stream()

@@ -2,7 +2,6 @@ package io.skep.cli.connection;
 
 import io.skep.api.model.ModelElement;
 import io.skep.api.model.ProcessInstance;
-import io.skep.cli.output.EarlierName;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
 import java.util.HashMap;
@@ -10,7 +9,7 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 
 /// Labels elements in tables as `Name (id)`. The ID stays, because options such as `--element` take
-/// it. Scripts that use an [EarlierName] get only the ID.
+/// it.
 public final class ElementLabels {
   private final Server server;
   private final boolean isWanted;
@@ -20,7 +19,7 @@ public final class ElementLabels {
 
   public ElementLabels(Server server, Output output) {
     this.server = server;
-    isWanted = !output.isJson() && !EarlierName.isUsed();
+    isWanted = !output.isJson();
   }
 
   /// Returns only the ID if the element has no other name, or the caller may not read the model.
@@ -47,8 +46,8 @@ public final class ElementLabels {
   private Map<String, String> read(String processDefinitionKey) {
     var found = new HashMap<String, String>();
     try {
-      for (var model : ModelDescriptions.find(server, processDefinitionKey).stream().toList())
-        for (ModelElement each : model.elements()) found.put(each.elementId(), each.name());
+      for (ModelElement each : ModelDescriptions.of(server, processDefinitionKey).elements())
+        found.put(each.elementId(), each.name());
     } catch (Problem.Refusal _) {
       // The list is still useful with IDs.
     }
