@@ -9,6 +9,9 @@ public enum Feature {
   /// `exp` and `log` return the results of the FEEL library.
   LIBRARY_EXP_AND_LOG(2),
 
+  /// A deployment may have other files than BPMN, and the elements that release 0.1 refused.
+  MORE_FILES_AND_ELEMENTS(2),
+
   /// Jobs of execution listeners have the listener's headers.
   LISTENER_HEADERS(2),
 

@@ -58,15 +58,15 @@ public final class BpmnFile {
     boolean wereFlowsUnlisted = DesignChecks.listFlows(outlines, problems);
     List<ProcessModel> processes = compile(model, outlines, problems);
 
-    var unpublished = new Problems();
-    for (var outline : outlines) problems.check(() -> Extensions.checkThrown(outline, unpublished));
-    for (var outline : outlines) EnumAttributes.checkNamespaces(outline, unpublished);
+    Problems sinceLogic2 = problems.sinceLogic2();
+    for (var outline : outlines) problems.check(() -> Extensions.checkThrown(outline, sinceLogic2));
+    for (var outline : outlines) EnumAttributes.checkNamespaces(outline, sinceLogic2);
     var foreign = new Problems();
     ForeignExtensions.check(BpmnXml.root(model), foreign);
     if (!problems.isEmpty()) {
       // That a model is for another engine explains the rest.
       foreign.addAll(problems);
-      foreign.addAll(unpublished);
+      foreign.addAll(sinceLogic2);
       return new Unreadable(ConversionHint.before(foreign.text(content), BpmnXml.root(model)));
     }
 
@@ -74,15 +74,12 @@ public final class BpmnFile {
     if (!foreign.isEmpty())
       objections.add(
           new Objection(3, ConversionHint.before(foreign.text(content), BpmnXml.root(model))));
-    if (!unpublished.isEmpty()) objections.add(new Objection(2, unpublished.text(content)));
+    if (!sinceLogic2.isEmpty()) objections.add(new Objection(2, sinceLogic2.text(content)));
     Problems secrets = misplacedSecrets(outlines);
     if (!secrets.isEmpty())
       objections.add(new Objection(Feature.SECRETS.sinceLogic(), secrets.text(content)));
     var retries = new Problems();
-    boolean limitsTimeouts = false;
-    for (var outline : outlines)
-      for (var policy : RetryReader.read(outline, retries).values())
-        limitsTimeouts |= policy.maxTimeouts() > 0;
+    for (var outline : outlines) RetryReader.read(outline, retries);
     if (!retries.isEmpty())
       objections.add(new Objection(Feature.RETRY_POLICIES.sinceLogic(), retries.text(content)));
     var camunda7 = new Problems();
@@ -102,23 +99,21 @@ public final class BpmnFile {
     for (var outline : outlines) TargetTimeCheck.check(outline, targetTimes);
     if (!targetTimes.isEmpty())
       objections.add(new Objection(Feature.TARGET_TIMES.sinceLogic(), targetTimes.text(content)));
-    int firstLogic = firstLogic(outlines, limitsTimeouts, wereFlowsUnlisted, sinceLogic);
+    int firstLogic = firstLogic(outlines, wereFlowsUnlisted, sinceLogic);
     return new Readable(processes, objections, firstLogic, problems.underRules(content));
   }
 
   /// The first logic version that takes the file.
   private static int firstLogic(
-      List<ProcessOutline> outlines,
-      boolean limitsTimeouts,
-      boolean wereFlowsUnlisted,
-      int parsedSince) {
+      List<ProcessOutline> outlines, boolean wereFlowsUnlisted, int parsedSince) {
     if (outlines.stream().anyMatch(ProcessOutline::hasFlowsOutsideTheirScope))
       return Feature.FLOWS_OUTSIDE_THEIR_SCOPE.sinceLogic();
     if (outlines.stream().anyMatch(ProcessOutline::hasBoundaryEventsWithoutFlows))
       return Feature.BOUNDARY_EVENTS_WITHOUT_FLOWS.sinceLogic();
-    if (limitsTimeouts) return Feature.JOB_TIMEOUTS.sinceLogic();
-    boolean hasLater = outlines.stream().anyMatch(Extensions::hasLater);
-    return wereFlowsUnlisted ? 3 : hasLater ? 2 : parsedSince;
+    if (wereFlowsUnlisted) return 3;
+    return outlines.stream().allMatch(FormerSupport::accepts)
+        ? parsedSince
+        : Feature.MORE_FILES_AND_ELEMENTS.sinceLogic();
   }
 
   private static Problems misplacedSecrets(List<ProcessOutline> outlines) {

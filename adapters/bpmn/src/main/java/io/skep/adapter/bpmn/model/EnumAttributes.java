@@ -73,10 +73,12 @@ final class EnumAttributes {
     for (var extension : around.getChildElements()) {
       // The library cannot read its attributes; see checkNamespaces.
       if (extension.getNamespaceURI() == null) continue;
+      boolean isZeebes = Extensions.NAMESPACE.equals(extension.getNamespaceURI());
+      Problems found = isZeebes ? problems : problems.sinceLogic2();
       CHOICES
           .getOrDefault(extension.getLocalName(), Map.of())
-          .forEach((name, known) -> check(element, extension, name, known, problems));
-      check(element, extension, "bindingType", BINDINGS, problems);
+          .forEach((name, known) -> check(element, extension, name, known, found));
+      check(element, extension, "bindingType", BINDINGS, found);
       check(element, extension, problems);
     }
   }

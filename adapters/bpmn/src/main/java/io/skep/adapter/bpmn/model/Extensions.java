@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.camunda.bpm.model.xml.instance.DomElement;
 import org.camunda.bpm.model.xml.instance.ModelElementInstance;
 
@@ -55,7 +54,6 @@ final class Extensions {
   private static final String AGENT = "agentDefinition";
 
   private static final String JOB_PRIORITY = "jobPriorityDefinition";
-  private static final Set<String> LATER = Set.of(AGENT, JOB_PRIORITY);
 
   private Extensions() {}
 
@@ -67,14 +65,6 @@ final class Extensions {
         for (var extension : of(definition))
           if (extension.getLocalName().equals(PUBLISH_MESSAGE)) problems.add(event, NOT_PUBLISHED);
     }
-  }
-
-  /// Whether a process has what logic version 1 of the engine refuses.
-  static boolean hasLater(ProcessOutline outline) {
-    return Stream.concat(
-            Stream.of(outline.process()), outline.nodes().stream().map(ProcessOutline.Placed::node))
-        .flatMap(element -> of(element).stream())
-        .anyMatch(extension -> LATER.contains(extension.getLocalName()));
   }
 
   static void check(ProcessOutline outline, Problems problems) {

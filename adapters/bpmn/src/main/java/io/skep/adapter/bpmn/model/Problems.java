@@ -28,6 +28,14 @@ public final class Problems {
 
   private final Map<Rules, Problems> byRules = new LinkedHashMap<>();
 
+  private Problems sinceLogic2;
+
+  /// The problems that release 0.1 did not look for. The file stays readable.
+  Problems sinceLogic2() {
+    if (sinceLogic2 == null) sinceLogic2 = new Problems();
+    return sinceLogic2;
+  }
+
   public void add(ModelElementInstance element, String text) {
     add(element.getDomElement(), text);
   }

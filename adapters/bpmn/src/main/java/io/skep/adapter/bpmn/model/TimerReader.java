@@ -6,6 +6,7 @@ import io.skep.adapter.bpmn.feel.syntax.JavaSyntaxHints;
 import io.skep.domain.engine.process.element.event.definition.TimerDefinition;
 import io.skep.domain.engine.process.element.event.definition.TimerDefinition.Kind;
 import io.skep.domain.engine.process.incident.Incidents;
+import io.skep.domain.engine.process.timer.FormerTimerSchedule;
 import io.skep.domain.engine.process.timer.TimerSchedule;
 import io.skep.domain.expression.Evaluation;
 import io.skep.domain.expression.Expression;
@@ -78,8 +79,9 @@ final class TimerReader {
       var problem = problemOf(fixed, kind);
       if (problem != null) {
         String hint = text.contains("${") ? ". Write '=" + JavaSyntaxHints.asFeel(text) + "'" : "";
-        problems.add(
-            event, "Invalid timer %s expression (%s)%s".formatted(word(kind), problem, hint));
+        Problems found =
+            FormerTimerSchedule.isValid(kind, text) ? problems.sinceLogic2() : problems;
+        found.add(event, "Invalid timer %s expression (%s)%s".formatted(word(kind), problem, hint));
       }
     }
     return new TimerDefinition(kind, expression);

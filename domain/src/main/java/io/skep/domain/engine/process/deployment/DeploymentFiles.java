@@ -89,6 +89,10 @@ final class DeploymentFiles {
   }
 
   private void add(Resource file, Turn turn) {
+    if (!turn.has(Feature.MORE_FILES_AND_ELEMENTS) && !FormerResourceNames.accepts(file.name())) {
+      refuse(file, "unknown resource type, expected a name that ends with .bpmn or .xml");
+      return;
+    }
     if (!turn.has(Feature.TEXT_FILES) && ResourceNames.ending(file.name()).equals("txt")) {
       refuse(
           file,
@@ -108,6 +112,7 @@ final class DeploymentFiles {
         isLater |= turn.logicVersion() < sinceLogic;
         Resource cached = turn.reader().share(file);
         for (ProcessModel model : models) {
+          isLater |= hasUnknownTimeoutLimit(model, turn);
           take("process", model.bpmnProcessId(), file);
           processes.add(new NewProcess(model, cached, Deployments.shareFile(models, turn)));
         }
@@ -121,6 +126,14 @@ final class DeploymentFiles {
         add(new NewResource(kind, id, versionTag, null, file));
       }
     }
+  }
+
+  /// Release 0.3 refused the property as unknown. Earlier ones ignored all retry properties.
+  private static boolean hasUnknownTimeoutLimit(ProcessModel model, Turn turn) {
+    if (turn.has(Feature.JOB_TIMEOUTS) || !turn.has(Feature.RETRY_POLICIES)) return false;
+    return model.elements().stream()
+        .map(element -> model.retryPolicy(element.id()))
+        .anyMatch(policy -> policy != null && policy.maxTimeouts() > 0);
   }
 
   private void refuse(Resource file, String text) {
