@@ -12,6 +12,16 @@ public enum Feature {
   /// A deployment may have other files than BPMN, and the elements that release 0.1 refused.
   MORE_FILES_AND_ELEMENTS(2),
 
+  /// Mappings take effect one after the other, instead of being grouped by their variables.
+  MAPPINGS_IN_ORDER(2),
+
+  /// A timer may have a cron expression or name a zone, an interval must have a length, and a cycle
+  /// skips the times that it has missed.
+  ZONED_AND_CRON_TIMERS(2),
+
+  /// Expressions can read the variable `camunda`.
+  CAMUNDA_VARIABLE(2),
+
   /// Jobs of execution listeners have the listener's headers.
   LISTENER_HEADERS(2),
 

@@ -253,7 +253,8 @@ final class ScopeContext implements EvaluationContext {
   public byte[] variable(String name) {
     if (isReadable != null && !isReadable.test(name)) return null;
     byte[] value = own(name);
-    if (value == null && name.equals(ABOUT)) value = about(processInstanceKey());
+    if (value == null && name.equals(ABOUT) && has(Feature.CAMUNDA_VARIABLE))
+      value = about(processInstanceKey());
     ExpressionObserver observer = state.observer();
     if (displayed != null) displayed.add(name);
     else if (observer != null) observer.onVariable(name, value);

@@ -36,6 +36,8 @@ record Assignments(List<Assignment> all, boolean merging, MappingPlan plan) impl
   }
 
   Val evaluate(CountedInterpreter interpreter, Budget budget, EvalContext context) {
+    if (!interpreter.has(Feature.MAPPINGS_IN_ORDER))
+      return new FormerMappings(interpreter, merging).evaluate(all, context);
     return new Run(interpreter, budget, context).evaluate(-1);
   }
 

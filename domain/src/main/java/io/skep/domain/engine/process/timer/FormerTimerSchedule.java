@@ -33,6 +33,13 @@ public final class FormerTimerSchedule {
     };
   }
 
+  /// The next time of a cycle, which may be in the past: that release skipped no missed time.
+  static Timer.Start next(Timer.Start start, int repetitions, long nowMs) {
+    long dueAtMs = after(start.dueAtMs(), start.interval());
+    if (dueAtMs <= start.dueAtMs()) dueAtMs = Math.max(nowMs, start.dueAtMs()) + 1;
+    return new Timer.Start(start.element(), dueAtMs, repetitions, start.interval());
+  }
+
   private static long after(long fromMs, String span) {
     String text = span.strip();
     boolean isNegative = text.startsWith("-");

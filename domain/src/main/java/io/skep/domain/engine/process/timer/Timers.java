@@ -86,6 +86,8 @@ public final class Timers {
 
   /// @throws DateTimeException if the text is no such time
   static Timer.Start set(int event, TimerDefinition.Kind kind, String text, long nowMs, Turn turn) {
+    if (!turn.has(Feature.ZONED_AND_CRON_TIMERS))
+      return FormerTimerSchedule.start(event, kind, text, nowMs);
     return switch (kind) {
       case DURATION -> new Timer.Start(event, TimerSchedule.after(nowMs, text), 1, "");
       case DATE -> new Timer.Start(event, TimerSchedule.at(text), 1, "");
@@ -183,6 +185,8 @@ public final class Timers {
     boolean last = start.repetitions() == 0 || start.repetitions() == 1;
     if (start.interval().isEmpty() || last) return null;
     int left = start.repetitions() < 0 ? -1 : start.repetitions() - 1;
+    if (!turn.has(Feature.ZONED_AND_CRON_TIMERS))
+      return FormerTimerSchedule.next(start, left, nowMs);
     // Fired by hand before its time, which stays.
     if (nowMs < start.dueAtMs())
       return new Timer.Start(
