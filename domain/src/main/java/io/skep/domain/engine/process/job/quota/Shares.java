@@ -119,7 +119,10 @@ final class Shares {
     for (long pool : Pools.of(group, quota.limit)) {
       if (isInLine && Pools.isRate(pool)) break;
       Share share = find(pool);
-      if (share != null && (share.isBlocked || isFree(share)) && priority > share.priority) {
+      if (turn.has(Feature.SHARES_BY_PRIORITY)
+          && share != null
+          && (share.isBlocked || isFree(share))
+          && priority > share.priority) {
         share = edit(pool);
         prioritize(share, priority);
       }
