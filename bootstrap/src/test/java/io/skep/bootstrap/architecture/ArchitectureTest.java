@@ -129,6 +129,7 @@ class ArchitectureTest {
     "onlyPartitionsAndAnalysisRunAnEngine, gateway.RunsAnEngine",
     "stateStoreKnowsOnlyTheDisk, state.KnowsAnInboundPort",
     "onlyCodecsNameEnvelopes, gateway.OpensAnEnvelope",
+    "onlyTheEngineKnowsEarlierLogic, gateway.ServesAnOldRelease",
     "onlyKnownClientsConnect, adapter.http.CallsPastTheProxy",
     "useCasesAreHidden, gateway.OpenUseCase",
     "partitionHasNoCycles, partition.jobs.KnowsItsCaller",

@@ -612,6 +612,7 @@ record Rules(String root) {
     rules.put("analysisHasNoCycles", hasNoCycles("analysis"));
     rules.putAll(new ModuleRules(root, deterministic()).all());
     rules.put("onlyCodecsNameEnvelopes", EnvelopeRules.onlyCodecsNameEnvelopes(root));
+    rules.put("onlyTheEngineKnowsEarlierLogic", ReplayRules.onlyTheEngineKnowsEarlierLogic(root));
     rules.put("useCasesAreHidden", useCasesAreHidden());
     rules.put("onlyTheEngineCallsDeciders", onlyTheEngineCallsDeciders());
     rules.put("onlyTheStateAppliesEvents", onlyTheStateAppliesEvents());

@@ -22,97 +22,11 @@ public enum Feature {
   /// Expressions can read the variable `camunda`.
   CAMUNDA_VARIABLE(2),
 
-  /// Jobs of execution listeners have the listener's headers.
-  LISTENER_HEADERS(2),
-
-  /// Models may have execution listeners other than `start` and `end`.
-  CANCEL_LISTENERS(2),
-
-  /// Models may have `zeebe:linkedResources`.
-  LINKED_RESOURCES(2),
-
   /// Incidents of gateways, timers and correlation keys are worded as Zeebe words them.
   COMPATIBLE_INCIDENT_TEXTS(2),
 
-  /// The version tag of a called decision may be an expression.
-  DECISION_VERSION_TAG_EXPRESSION(2),
-
-  /// A call activity may give the called instance a business id.
-  CALLED_BUSINESS_ID(2),
-
-  /// An event that occurs runs its start listeners first.
-  START_LISTENERS_OF_EVENTS(2),
-
-  /// Task listeners see the variables of their step, and are triggered by variables set on a task.
-  TASK_LISTENER_VARIABLES(2),
-
-  /// Resolving the incident of an active element opens the subscriptions that it lacks.
-  REOPENED_SUBSCRIPTIONS(2),
-
-  /// Inclusive joins are checked again after a modification has activated an element.
-  JOINS_AFTER_INSERTION(2),
-
-  /// Activations of one modification share the scopes that it creates. It cannot activate the
-  /// process, and variables without a scope go to the process.
-  MODIFICATION_SEES_ITS_SCOPES(2),
-
-  /// A migration carries over completed activities that can be compensated.
-  MIGRATED_COMPENSATION(2),
-
-  /// A migration carries over a running execution listener.
-  MIGRATED_EXECUTION_LISTENERS(2),
-
   /// Loops, fan-outs, signal chains and variables that grow without end become incidents.
   RUNAWAY_LIMITS(3),
-
-  /// A signal skips a subscription that the same signal has just ended.
-  SIGNAL_SKIPS_ENDED_LISTENER(3),
-
-  /// An assignee or candidates that evaluate to `null` raise no incident.
-  OPTIONAL_ASSIGNMENTS(3),
-
-  /// Event sub-processes catch events thrown in another event sub-process of the same scope.
-  HANDLERS_CATCH_FROM_HANDLERS(3),
-
-  /// Only activities without incoming flows can be activated in an ad-hoc sub-process.
-  AD_HOC_FIRST_ACTIVITIES(3),
-
-  /// The process runs its start listeners also when an event starts it.
-  START_LISTENERS_OF_EVENT_STARTS(3),
-
-  /// Resolving an incident distinguishes a missing subscription from a failed step of the element.
-  SUBSCRIPTIONS_BEFORE_RESUMING(3),
-
-  /// A multi-instance counts activities that were terminated.
-  TERMINATED_ITERATIONS(3),
-
-  /// The variable of an `outputElement` such as `result.total` is local to each activity.
-  LOCAL_OUTPUT_ELEMENT_PATH(3),
-
-  /// A token that a modification puts at a join waits there with the others.
-  INSERTION_AT_JOINS(3),
-
-  /// A user task keeps the time of its creation.
-  TASK_CREATION_TIME(3),
-
-  /// Modifications and migrations have a record of their own.
-  REPAIR_RECORDS(3),
-
-  /// A migration maps sequence flows, and checks the joins at which tokens wait.
-  MIGRATED_JOINS(3),
-
-  /// A migration checks mapped events, keeps listening to those that become non-interrupting, and
-  /// does not reopen events that have already occurred.
-  MIGRATED_EVENTS(3),
-
-  /// Variables cannot be set on a user task of a suspended instance.
-  SUSPENDED_TASK_VARIABLES(3),
-
-  /// Records name the batch operation that caused them.
-  BATCH_KEY_IN_RECORDS(3),
-
-  /// `camunda.processInstance` has the business id.
-  BUSINESS_ID_IN_EXPRESSIONS(3),
 
   // Logic version 4: life cycle of elements, and modification.
 
@@ -323,26 +237,6 @@ public enum Feature {
   // Logic version 13: slots.
   /// Correlation keys and business IDs can move to other partitions with their slots.
   MOVABLE_SLOTS(13),
-
-  // Logic version 14: slots.
-
-  /// A migration reserves its start lock on the partition that owns the correlation key's slot.
-  RESERVED_START_LOCKS(14),
-
-  /// An initial partition that redirects a keyed command also clears an older redirection on the
-  /// target partition.
-  ALL_REDIRECTIONS_CLEARED(14),
-
-  /// The reservation of an import's business ID ends only after the ID's home has counted the
-  /// instance, or when it expires.
-  IMPORTS_CONFIRMED_AT_HOME(14),
-
-  /// Deleting an instance of a removed partition erases the copy of its stored response.
-  RESPONSES_OF_REMOVED_PARTITIONS(14),
-
-  // Logic version 15: disasters.
-  /// After a forced recovery, the home of a unique business ID counts its holders again.
-  RECOUNTED_BUSINESS_IDS(15),
 
   // Logic version 16.
 

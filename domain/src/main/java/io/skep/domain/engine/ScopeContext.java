@@ -117,11 +117,9 @@ final class ScopeContext implements EvaluationContext {
     return scope == null ? ModelRules.CURRENT : rulesOf(scope.definition().deployed().rules());
   }
 
-  /// See [Turn#rulesOf]. Until all brokers know the rules of versions, the entry decides.
+  /// See [Turn#rulesOf].
   ModelRules rulesOf(@Nullable ModelRules stored) {
-    return Feature.VERSION_RULES.isIn(logicVersion)
-        ? UpgradeOrigin.of(state).rulesOf(stored)
-        : ModelRules.ofLogic(logicVersion);
+    return UpgradeOrigin.rulesOf(stored, state, logicVersion);
   }
 
   /// Evaluates by these rules, until it is called again with `null`.
@@ -317,8 +315,7 @@ final class ScopeContext implements EvaluationContext {
   private byte[] describe(long key, ElementInstance instance) {
     long shown = state.observer() == null ? key : state.observer().shownKey(key);
     var about = new JsonObject.Builder().append("key", Long.toString(shown).getBytes(ISO_8859_1));
-    if (instance != null && has(Feature.BUSINESS_ID_IN_EXPRESSIONS))
-      withBusinessId(about, instance.details().businessId());
+    if (instance != null) withBusinessId(about, instance.details().businessId());
     return about.build().text();
   }
 

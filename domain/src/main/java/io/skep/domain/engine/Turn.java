@@ -324,12 +324,7 @@ public final class Turn {
 
   /// Takes down for the records that the next commands are an item of a batch operation.
   void referToBatch(long batchKey, long operationReference) {
-    // Brokers of logic version 2 could not read such records when they fetch them from this one.
-    origin =
-        new RecordOrigin(
-            operationReference,
-            sender.username(),
-            has(Feature.BATCH_KEY_IN_RECORDS) ? batchKey : 0);
+    origin = new RecordOrigin(operationReference, sender.username(), batchKey);
   }
 
   /// Takes the inputs that events do not show, for the history.

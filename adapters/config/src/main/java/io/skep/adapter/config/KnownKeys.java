@@ -103,6 +103,9 @@ final class KnownKeys {
           harmless(
               "An enabled history is always recorded from the start",
               "skep.broker.history.fromStart"),
+          harmless(
+              "The AI agent takes all its job types, except those in skep.connectors.disabledTypes",
+              "skep.connectors.aiAgent.allTypes"),
           refused(
               OFF,
               "Make your clients omit null and empty properties from the filters of changes",

@@ -2,7 +2,6 @@ package io.skep.partition.inbound;
 
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Engine;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.ModelRules;
 import io.skep.domain.engine.State;
 import io.skep.domain.engine.process.deployment.InboundTable;
@@ -76,14 +75,7 @@ public final class InboundServer {
     InboundTable table = state.processes().inbound();
     return table == appliedTable
         && table.changes() == appliedChanges
-        && originOf(state) == appliedOrigin;
-  }
-
-  /// The rules of the versions that have stored none, also before the upgrade is complete.
-  private static ModelRules originOf(State state) {
-    return Feature.VERSION_RULES.isIn(state.logicVersion())
-        ? UpgradeOrigin.of(state).rulesOf(null)
-        : ModelRules.ofLogic(state.logicVersion());
+        && UpgradeOrigin.rulesOf(null, state, state.logicVersion()) == appliedOrigin;
   }
 
   private View take(State state) {
@@ -91,12 +83,12 @@ public final class InboundServer {
     List<Long> distributions = Arrays.stream(state.distributions().sortedKeys()).boxed().toList();
     Listing listing = applied.listing();
     if (!isCurrent(state)) {
-      listing = table.listing(originOf(state));
+      listing = table.listing(UpgradeOrigin.rulesOf(null, state, state.logicVersion()));
       pendingDefaults.change(applied.listing().versions(), listing.versions(), distributions);
     }
     appliedTable = table;
     appliedChanges = table.changes();
-    appliedOrigin = originOf(state);
+    appliedOrigin = UpgradeOrigin.rulesOf(null, state, state.logicVersion());
     applied = new View(listing, pendingDefaults.addTo(distributions));
     return applied;
   }

@@ -1,7 +1,6 @@
 package io.skep.partition.usage;
 
 import io.skep.domain.engine.Engine;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.State;
 import io.skep.domain.engine.process.deployment.rollout.ListedVersion;
 import io.skep.domain.engine.process.instance.InstanceCommand.CreateProcessInstance;
@@ -92,7 +91,7 @@ public final class ProcessHolder implements LeaderDuty {
 
   @SuppressWarnings("ReferenceEquality") // Comparing the contents would slow down every entry.
   private void follow(State state) {
-    mayHold = Feature.PROCESS_QUEUES.isIn(state.logicVersion());
+    mayHold = true;
     Holds now = Holds.of(state);
     if (now == holds) return;
     var versions = new HashMap<Long, ProcessName>();

@@ -2,7 +2,6 @@ package io.skep.partition.usage;
 
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Engine;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.process.element.ElementCommand.ContinueFollowUps;
 import io.skep.domain.engine.process.queue.Pauses;
 import io.skep.domain.engine.process.queue.ProcessLoad;
@@ -34,7 +33,7 @@ public final class UsageMeter implements LeaderDuty {
   private final Clock clock;
   private final Map<ProcessName, ProcessUsage> usages = new ConcurrentHashMap<>();
   private final Set<ProcessName> busy = ConcurrentHashMap.newKeySet();
-  private volatile boolean hasQueues;
+
   private volatile Pauses pauses = Pauses.NONE;
 
   /// The table that the usages refer to. A purge replaces it.
@@ -76,7 +75,7 @@ public final class UsageMeter implements LeaderDuty {
   @SuppressWarnings("ReferenceEquality")
   public void applied(Engine engine, long entryNanos) {
     if (engine.state().loads() != measured) prepare(engine);
-    hasQueues = Feature.PROCESS_QUEUES.isIn(engine.state().logicVersion());
+
     pauses = Pauses.of(engine.state());
     List<ProcessLoad> loads = engine.state().loads().touched();
     if (loads.isEmpty()) return;
@@ -140,7 +139,7 @@ public final class UsageMeter implements LeaderDuty {
   }
 
   private List<ProcessName> busiestLast() {
-    if (busy.isEmpty() || !hasQueues) return List.of();
+    if (busy.isEmpty()) return List.of();
     long nowNanos = clock.nanoTime();
     var recent = new ArrayList<ProcessUsage>();
     for (var each = busy.iterator(); each.hasNext(); ) {

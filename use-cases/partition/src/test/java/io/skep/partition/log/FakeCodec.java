@@ -1,7 +1,6 @@
 package io.skep.partition.log;
 
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.admin.envelope.AttributedCommand;
 import io.skep.port.out.LogCodec;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -60,11 +59,6 @@ public final class FakeCodec implements LogCodec {
       commands.add(decode(command));
     }
     return new Entry(batch, commands);
-  }
-
-  @Override
-  public boolean isReadByFirst(byte[] command) {
-    return !(decode(command) instanceof AttributedCommand);
   }
 
   @Override

@@ -105,16 +105,6 @@ class UsageMeterTest {
   }
 
   @Test
-  void shouldProposeOnlyFormerCommandsBeforeAllBrokersAreUpgraded() {
-    logicVersion = 17;
-
-    entry(400 * MS, start("busy", 1));
-
-    assertEquals(new TriggerDue(), meter.triggerDue());
-    assertEquals(new ContinueFollowUps(), meter.continueSteps());
-  }
-
-  @Test
   void shouldSeparateGrowthInTheBackgroundFromGrowthByClientsAndForgetBoth() {
     // given
     entry(MS, start("loop", 2_000));

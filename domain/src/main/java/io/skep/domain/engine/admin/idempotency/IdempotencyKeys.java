@@ -2,7 +2,6 @@ package io.skep.domain.engine.admin.idempotency;
 
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Answer;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.State;
@@ -93,10 +92,7 @@ public final class IdempotencyKeys {
   /// have passed that right on before, and must be notified that it has the right again. A
   /// redirection to a retired partition ends when that partition is removed.
   private static boolean clearsRedirections(Turn turn) {
-    boolean isAdded = turn.state().partitionId() > turn.slots().initialPartitions();
-    return (isAdded || turn.has(Feature.ALL_REDIRECTIONS_CLEARED))
-        && !SlotTable.of(turn.state()).isInitial()
-        && !turn.isRetired();
+    return !SlotTable.of(turn.state()).isInitial() && !turn.isRetired();
   }
 
   /// Returns the step that stores the outcome of a command that has just run.
@@ -146,9 +142,7 @@ public final class IdempotencyKeys {
   /// keys, so any initial partition may have the copy of a response.
   private static void eraseCopyOfRemoved(long processInstanceKey, Turn turn) {
     int here = turn.state().partitionId();
-    if (!turn.has(Feature.RESPONSES_OF_REMOVED_PARTITIONS)
-        || Routing.ofKey(processInstanceKey) == here
-        || SlotTable.of(turn.state()).isInitial()) return;
+    if (Routing.ofKey(processInstanceKey) == here || SlotTable.of(turn.state()).isInitial()) return;
     var erase = new EraseItems(List.of(), List.of(processInstanceKey), List.of());
     for (int home = 1; home <= turn.slots().initialPartitions(); home++)
       if (home != here) Mail.send(home, erase, turn);

@@ -30,8 +30,7 @@ record MappedTokens(MigrationTargets counterparts, Turn turn) {
       if (moved == null)
         return "a token waits at a join behind sequence flow '%s', and there is no such flow to a join in the target process. Map it to one."
             .formatted(flow.id());
-      String problem =
-          turn.has(Feature.MIGRATED_JOINS) ? problemOf(scope, to, flow, moved, taken) : null;
+      String problem = problemOf(scope, to, flow, moved, taken);
       if (problem != null) return problem;
       counted.add((long) moved.index());
       counted.add(waiting.get(i + 1));

@@ -145,7 +145,7 @@ final class MigrationPlan {
     if ((instance.endedBy() >= 0 || instance.isInterrupted())
         && !turn.has(Feature.MIGRATION_AT_ANY_STEP))
       return "element with id '%s' is about to end. Try again.".formatted(instance.element().id());
-    boolean checksEvents = turn.has(Feature.MIGRATED_EVENTS);
+
     var move =
         new Move(
             instance.place(),
@@ -155,9 +155,9 @@ final class MigrationPlan {
             new ArrayList<>(),
             new ArrayList<>(),
             new ArrayList<>(),
-            checksEvents ? events.spent(instance, to, turn) : new HashSet<>(),
+            events.spent(instance, to, turn),
             new ArrayList<>());
-    String problem = checksEvents ? events.problemOf(instance, to) : null;
+    String problem = events.problemOf(instance, to);
     if (problem == null) problem = mapEvents(instance, move);
     if (problem == null) problem = tokens.map(instance, to, move.countedTokens());
     if (problem == null) problem = problemOfListeners(instance, to);
@@ -279,9 +279,7 @@ final class MigrationPlan {
   /// its event has the same ID in the target, or was removed.
   private @Nullable String mapCompensation(Move move, Compensation completed) {
     String holder = move.before().element().id();
-    if (!turn.has(Feature.MIGRATED_COMPENSATION))
-      return "element with id '%s' holds completed activities that can be undone, which cannot be migrated yet."
-          .formatted(holder);
+
     Element event = source.model().element(completed.event());
     Element moved = counterparts.element(event.id());
     if (moved != null && isCompensation(moved)) move.keep(completed.key(), event, moved);
@@ -335,7 +333,7 @@ final class MigrationPlan {
     }
     if (turn.has(Feature.MIGRATED_MESSAGES))
       MigratedMessages.moveStartLock(root.key(), target.bpmnProcessId(), turn);
-    if (turn.has(Feature.MIGRATED_JOINS)) moves.forEach(this::lookAtJoins);
+    moves.forEach(this::lookAtJoins);
   }
 
   private void renameLastElements() {
@@ -371,8 +369,8 @@ final class MigrationPlan {
         new ElementMigrated(place, before, move.kept(), move.countedTokens(), jobKeys, taskKey));
     ReleaseBindings.forget(instance(key), turn);
     if (move.after() >= 0) turn.append(new EndingMigrated(key, move.after()));
-    if (turn.has(Feature.MIGRATED_EXECUTION_LISTENERS))
-      MigratedListeners.move(instance(key), before.element(), turn);
+
+    MigratedListeners.move(instance(key), before.element(), turn);
     if (turn.has(Feature.LISTENERS_MIGRATED_BY_TYPE))
       MigratedTaskListeners.move(instance(key), before.element(), turn);
     for (long incident : instance(key).parts(PartKind.INCIDENT)) {
@@ -388,7 +386,7 @@ final class MigrationPlan {
     long key = move.before().key();
     // An activating element subscribes once it is active, and an ending element no longer waits.
     boolean waits = instance(key).isActive() && instance(key).endedBy() < 0;
-    if (waits && turn.has(Feature.MIGRATED_EVENTS)) MappedEvents.prolong(key, move.kept(), turn);
+    if (waits) MappedEvents.prolong(key, move.kept(), turn);
     if (turn.has(Feature.MIGRATED_MESSAGES)
         && !source.bpmnProcessId().equals(target.bpmnProcessId())) {
       for (MovedEvent kept : move.kept())

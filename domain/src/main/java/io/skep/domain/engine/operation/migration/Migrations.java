@@ -76,8 +76,8 @@ public final class Migrations {
     }
     if (!obtainsStartLock(root, target.bpmnProcessId(), turn)) return;
     plan.run();
-    if (turn.has(Feature.REPAIR_RECORDS))
-      Spans.appendNoted(new InstanceMigrated(root.key(), command), Kind.INSTANCE_MIGRATED, turn);
+
+    Spans.appendNoted(new InstanceMigrated(root.key(), command), Kind.INSTANCE_MIGRATED, turn);
     turn.answer(new Answer.Done(root.key()));
   }
 
@@ -115,10 +115,8 @@ public final class Migrations {
     var sources = new TreeSet<String>();
     var twice = new TreeSet<String>();
     for (Mapping mapping : command.mappings()) {
-      boolean isFromFlow =
-          turn.has(Feature.MIGRATED_JOINS) && sourceFlows.contains(mapping.sourceId());
-      boolean isToFlow =
-          turn.has(Feature.MIGRATED_JOINS) && targetFlows.contains(mapping.targetId());
+      boolean isFromFlow = sourceFlows.contains(mapping.sourceId());
+      boolean isToFlow = targetFlows.contains(mapping.targetId());
       if (!isFromFlow && source.find(mapping.sourceId()) == null)
         return "mapping instructions contain a non-existing source element id '%s'. Elements provided in mapping instructions must exist in the source process definition."
             .formatted(mapping.sourceId());

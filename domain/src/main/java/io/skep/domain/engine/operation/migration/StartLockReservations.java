@@ -1,7 +1,6 @@
 package io.skep.domain.engine.operation.migration;
 
 import io.skep.domain.cluster.Routing;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.State;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.kernel.outbox.Mail;
@@ -52,7 +51,7 @@ public final class StartLockReservations {
   ///
   /// @return [Status#GRANTED] also if no reservation is needed. The migration must then run
   static Status obtain(long processInstanceKey, String bpmnProcessId, Turn turn) {
-    if (!turn.has(Feature.RESERVED_START_LOCKS) || turn.isDryRun()) return Status.GRANTED;
+    if (turn.isDryRun()) return Status.GRANTED;
     Subject needed = MigratedMessages.neededLock(processInstanceKey, bpmnProcessId, turn);
     if (needed == null) return Status.GRANTED;
     LockReservation known = MigrationReceipts.find(processInstanceKey, turn.state());

@@ -94,8 +94,8 @@ public final class Modifications {
       for (long key : ending) turn.then(new TerminateElement(key));
     }
     entered.forEach(turn::then);
-    if (turn.has(Feature.REPAIR_RECORDS))
-      Spans.appendNoted(new InstanceModified(root.key(), command), Kind.INSTANCE_MODIFIED, turn);
+
+    Spans.appendNoted(new InstanceModified(root.key(), command), Kind.INSTANCE_MODIFIED, turn);
     turn.answer(new Answer.Done(root.key()));
   }
 
@@ -166,13 +166,9 @@ public final class Modifications {
     for (int i = 0; i < before.size(); i++) {
       Activation activation = command.activations().get(i);
       FlowScopes now = scopesOf(activation, root, ending, turn);
-      FlowScopes scopes =
-          now.problem() == null || !turn.has(Feature.MODIFICATION_SEES_ITS_SCOPES)
-              ? now
-              : before.get(i);
+      FlowScopes scopes = now.problem() == null ? now : before.get(i);
       EnterElement enter = prepare(root, activation, scopes, steps, turn);
-      if (turn.has(Feature.INSERTION_AT_JOINS)
-          && isJoined(enter, entered, root.definition().model()))
+      if (isJoined(enter, entered, root.definition().model()))
         turn.append(new TokenDropped(enter.scopeKey()));
       else entered.add(enter);
     }
@@ -267,10 +263,7 @@ public final class Modifications {
     for (ElementInstance at = scopes.around(); at != null; at = scopeOf(at, turn)) {
       for (ScopeVariables given : activation.variables())
         if (given.scopeId().equals(at.element().id())
-            || (given.scopeId().isEmpty()
-                && (turn.has(Feature.MODIFICATION_SEES_ITS_SCOPES)
-                    ? at.scopeKey() == 0
-                    : at == root)))
+            || (given.scopeId().isEmpty() && at.scopeKey() == 0))
           Variables.setLocal(at.key(), root.key(), given.variables(), turn);
     }
     return scopes.enter(element, each -> of(activation, each), steps, turn);

@@ -4,7 +4,6 @@ import io.skep.domain.access.Reach;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Answer.ImportForwarded;
 import io.skep.domain.engine.Answer.InstanceImported;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.kernel.permission.CommandPermits;
 import io.skep.domain.engine.kernel.permission.PermissionGate;
@@ -102,9 +101,7 @@ public final class Imports {
       boolean isReserved = unique != null && unique.equals(forward.reserved());
       return new ImportForwarded(forward.partitionId(), command.hasBusinessId() || isReserved);
     }
-    if (Receipts.reservedBy(known) != null
-        && !command.options().isDryRun()
-        && turn.has(Feature.IMPORTS_CONFIRMED_AT_HOME)) {
+    if (Receipts.reservedBy(known) != null && !command.options().isDryRun()) {
       // The ID was reserved for a partition that has been removed. The repeat finds it free.
       Receipts.review(receiptKey, turn);
       return new Answer.Redirected(here());

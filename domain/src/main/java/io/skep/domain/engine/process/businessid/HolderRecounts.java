@@ -1,7 +1,6 @@
 package io.skep.domain.engine.process.businessid;
 
 import io.skep.domain.cluster.Routing;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.State;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.kernel.outbox.Mail;
@@ -22,7 +21,7 @@ public final class HolderRecounts {
   /// @param key of any aggregate; nothing happens unless it is a claim
   public static void begin(long key, Turn turn) {
     Claim claim = turn.state().claims().find(key);
-    if (claim == null || !turn.has(Feature.RECOUNTED_BUSINESS_IDS)) return;
+    if (claim == null) return;
     var count = new RecountHolders(claim.id(), key, claim.holders(), 0, 0);
     if (!isComplete(count, turn)) askNext(count, turn);
   }
@@ -30,7 +29,7 @@ public final class HolderRecounts {
   /// Whether a claim gets a new key when it passes to a waiting message. A count would otherwise
   /// miss the new holder on a partition that it has already asked.
   static boolean needsNewKeyAtHandover(Turn turn) {
-    return turn.has(Feature.RECOUNTED_BUSINESS_IDS) && turn.wasRecovered();
+    return turn.wasRecovered();
   }
 
   static void advance(RecountHolders count, Turn turn) {

@@ -3,8 +3,6 @@ package io.skep.domain.engine.process.deployment;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.element.model.ProcessModel;
-import io.skep.domain.engine.process.element.task.JobTask;
-import io.skep.domain.engine.process.job.JobKind;
 import io.skep.domain.expression.DecisionModel;
 import io.skep.domain.expression.ProcessReader.Decisions;
 import io.skep.domain.expression.ProcessReader.Document;
@@ -163,25 +161,6 @@ final class DeploymentFiles {
   /// The validation errors, for the user; empty if the files can be deployed.
   String problems() {
     return problems.toString();
-  }
-
-  /// Whether a task has linked resources, which logic version 1 does not support.
-  boolean hasLinkedFiles() {
-    return processes.stream()
-        .flatMap(process -> process.model().elements().stream())
-        .anyMatch(element -> element instanceof JobTask task && !task.linked().isEmpty());
-  }
-
-  /// Whether an element has a before-all or cancel listener, which logic version 1 does not
-  /// support.
-  boolean hasLaterListeners() {
-    return processes.stream()
-        .flatMap(process -> process.model().elements().stream())
-        .flatMap(element -> element.node().listeners().stream())
-        .anyMatch(
-            listener ->
-                listener.kind() == JobKind.BEFORE_ALL_LISTENER
-                    || listener.kind() == JobKind.CANCEL_LISTENER);
   }
 
   /// In the order of the files.

@@ -50,18 +50,6 @@ public final class Deployments {
           "Expected to deploy new resources, but there are elements that are not supported");
       return;
     }
-    if (!turn.has(Feature.LINKED_RESOURCES) && files.hasLinkedFiles()) {
-      turn.reject(
-          Reason.INVALID_ARGUMENT,
-          "Expected to deploy new resources, but extension element 'zeebe:linkedResources' is not supported");
-      return;
-    }
-    if (!turn.has(Feature.CANCEL_LISTENERS) && files.hasLaterListeners()) {
-      turn.reject(
-          Reason.INVALID_ARGUMENT,
-          "Expected to deploy new resources, but execution listeners can listen to 'start' and 'end' only");
-      return;
-    }
     if (command.isStaged() && !command.isRelease() && files.processes().isEmpty()) {
       turn.reject(
           Reason.INVALID_ARGUMENT,

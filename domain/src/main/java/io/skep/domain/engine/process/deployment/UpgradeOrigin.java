@@ -45,6 +45,15 @@ public record UpgradeOrigin(@Nullable ModelRules rules) {
     return rules == null ? ModelRules.RELEASE_0_5 : rules;
   }
 
+  /// The rules of a version in a log entry. Before versions kept their rules, the entry decided.
+  ///
+  /// @param stored those that the version has stored; `null` if it has none
+  public static ModelRules rulesOf(@Nullable ModelRules stored, State state, int logicVersion) {
+    return Feature.VERSION_RULES.isIn(logicVersion)
+        ? of(state).rulesOf(stored)
+        : ModelRules.ofLogic(logicVersion);
+  }
+
   /// The command that records which rules a partition has run so far; `null` if it has run no
   /// command yet, or has recorded them.
   ///

@@ -1,6 +1,5 @@
 package io.skep.domain.engine.process.instance;
 
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.camunda7.Camunda7Mappings;
 import io.skep.domain.engine.process.camunda7.Camunda7Rules;
@@ -81,7 +80,7 @@ public final class Calls {
   private static InstanceDetails details(ElementInstance self, CallActivity activity, Turn turn) {
     InstanceDetails inherited =
         turn.state().elements().detailed().of(self.processInstanceKey()).inherited();
-    if (activity.businessId() == null || !turn.has(Feature.CALLED_BUSINESS_ID)) return inherited;
+    if (activity.businessId() == null) return inherited;
     String businessId = Extraction.text(self, activity.businessId(), turn);
     if (businessId == null || businessId.length() <= InstanceDetails.MAX_BUSINESS_ID)
       return businessId == null ? null : inherited.with(businessId);

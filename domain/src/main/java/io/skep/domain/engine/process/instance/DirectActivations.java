@@ -1,6 +1,5 @@
 package io.skep.domain.engine.process.instance;
 
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.deployment.ProcessDefinition;
 import io.skep.domain.engine.process.element.ElementInstance;
@@ -21,10 +20,12 @@ public final class DirectActivations {
   public static String unsupported(Element element, ProcessModel model, Turn turn) {
     boolean hasUnsupportedType =
         switch (element.type()) {
-          case START_EVENT, BOUNDARY_EVENT, SEQUENCE_FLOW, AD_HOC_SUB_PROCESS_INNER_INSTANCE ->
+          case START_EVENT,
+              BOUNDARY_EVENT,
+              SEQUENCE_FLOW,
+              AD_HOC_SUB_PROCESS_INNER_INSTANCE,
+              PROCESS ->
               true;
-          // Logic version 1 allowed activating a process inside itself.
-          case PROCESS -> turn.has(Feature.MODIFICATION_SEES_ITS_SCOPES);
           default -> false;
         };
     if (hasUnsupportedType)

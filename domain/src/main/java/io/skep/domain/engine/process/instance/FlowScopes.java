@@ -32,11 +32,7 @@ public record FlowScopes(ElementInstance around, List<Integer> missing, String p
   /// @param ending keys of instances that are about to end
   public static FlowScopes of(
       ElementInstance before, int element, long ancestorKey, Set<Long> ending, Turn turn) {
-    // Logic version 1 did not see what the command has activated so far.
-    ElementInstance root =
-        turn.has(Feature.MODIFICATION_SEES_ITS_SCOPES)
-            ? turn.state().elements().get(before.key())
-            : before;
+    ElementInstance root = turn.state().elements().get(before.key());
     ProcessModel model = root.definition().model();
     ElementInstance from = ancestorKey > 0 ? turn.state().elements().get(ancestorKey) : root;
     if (ancestorKey > 0 && (from == null || !from.isActive()))

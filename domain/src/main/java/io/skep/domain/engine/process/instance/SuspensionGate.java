@@ -1,7 +1,6 @@
 package io.skep.domain.engine.process.instance;
 
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.element.ElementCommand.TerminateElement;
@@ -42,7 +41,7 @@ public final class SuspensionGate {
 
   /// The same key if it is that of a user task, whose variables a suspension freezes; else 0.
   public static long ifUserTask(long key, Turn turn) {
-    if (!turn.has(Feature.SUSPENDED_TASK_VARIABLES)) return 0;
+
     ElementInstance instance = turn.state().elements().get(key);
     return instance != null && instance.element() instanceof NativeUserTask ? key : 0;
   }

@@ -192,7 +192,7 @@ final class JobActivations {
     private ActivatedJob describe(Job job, JobOrigin origin) {
       ProcessDefinition definition = origin.place().definition();
       JsonObject variables =
-          turn.has(Feature.TASK_LISTENER_VARIABLES) && origin.kind().isTaskListener()
+          origin.kind().isTaskListener()
               ? TaskListeners.visible(origin.elementInstanceKey(), command.fetchVariables(), turn)
               : Variables.visible(origin.elementInstanceKey(), command.fetchVariables(), turn);
       InstanceDetails instance =

@@ -175,9 +175,8 @@ public final class Messages {
     int here = turn.state().partitionId();
     // A reservation is a copy, and is on this partition if its slot has returned since.
     boolean hasCopy =
-        slot != Homes.NO_SLOT
-            && turn.has(Feature.RESERVED_START_LOCKS)
-            && turn.state().startLocks().keyOf(held, processInstanceKey) != 0;
+        slot != Homes.NO_SLOT && turn.state().startLocks().keyOf(held, processInstanceKey) != 0;
+
     if (Homes.isHere(slot, here, turn) && !hasCopy)
       turn.then(new StartNext(held.bpmnProcessId(), held.correlationKey(), held.tenantId()));
     else

@@ -1,6 +1,5 @@
 package io.skep.domain.engine.process.message;
 
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.deployment.StartSubscription;
 import io.skep.domain.engine.process.element.event.SubscribedStartEvent.Trigger;
@@ -23,10 +22,7 @@ public final class MigratedMessages {
     Subject needed = neededLock(processInstanceKey, bpmnProcessId, turn);
     if (needed == null) return null;
     StartLockTable locks = turn.state().startLocks();
-    boolean isInUse =
-        turn.has(Feature.RESERVED_START_LOCKS)
-            ? locks.isHeldByAnother(needed, processInstanceKey)
-            : locks.isHeld(needed);
+    boolean isInUse = locks.isHeldByAnother(needed, processInstanceKey);
     return isInUse ? inUse(processInstanceKey, bpmnProcessId, turn) : null;
   }
 

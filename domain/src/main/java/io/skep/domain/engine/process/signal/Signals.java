@@ -250,8 +250,8 @@ public final class Signals {
   private static void occur(long key, ReachListeners to, long signalKey, Turn turn) {
     JsonObject variables = to.variables();
     SignalSubscription subscription = turn.state().signalSubscriptions().get(key);
-    // A listener that was reached before has ended it. Logic version 2 undid the broadcast then.
-    if (subscription == null && turn.has(Feature.SIGNAL_SKIPS_ENDED_LISTENER)) return;
+    // A listener that was reached before has ended it.
+    if (subscription == null) return;
     if (to.processes() != null && !to.processes().has(processOf(key, turn))) return;
     ElementInstance holder = turn.state().elements().get(subscription.elementInstanceKey());
     if (!Subscriptions.mayOccur(holder, subscription.start().event(), turn)) return;

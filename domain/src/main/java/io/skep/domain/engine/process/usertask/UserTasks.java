@@ -185,8 +185,9 @@ public final class UserTasks {
   }
 
   public static void create(ElementInstance self, UserTaskDetails details, Turn turn) {
-    long atMs = turn.has(Feature.TASK_CREATION_TIME) ? turn.nowMs() : 0;
-    var created = new UserTask(turn.nextKey(), self.place(), details.withAssignee(""), atMs);
+
+    var created =
+        new UserTask(turn.nextKey(), self.place(), details.withAssignee(""), turn.nowMs());
     UserTaskTransition step = step(JobKind.CREATING_LISTENER, created.details());
     TaskListeners.begin(created, step.toBeGivenTo(details.assignee()), turn);
   }

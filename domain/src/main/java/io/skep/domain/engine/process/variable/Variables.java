@@ -31,10 +31,7 @@ public final class Variables {
           return;
         }
         if (expected != null && expected.refuses(scope, local, turn)) return;
-        boolean isHeard =
-            turn.has(Feature.TASK_LISTENER_VARIABLES)
-                && UserTasks.setVariables(scope, variables, local, turn);
-        if (isHeard) return;
+        if (UserTasks.setVariables(scope, variables, local, turn)) return;
         // A repair changes the values that the operator sees, and is meant for the waiting steps.
         boolean isRepair = expected != null || turn.sender().batchKey() != 0 || turn.isDryRun();
         if (isRepair || !Delays.isBehind(scope, turn)) {

@@ -2,7 +2,6 @@ package io.skep.domain.engine.operation.transfer.receipt;
 
 import static java.util.Objects.requireNonNull;
 
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.kernel.due.DueIndex;
 import io.skep.domain.engine.kernel.outbox.Mail;
@@ -30,10 +29,8 @@ public final class MovedReceipts {
       DueIndex.Due due = turn.state().due().after(DueIndex.Kind.RECEIPT, Long.MIN_VALUE, 0);
       if (due == null) return;
       Receipt receipt = requireNonNull(turn.state().receipts().get(due.key()));
-      if (Receipts.reservedBy(receipt) == null && receipt.lock() == null)
-        handOver(due.key(), Receipts.homeOf(receipt.id(), turn), turn);
-      else if (turn.has(Feature.IMPORTS_CONFIRMED_AT_HOME)) return;
-      else Receipts.review(due.key(), turn);
+      if (Receipts.reservedBy(receipt) != null || receipt.lock() != null) return;
+      handOver(due.key(), Receipts.homeOf(receipt.id(), turn), turn);
     }
   }
 }

@@ -1,6 +1,5 @@
 package io.skep.domain.engine.operation.transfer.receipt;
 
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.kernel.outbox.Mail;
 import io.skep.domain.engine.operation.transfer.ImportCommand.ConfirmImport;
@@ -44,9 +43,7 @@ public final class Receipts {
   public static void keep(ImportId id, Installed installed, @Nullable UniqueId taken, Turn turn) {
     List<Integer> route = installed.route();
     put(new Receipt(id, route.size(), turn.after(REVIEW_MS), installed, null), turn);
-    if (taken == null
-        || SlotTable.of(turn.state()).isInitial()
-        || !turn.has(Feature.IMPORTS_CONFIRMED_AT_HOME)) {
+    if (taken == null || SlotTable.of(turn.state()).isInitial()) {
       keepForwards(id, route, taken, turn);
       return;
     }
@@ -66,21 +63,14 @@ public final class Receipts {
     for (int hop = route.size() - 1; hop >= 0; hop--) {
       boolean isAtHome = hop == 0 || route.get(hop - 1) > turn.partitionCount();
       int partition = isAtHome ? homeOf(id, turn) : route.get(hop - 1);
-      boolean isHome = untold != null && hasReserved(partition, untold, turn);
+      boolean isHome =
+          untold != null && partition == Homes.initialHomeOf(untold.businessId(), turn);
       var keep = new KeepForward(id, hop, route.get(hop), isHome ? untold : null);
       if (isHome) untold = null;
       // A follow-up might be left for a later turn, and be overtaken by the end of the instance.
       if (partition == turn.state().partitionId()) confirm(keep, turn);
       else Mail.send(partition, keep, turn);
     }
-  }
-
-  /// Called from the last hop backward. Once slots have moved, only log entries from before
-  /// [Feature#IMPORTS_CONFIRMED_AT_HOME] get here, and they assume that the last hop reserved the
-  /// ID.
-  private static boolean hasReserved(int partitionId, UniqueId id, Turn turn) {
-    return !SlotTable.of(turn.state()).isInitial()
-        || partitionId == Homes.initialHomeOf(id.businessId(), turn);
   }
 
   public static void confirm(KeepForward keep, Turn turn) {

@@ -124,8 +124,7 @@ public final class AdHocSubProcesses {
   /// must not be a compensation handler.
   static @Nullable Element findFirst(ElementInstance self, String id, Turn turn) {
     Element activity = find(self, id);
-    if (activity == null || !turn.has(Feature.AD_HOC_FIRST_ACTIVITIES)) return activity;
-    if (!activity.node().incoming().isEmpty()) return null;
+    if (activity == null || !activity.node().incoming().isEmpty()) return null;
     return self.definition().model().isCompensationHandler(activity.index()) ? null : activity;
   }
 

@@ -1,6 +1,5 @@
 package io.skep.domain.engine.process.element.event;
 
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.camunda7.Camunda7Errors;
 import io.skep.domain.engine.process.camunda7.Camunda7Rules;
@@ -100,9 +99,7 @@ public record Catcher(ElementInstance thrower, ElementInstance holder, int event
   private static List<Integer> eventsOf(ElementInstance at, ElementInstance below, Turn turn) {
     List<Integer> onItsEdge = at.element().node().boundaryEvents();
     Element from = below == null ? null : below.element();
-    if ((from instanceof EventSubProcess && !turn.has(Feature.HANDLERS_CATCH_FROM_HANDLERS))
-        || !(at.element() instanceof Container scope)
-        || scope.handlers().isEmpty()) return onItsEdge;
+    if (!(at.element() instanceof Container scope) || scope.handlers().isEmpty()) return onItsEdge;
     var events = new ArrayList<Integer>(scope.handlers());
     if (from instanceof EventSubProcess own) events.removeIf(start -> start == own.startEvent());
     events.addAll(onItsEdge);

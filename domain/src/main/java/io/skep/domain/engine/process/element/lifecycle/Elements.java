@@ -67,8 +67,7 @@ public final class Elements {
         InclusiveJoin.lookAgain(scopeKey, turn);
       }
       case EnterElement enter -> {
-        if (Insertions.enter(enter, turn) && turn.has(Feature.JOINS_AFTER_INSERTION))
-          InclusiveJoin.lookAgain(enter.scopeKey(), turn);
+        if (Insertions.enter(enter, turn)) InclusiveJoin.lookAgain(enter.scopeKey(), turn);
       }
       case CompleteElement(long key, JsonObject variables) ->
           Completions.complete(key, variables, turn);
@@ -180,9 +179,7 @@ public final class Elements {
     Container root = definition.model().root();
     var place = new Place(key, key, 0, definition, root);
     turn.inputs().startEventOccurs(place, startEvent, variables);
-    if (!root.handlers().isEmpty()
-        || (turn.has(Feature.START_LISTENERS_OF_EVENT_STARTS)
-            && ExecutionListeners.hearStart(root))) {
+    if (!root.handlers().isEmpty() || ExecutionListeners.hearStart(root)) {
       Scopes.enter(place, Cause.START, startEvent, variables, details, turn);
       return;
     }
@@ -380,7 +377,7 @@ public final class Elements {
     }
     if (isDoomed(self, turn)) return;
     if (self.isActive() && DeferredEvents.resume(self, turn)) return;
-    if (self.isActive() && turn.has(Feature.SUBSCRIPTIONS_BEFORE_RESUMING)) {
+    if (self.isActive()) {
       boolean hasOwnSteps = self.element().hasOwnSteps();
       // Incidents from before deferred events were remembered.
       if (!self.isInterrupted() && !DeferredEvents.exist(self))
@@ -391,8 +388,6 @@ public final class Elements {
     if (self.state() == ElementState.ACTIVATING) resumeBeginning(self, hasInputs, turn);
     else if (self.state() == ElementState.COMPLETING) Completions.resume(self, turn);
     else if (self.element().hasOwnSteps()) self.element().resume(self, turn);
-    else if (self.isActive() && turn.has(Feature.REOPENED_SUBSCRIPTIONS))
-      Subscriptions.open(self, Subscriptions.missing(self, turn.state().elements()), turn);
   }
 
   private static void resumeBeginning(ElementInstance self, boolean hasInputs, Turn turn) {

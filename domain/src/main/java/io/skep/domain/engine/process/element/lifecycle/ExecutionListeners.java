@@ -1,6 +1,5 @@
 package io.skep.domain.engine.process.element.lifecycle;
 
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.camunda7.Camunda7Rules;
 import io.skep.domain.engine.process.camunda7.Camunda7Variables;
@@ -59,8 +58,7 @@ final class ExecutionListeners {
       Listener listener = listeners.get(i);
       if (listener.kind() != kind) continue;
       turn.append(new ListenerReached(self.key(), i));
-      JsonObject headers = turn.has(Feature.LISTENER_HEADERS) ? listener.headers() : Turn.nothing();
-      Jobs.Offer offer = Jobs.offer(self, listener, headers, turn);
+      Jobs.Offer offer = Jobs.offer(self, listener, listener.headers(), turn);
       if (offer != null) Jobs.create(self, offer, turn);
       return true;
     }

@@ -1,6 +1,5 @@
 package io.skep.domain.engine.process.element.lifecycle;
 
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.element.ElementCommand.EnterElement;
 import io.skep.domain.engine.process.element.ElementEvent.Cause;
@@ -55,7 +54,7 @@ public final class Insertions {
       return true;
     }
     Element element = scope.definition().model().element(index);
-    if (element.isJoin() && turn.has(Feature.INSERTION_AT_JOINS)) {
+    if (element.isJoin()) {
       // A token that waits at a join cannot carry variables.
       if (variables.size() == 0 && waitAt(element, scope, turn)) return true;
       takeAlong(element, scope, turn);

@@ -1,6 +1,5 @@
 package io.skep.domain.engine.process.element.lifecycle;
 
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.camunda7.Camunda7Rules;
 import io.skep.domain.engine.process.element.ElementCommand.CompleteElement;
@@ -48,7 +47,7 @@ final class Occurrences {
         event.type() == ElementType.START_EVENT ? Scopes.causeOfFirst(scope) : Cause.TOKEN;
     Place place = Elements.placeIn(scope, event, turn);
     turn.append(new ElementActivating(place, cause, turn.startTimeMs()));
-    if (turn.has(Feature.START_LISTENERS_OF_EVENTS) && ExecutionListeners.hearStart(event)) {
+    if (ExecutionListeners.hearStart(event)) {
       turn.append(new OccurrenceKept(place.key(), variables));
       Variables.setLocal(place.key(), place.processInstanceKey(), variables, turn);
       Elements.begin(turn.state().elements().get(place.key()), turn);

@@ -77,7 +77,7 @@ public final class MultiInstances {
 
   /// Counts an iteration that was terminated while the others continue.
   static void lose(ElementInstance ended, Turn turn) {
-    if (!turn.has(Feature.TERMINATED_ITERATIONS) || Completions.isCounted(ended)) return;
+    if (Completions.isCounted(ended)) return;
     // A body that a modification has created has no counters.
     if (turn.state().elements().get(ended.scopeKey()).iterations() != null)
       turn.append(new IterationTerminated(ended.scopeKey()));
@@ -122,8 +122,7 @@ public final class MultiInstances {
 
   /// Whether each iteration has a local variable for its result.
   private static boolean keepsResult(MultiInstance loop, Turn turn) {
-    return !loop.resultVariable().isEmpty()
-        && (turn.has(Feature.LOCAL_OUTPUT_ELEMENT_PATH) || loop.result().text().indexOf('.') < 0);
+    return !loop.resultVariable().isEmpty();
   }
 
   /// Whether an element instance is an iteration of a multi-instance activity.

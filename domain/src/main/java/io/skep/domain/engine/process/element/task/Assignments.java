@@ -2,7 +2,6 @@ package io.skep.domain.engine.process.element.task;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.deployment.DeployedResource;
 import io.skep.domain.engine.process.deployment.ReleaseBindings;
@@ -71,14 +70,13 @@ final class Assignments {
   }
 
   private String assignee(Expression expression) {
-    if (!turn.has(Feature.OPTIONAL_ASSIGNMENTS) || expression instanceof StaticText)
-      return text(expression);
+    if (expression instanceof StaticText) return text(expression);
     byte[] text = optional(expression, ValueType.STRING);
     return text == null ? null : Json.unquote(text);
   }
 
   private String candidates(Expression expression) {
-    if (!turn.has(Feature.OPTIONAL_ASSIGNMENTS)) return names(expression);
+
     byte[] list = optional(expression, ValueType.ARRAY);
     return list == null ? null : names(expression, list);
   }

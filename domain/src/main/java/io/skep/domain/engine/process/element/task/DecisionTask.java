@@ -1,6 +1,5 @@
 package io.skep.domain.engine.process.element.task;
 
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.decision.DecisionResult;
 import io.skep.domain.engine.process.decision.Decisions;
@@ -37,7 +36,7 @@ public record DecisionTask(
     String id = Extraction.text(self, decisionId, turn);
     if (id == null) return;
     Binding bound = binding;
-    if (versionTag != null && turn.has(Feature.DECISION_VERSION_TAG_EXPRESSION)) {
+    if (versionTag != null) {
       String tag = Extraction.text(self, versionTag, turn);
       if (tag == null) return;
       bound = Binding.taggedWith(tag);
