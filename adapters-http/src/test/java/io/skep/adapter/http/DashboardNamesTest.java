@@ -56,7 +56,7 @@ class DashboardNamesTest {
     // given
     everythingHappens();
     String page = monitoring.read("/metrics").body();
-    String text = Files.readString(Path.of("..", "monitoring", file));
+    String text = Files.readString(Path.of("../packaging/monitoring", file));
 
     // when
     var asked = new TreeSet<String>();

@@ -12,8 +12,8 @@ class ProblemCodeTest {
       Json.MAPPER.createObjectNode().put("detail", "but a lease token must be provided");
 
   @Test
-  void shouldUseTheTextOnlyIfThereIsNoCode() {
-    assertTrue(JOB_LEASED.isCodeOf(problem));
+  void shouldUseOnlyTheCode() {
+    assertFalse(JOB_LEASED.isCodeOf(problem));
     assertFalse(JOB_LEASED.isCodeOf(problem.put("code", "OF_A_LATER_RELEASE")));
     assertTrue(JOB_LEASED.isCodeOf(problem.put("code", "JOB_LEASED").put("detail", "reworded")));
   }

@@ -11,8 +11,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The legacy state formats 5 to 19, in which the format number determines the sections of a head
-/// and their order. They are still written until all brokers have [Feature#CLUSTER_SETTINGS],
-/// because older brokers receive snapshots during a rolling upgrade. Nothing is added to them.
+/// and their order. They are written only while a log from before [Feature#CLUSTER_SETTINGS] is
+/// replayed. Nothing is added to them.
 final class UntaggedFormats {
   static final int OLDEST = 5;
   static final int NEWEST = 19;

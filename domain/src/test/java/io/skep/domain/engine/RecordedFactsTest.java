@@ -24,8 +24,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /// Data that the engine produces only for the record stream, and the logic version from which it
 /// does.
@@ -45,11 +43,9 @@ class RecordedFactsTest {
     return records.stream().filter(record -> type.isInstance(record.content())).toList();
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {2, 3})
-  void shouldRecordModificationsAndMigrations(int logic) {
+  @Test
+  void shouldRecordModificationsAndMigrations() {
     // given
-    partition.follow(logic);
     deploy();
     long key = partition.create("order");
     long target = deploy();
@@ -61,18 +57,16 @@ class RecordedFactsTest {
         new MigrateProcessInstance(key, target, List.of(new Mapping("work", "work"))));
 
     // then
-    List<String> tenants = logic == 2 ? List.of() : List.of(TENANT);
+
     for (var type : List.of(InstanceModified.class, InstanceMigrated.class))
       assertEquals(
-          tenants,
+          List.of(TENANT),
           of(type).stream().map(each -> each.context().place().definition().tenantId()).toList());
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {2, 3})
-  void shouldRecordWhenAUserTaskWasCreated(int logic) {
+  @Test
+  void shouldRecordWhenAUserTaskWasCreated() {
     // given
-    partition.follow(logic);
     var nobody = new Assignment(null, null, null, null, null, null, null);
     partition.deploy(ModelBuilder.process("order").start("start").userTask("ask", nobody));
     long key = partition.create("order");
@@ -86,14 +80,12 @@ class RecordedFactsTest {
     // then
     var last = (UserTaskEvent) of(UserTaskEvent.class).getLast().content();
     assertEquals(UserTaskEvent.Step.CANCELED, last.step());
-    assertEquals(logic == 2 ? 0 : createdAtMs, last.createdAtMs());
+    assertEquals(createdAtMs, last.createdAtMs());
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {2, 3})
-  void shouldRecordTheBatchOperationOfAnItem(int logic) {
+  @Test
+  void shouldRecordTheBatchOperationOfAnItem() {
     // given
-    partition.follow(logic);
     deploy();
     long key = partition.create("order");
     var work = BatchWork.of(BatchType.CANCEL_PROCESS_INSTANCE);
@@ -105,8 +97,7 @@ class RecordedFactsTest {
     partition.create("order");
 
     // then
-    assertEquals(
-        logic == 2 ? 0 : batchKey, of(ElementTerminated.class).getLast().origin().batchKey());
+    assertEquals(batchKey, of(ElementTerminated.class).getLast().origin().batchKey());
     assertEquals(RecordOrigin.NONE, records.getLast().origin());
   }
 

@@ -30,8 +30,8 @@ import java.util.TreeSet;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// During a rolling upgrade, older brokers run the same log and receive snapshots. The expected
-/// digests were computed by the last version without tagged sections, and must not change.
+/// A checkpoint during the replay of an old log has that log's format. The expected digests were
+/// computed by the last version without tagged sections, and must not change.
 class UntaggedFormatsTest {
   private final EngineFixture first = new EngineFixture(1, 2);
   private final TreeSet<Integer> formats = new TreeSet<>();
@@ -62,12 +62,22 @@ class UntaggedFormatsTest {
     first.deploy(first.file("daily.bpmn", daily.build()));
     noteState();
     for (Command command : commands()) {
-      if (command.kind().sinceLogic() > logicVersion) continue;
+      if (firstLogicOf(command) > logicVersion) continue;
       first.process(command);
       first.restart();
       noteState();
     }
     return "%s %016x".formatted(formats, digest);
+  }
+
+  private static int firstLogicOf(Command command) {
+    return switch (command) {
+      case CreateIdentity _ -> 6;
+      case CreateClusterVariable variable when variable.name().equals("described") -> 7;
+      case ConfigureUniqueness _ -> 7;
+      case PauseJobType _, PauseProcess _, ConfigureTracing _ -> 8;
+      default -> 1;
+    };
   }
 
   private void noteState() {

@@ -68,10 +68,6 @@ public final class Confirmation implements Keyboard.User {
     return yes;
   }
 
-  boolean isDetached() {
-    return detach;
-  }
-
   /// Refuses the options that a change by keys would ignore.
   ///
   /// @param hasDryRun whether that change has a dry run

@@ -70,13 +70,6 @@ public final class Operation {
     requireSuccess(batch, "");
   }
 
-  /// Waits for its end, and prints nothing.
-  ///
-  /// @throws Problem unless it was done to all its items
-  void awaitSuccess() {
-    requireSuccess(awaitEnd(_ -> {}), whereToLook());
-  }
-
   /// Does not wait.
   ///
   /// @throws Problem if it has ended without being done to all its items

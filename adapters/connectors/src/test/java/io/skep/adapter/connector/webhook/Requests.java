@@ -59,9 +59,8 @@ final class Requests {
     for (String each : properties)
       all.add(new Property(each.split(" ", 2)[0], each.split(" ", 2)[1]));
     all.add(new Property(ConnectorElement.CONTEXT, "hook"));
+    var element = new ConnectorElement("element", type, trigger, "message", all);
     return new WebhookReader(FEEL, Duration.ofHours(1), _ -> true)
-        .read(
-            new ConnectorElement("element", type, trigger, "message", all)
-                .with(ModelRules.CURRENT));
+        .read(element.rules() == null ? element.with(ModelRules.CURRENT) : element);
   }
 }

@@ -532,7 +532,7 @@ class TimeCountsTest {
     var problem = assertThrows(Problem.class, () -> api.json(THROUGHPUT, OF_ORDER));
 
     // then
-    assertTrue(problem.getMessage().endsWith("finish the upgrade"), problem::getMessage);
+    assertTrue(problem.getMessage().contains("upgrade them, then try again"), problem::getMessage);
   }
 
   @Test

@@ -17,22 +17,20 @@ import io.skep.domain.engine.operation.transfer.ImportOptions;
 import io.skep.domain.engine.operation.transfer.ImportStatus;
 import io.skep.domain.engine.process.businessid.BusinessIdCommand.ConfigureUniqueness;
 import io.skep.domain.json.JsonObject;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.api.Test;
 
-/// The business ID of an import that is under way while slots move. The outcomes of logic version
-/// 13 are those of older logs.
+/// The business ID of an import that is under way while slots move.
 class ImportsDuringMovesTest {
   private final Partitions partitions = new Partitions(1);
   private final EngineFixture first = partitions.get(1);
   private ImportInstance command;
 
   /// Spreads the slots over two partitions, and sends an import to the first.
-  private void begin(int logicVersion, String businessId, String correlationKey) {
+  private void begin(String businessId, String correlationKey) {
     partitions.deploy(onMessage("order"));
     first.process(new ConfigureUniqueness(true));
     partitions.activate();
-    SlotSteps.follow(logicVersion, partitions);
+
     partitions.moveSlots(2);
     JsonObject instance =
         json(
@@ -61,12 +59,11 @@ class ImportsDuringMovesTest {
     assertEquals(0, first.state().claims().count());
   }
 
-  @ParameterizedTest
-  @CsvSource({"13, 0", "14, 1"})
-  void shouldKeepTheIdOfAnImportThatIsForwardedAgain(int logicVersion, int held) {
+  @Test
+  void shouldKeepTheIdOfAnImportThatIsForwardedAgain() {
     // given
-    begin(logicVersion, keyOn(1, 1, 1), keyOn(1, 2, 3));
-    partitions.activate().follow(logicVersion);
+    begin(keyOn(1, 1, 1), keyOn(1, 2, 3));
+    partitions.activate();
     partitions.moveSlots(3);
     forwardFrom(2);
 
@@ -75,15 +72,14 @@ class ImportsDuringMovesTest {
     partitions.deliver(3, 1, 100);
 
     // then
-    assertEquals(held, first.state().claims().count());
+    assertEquals(1, first.state().claims().count());
     assertHeldUntilTheEnd(3);
   }
 
-  @ParameterizedTest
-  @CsvSource({"13, 0", "14, 1"})
-  void shouldKeepAnIdThatARetiringPartitionHasReserved(int logicVersion, int held) {
+  @Test
+  void shouldKeepAnIdThatARetiringPartitionHasReserved() {
     // given
-    begin(logicVersion, keyOn(1, 2), keyOn(1, 1));
+    begin(keyOn(1, 2), keyOn(1, 1));
     forwardFrom(2);
     partitions.moveSlots(1);
 
@@ -92,17 +88,16 @@ class ImportsDuringMovesTest {
     partitions.settle();
 
     // then
-    assertEquals(held, first.state().claims().count());
+    assertEquals(1, first.state().claims().count());
     installOn(1);
     partitions.retireLast();
     assertHeldUntilTheEnd(1);
   }
 
-  @ParameterizedTest
-  @CsvSource({"13, REFUSED", "14, IMPORTED"})
-  void shouldRepeatAnImportWhosePartitionWasRemoved(int logicVersion, ImportStatus status) {
+  @Test
+  void shouldRepeatAnImportWhosePartitionWasRemoved() {
     // given
-    begin(logicVersion, keyOn(1, 1), keyOn(1, 2));
+    begin(keyOn(1, 1), keyOn(1, 2));
     partitions.moveSlots(1);
     partitions.retireLast();
 
@@ -111,7 +106,7 @@ class ImportsDuringMovesTest {
     Answer answer = SlotSteps.send(1, repeat, partitions);
 
     // then
-    assertEquals(status, assertInstanceOf(InstanceImported.class, answer).status());
-    if (status == ImportStatus.IMPORTED) assertHeldUntilTheEnd(1);
+    assertEquals(ImportStatus.IMPORTED, assertInstanceOf(InstanceImported.class, answer).status());
+    assertHeldUntilTheEnd(1);
   }
 }

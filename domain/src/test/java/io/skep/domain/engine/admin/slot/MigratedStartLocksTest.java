@@ -33,7 +33,6 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// An instance runs on partition 1, and the slot of its correlation key has moved to partition 2.
@@ -66,19 +65,17 @@ class MigratedStartLocksTest {
     partitions.settle();
   }
 
-  @ParameterizedTest
-  @CsvSource({"13, 1", "14, 0"})
-  void shouldRefuseALockThatIsHeldOnAnotherPartition(int logicVersion, int migrated) {
+  @Test
+  void shouldRefuseALockThatIsHeldOnAnotherPartition() {
     // given
-    SlotSteps.follow(logicVersion, partitions);
     second.publish("other", KEY, "{}");
 
     // when
     Answer answer = migrate();
 
     // then
-    assertEquals(migrated, first.elements("other").size());
-    if (migrated == 0) assertRejected(Reason.INVALID_STATE, answer);
+    assertEquals(0, first.elements("other").size());
+    assertRejected(Reason.INVALID_STATE, answer);
     second.work("work");
     assertEquals(new Answer.Done(instance), migrate());
   }

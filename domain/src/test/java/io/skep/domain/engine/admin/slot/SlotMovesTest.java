@@ -18,6 +18,7 @@ import io.skep.domain.engine.Command;
 import io.skep.domain.engine.EngineFixture;
 import io.skep.domain.engine.ModelBuilder;
 import io.skep.domain.engine.Partitions;
+import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.Transfers;
 import io.skep.domain.engine.admin.envelope.IdempotentCommand;
@@ -318,11 +319,9 @@ class SlotMovesTest {
     assertEquals(0, first.state().mailboxes().get(Homes.PARKED).unacknowledgedCount());
   }
 
-  @ParameterizedTest
-  @CsvSource({"13, 0", "14, 1"})
-  void shouldRunAKeyedCommandWhoseSlotLeavesASecondTime(int logicVersion, int published) {
+  @Test
+  void shouldRunAKeyedCommandWhoseSlotLeavesASecondTime() {
     // given: two attempts end after their first redirection
-    SlotSteps.follow(logicVersion, partitions);
     var keyed = new IdempotentCommand(order(MOVING, ""), KEY);
     partitions.moveSlots(2);
     first.process(keyed);
@@ -335,19 +334,17 @@ class SlotMovesTest {
     send(keyed);
 
     // then
-    assertEquals(published, second.state().messages().count());
+    assertEquals(1, second.state().messages().count());
     assertEquals(0, first.state().messages().count());
   }
 
-  @ParameterizedTest
-  @CsvSource({"13, InstanceCreated", "14, Rejection"})
-  void shouldDeleteTheCopyOfAResponseAfterItsPartitionIsRemoved(int logicVersion, String repeat) {
+  @Test
+  void shouldDeleteTheCopyOfAResponseAfterItsPartitionIsRemoved() {
     // given: the key's home is not partition 1
     var cluster = new Partitions(2);
     cluster.deploy(ModelBuilder.process("plain").start("start").end("end"));
     cluster.get(1).process(new ConfigureUniqueness(true));
     cluster.activate();
-    SlotSteps.follow(logicVersion, cluster);
     cluster.moveSlots(3);
     assertEquals(2, KEY.home(2));
     var details = new InstanceDetails(List.of(), keyOn(2, 3), List.of());
@@ -366,7 +363,7 @@ class SlotMovesTest {
     cluster.settle();
 
     // then
-    assertEquals(repeat, cluster.get(2).process(keyed).answer().getClass().getSimpleName());
+    assertInstanceOf(Rejection.class, cluster.get(2).process(keyed).answer());
   }
 
   @Test

@@ -22,7 +22,6 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The migration of each kind of element, event and token.
@@ -186,25 +185,21 @@ class MigratedElementsTest {
     assertRejected(Reason.INVALID_STATE, answer("work", "edge"));
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {2, 3})
-  void shouldRefuseToMergeEventsFromTheThirdLogicOn(int logic) {
+  @Test
+  void shouldRefuseToMergeEvents() {
     // given
-    partition.follow(logic);
     var two = old().task("work").interruptedBy("a", Events.signal("a"));
     begin(
         two.at("work").interruptedBy("b", Events.signal("b")),
         next().task("work").interruptedBy("a", Events.signal("a")));
 
     // then
-    assertEquals(logic == 2, answer("work", "a", "b>a") instanceof Answer.Done);
+    assertRejected(Reason.INVALID_STATE, answer("work", "a", "b>a"));
   }
 
-  @ParameterizedTest
-  @CsvSource({"2, 2", "3, 1"})
-  void shouldNotSetATimerAgainThatHasRunOutFromTheThirdLogicOn(int logic, int reminders) {
+  @Test
+  void shouldNotSetATimerAgainThatHasRunOut() {
     // given
-    partition.follow(logic);
     begin(
         old().task("work").accompaniedBy("late", Events.after("PT1H")).task("remind"),
         next().task("work").accompaniedBy("late", Events.after("PT1H")).task("remind"));
@@ -215,7 +210,7 @@ class MigratedElementsTest {
     partition.pass(HOUR);
 
     // then
-    assertEquals(reminders, completeAll("remind"));
+    assertEquals(1, completeAll("remind"));
   }
 
   @Test
@@ -270,9 +265,7 @@ class MigratedElementsTest {
 
     // when
     assertRejected(Reason.INVALID_ARGUMENT, answer("b", flowFrom(before, "a") + ">b"));
-    partition.follow(2);
-    assertRejected(Reason.INVALID_ARGUMENT, answer("b", flows));
-    partition.follow(3);
+
     migrate("b", flows);
 
     // then

@@ -18,7 +18,6 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ModificationTest {
@@ -276,11 +275,9 @@ class ModificationTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"true, 3, 1, false", "false, 3, 1, false", "true, 2, 2, false", "false, 2, 1, true"})
-  void shouldTakeAlongWhatWaitsAtAJoinFromTheThirdLogicOn(
-      boolean isInclusive, int logic, int jobs, boolean isStuck) {
+  @ValueSource(booleans = {true, false})
+  void shouldTakeAlongWhatWaitsAtAJoin(boolean isInclusive) {
     // given
-    partition.follow(logic);
     var model = ModelBuilder.process("both").start("start").parallel("fork").task("a");
     (isInclusive ? model.inclusive("join") : model.parallel("join")).task("after");
     partition.deploy(model.at("fork").task("b").to("join"));
@@ -293,9 +290,9 @@ class ModificationTest {
 
     // then
     var after = partition.activate("after", 5);
-    assertEquals(jobs, after.size());
+    assertEquals(1, after.size());
     after.forEach(job -> partition.complete(job, "{}"));
-    assertEquals(isStuck, partition.isRunning(instance));
+    partition.assertNothingLeft();
   }
 
   @ParameterizedTest
