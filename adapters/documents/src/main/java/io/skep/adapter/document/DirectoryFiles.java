@@ -26,15 +26,12 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// A directory of documents: `ID.document` holds a [DocumentHeader] and then the content, and
 /// `links.key` the secret of links.
 final class DirectoryFiles implements DocumentDirectory {
   static final String ENDING = ".document";
 
-  private static final Logger LOG = LoggerFactory.getLogger(DirectoryFiles.class);
   private static final String IN_DATA = "documents";
   private static final String KEY_FILE = "links.key";
   private static final int KEY_BYTES = 32;

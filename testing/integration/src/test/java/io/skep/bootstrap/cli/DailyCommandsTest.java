@@ -25,7 +25,7 @@ class DailyCommandsTest {
     skep.post("/v2/jobs/" + job + "/failure", "{\"retries\":0,\"errorMessage\":\"SMTP 451\"}");
 
     // when
-    String incident = skep.single("incident list list --error smtp --since 1h", "incidentKey");
+    String incident = skep.single("incident list --error smtp --since 1h", "incidentKey");
     skep.ok("note add " + incident + " Waiting");
     skep.ok("note add A-1 Other");
 

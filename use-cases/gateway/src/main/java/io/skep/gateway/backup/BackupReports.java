@@ -1,5 +1,7 @@
 package io.skep.gateway.backup;
 
+import static java.util.Objects.requireNonNull;
+
 import io.skep.port.in.backup.Backups.BackupReport;
 import io.skep.port.in.backup.Backups.PartitionReport;
 import io.skep.port.in.backup.Backups.State;
@@ -8,6 +10,7 @@ import io.skep.port.out.backup.BackupStore.Part;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /// Derives the state of a backup from its stored parts.
 final class BackupReports {
@@ -41,7 +44,7 @@ final class BackupReports {
     return new BackupReport(backup.id(), state, failure, partitions);
   }
 
-  private static PartitionReport report(int partitionId, Part part, boolean isYoung) {
+  private static PartitionReport report(int partitionId, @Nullable Part part, boolean isYoung) {
     State state =
         part == null
             ? isYoung ? State.IN_PROGRESS : State.DOES_NOT_EXIST
@@ -71,7 +74,8 @@ final class BackupReports {
             .map(
                 partition ->
                     "partition %d: %s"
-                        .formatted(partition.partitionId(), partition.stored().failure()))
+                        .formatted(
+                            partition.partitionId(), requireNonNull(partition.stored()).failure()))
             .toList());
   }
 }

@@ -75,7 +75,8 @@ final class BackupsUseCase extends BackupCatalog {
   @Override
   public CompletionStage<Void> recordErasure(ErasureRecord erasure) {
     // A restore of the original must not apply the erasures of its copy.
-    return later(ownership::await).thenCompose(_ -> super.recordErasure(erasure));
+    return this.<@Nullable ClusterIdentity>later(ownership::await)
+        .thenCompose(_ -> super.recordErasure(erasure));
   }
 
   @Override
@@ -221,7 +222,7 @@ final class BackupsUseCase extends BackupCatalog {
       if (!(e.getCause() instanceof UnreachableException)) throw e;
       // The mark may have been written. Then this ID is used up, and the next one will work.
       store.delete(backupId, clusterId);
-      throw new BackupException(Reason.UNREACHABLE, e.getCause().getMessage());
+      throw new BackupException(Reason.UNREACHABLE, String.valueOf(e.getCause().getMessage()));
     }
   }
 

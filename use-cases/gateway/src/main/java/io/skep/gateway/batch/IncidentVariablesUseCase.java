@@ -22,7 +22,6 @@ import io.skep.port.in.IncidentVariables;
 import io.skep.port.in.Reveals;
 import io.skep.port.in.TenantScope;
 import io.skep.port.in.query.ReadingException;
-import io.skep.port.out.Membership;
 import io.skep.port.out.Reply;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -35,12 +34,10 @@ final class IncidentVariablesUseCase implements IncidentVariables {
       new Permit(ResourceType.EXPRESSION, PermissionType.EVALUATE);
 
   private final BatchDryRunsUseCase dryRuns;
-  private final Membership membership;
 
   @Inject
-  IncidentVariablesUseCase(BatchDryRunsUseCase dryRuns, Membership membership) {
+  IncidentVariablesUseCase(BatchDryRunsUseCase dryRuns) {
     this.dryRuns = dryRuns;
-    this.membership = membership;
   }
 
   @Override

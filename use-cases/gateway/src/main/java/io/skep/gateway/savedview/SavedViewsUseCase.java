@@ -27,7 +27,6 @@ import io.skep.port.in.CommandGateway;
 import io.skep.port.in.SavedViewStore;
 import io.skep.port.in.TenantScope;
 import io.skep.port.in.query.ReadingException;
-import io.skep.port.out.Membership;
 import io.skep.port.out.Reply;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -41,13 +40,13 @@ final class SavedViewsUseCase implements SavedViewStore {
   private static final long CONFIGURED_TIMEOUT = 0;
 
   private final CommandGateway commands;
-  private final Membership membership;
+
   private final Access access;
 
   @Inject
-  SavedViewsUseCase(CommandGateway commands, Membership membership, Access access) {
+  SavedViewsUseCase(CommandGateway commands, Access access) {
     this.commands = commands;
-    this.membership = membership;
+
     this.access = access;
   }
 

@@ -27,7 +27,6 @@ import io.skep.domain.view.field.Hit;
 import io.skep.domain.view.field.Operator;
 import io.skep.domain.view.value.TaskImplementation;
 import io.skep.policy.access.PermissionBypass;
-import io.skep.port.in.CommandGateway;
 import io.skep.port.in.TenantScope;
 import io.skep.port.in.admin.ClusterClock;
 import io.skep.port.in.query.Queries;
@@ -48,15 +47,14 @@ import org.jspecify.annotations.Nullable;
 /// commands that change them.
 final class PostponementsUseCase implements Postponements {
   private final Queries queries;
-  private final CommandGateway commands;
+
   private final ClusterClock engineClock;
   private final Clock machineClock;
 
   @Inject
-  PostponementsUseCase(
-      Queries queries, CommandGateway commands, ClusterClock engineClock, Clock machineClock) {
+  PostponementsUseCase(Queries queries, ClusterClock engineClock, Clock machineClock) {
     this.queries = queries;
-    this.commands = commands;
+
     this.engineClock = engineClock;
     this.machineClock = machineClock;
   }

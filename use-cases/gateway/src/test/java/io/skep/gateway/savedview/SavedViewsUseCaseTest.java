@@ -30,7 +30,7 @@ class SavedViewsUseCaseTest {
   private final CommandGatewayFixture fixture = new CommandGatewayFixture();
   private final FakeMembership membership = FakeMembership.withLeaders(1, 1);
   private final SavedViewsUseCase views =
-      new SavedViewsUseCase(fixture.gateway(membership), membership, Access.OPEN);
+      new SavedViewsUseCase(fixture.gateway(membership), Access.OPEN);
   private final Viewer anybody = views.viewerOf(Caller.ANYBODY, TenantScope.OFF);
   private int sent;
 

@@ -21,7 +21,7 @@ public final class TaskUseCases {
   /// With a clock that is not controlled, and stands at the start of a [SimulatedTime].
   public static Postponements postponements(Queries queries) {
     return new PostponementsUseCase(
-        queries, (_, _, _, _) -> {}, AdminUseCases.uncontrolledClock(), new SimulatedTime());
+        queries, AdminUseCases.uncontrolledClock(), new SimulatedTime());
   }
 
   public static Inbox inbox(Queries queries, InstanceTrees trees) {

@@ -48,6 +48,8 @@ public final class CommandCall<A extends Answer> implements OneCommandHandler {
     this.respond = respond;
   }
 
+  /// A route that sends one command and responds with its answer.
+  ///
   /// @param read makes the command out of the request; may throw. What it does not read of the body
   ///   is refused.
   public static <A extends Answer> Handler of(

@@ -51,7 +51,7 @@ public final class Migrations {
               .formatted(command.targetDefinitionKey()));
       return;
     }
-    String wrong = problemOf(command, root.definition().model(), target.model(), turn);
+    String wrong = problemOf(command, root.definition().model(), target.model());
     if (wrong != null) {
       reject(root, Reason.INVALID_ARGUMENT, wrong, turn);
       return;
@@ -109,7 +109,7 @@ public final class Migrations {
   }
 
   private static @Nullable String problemOf(
-      MigrateProcessInstance command, ProcessModel source, ProcessModel target, Turn turn) {
+      MigrateProcessInstance command, ProcessModel source, ProcessModel target) {
     Set<String> sourceFlows = flowIds(source);
     Set<String> targetFlows = flowIds(target);
     var sources = new TreeSet<String>();

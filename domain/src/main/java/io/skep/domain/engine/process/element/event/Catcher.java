@@ -34,7 +34,7 @@ public record Catcher(ElementInstance thrower, ElementInstance holder, int event
     ElementInstance below = null;
     for (ElementInstance at = from; at != null; below = at, at = around(at, turn)) {
       Catcher ofAnyCode = null;
-      for (int event : eventsOf(at, below, turn)) {
+      for (int event : eventsOf(at, below)) {
         ThrownDefinition caught = caughtBy(event, at, kind);
         if (caught == null) continue;
         // In Camunda 7, a catch-all event sub-process comes before all boundary events.
@@ -84,7 +84,7 @@ public record Catcher(ElementInstance thrower, ElementInstance holder, int event
     var codes = new ArrayList<String>();
     ElementInstance below = null;
     for (ElementInstance at = from; at != null; below = at, at = around(at, turn)) {
-      for (int event : eventsOf(at, below, turn)) {
+      for (int event : eventsOf(at, below)) {
         ThrownDefinition caught = caughtBy(event, at, ErrorDefinition.class);
         if (caught != null && !codes.contains(caught.code())) codes.add(caught.code());
       }
@@ -96,7 +96,7 @@ public record Catcher(ElementInstance thrower, ElementInstance holder, int event
   /// its siblings but not itself, so it can rethrow what it has caught.
   ///
   /// @param below the child from which the search came, `null` if the search starts here
-  private static List<Integer> eventsOf(ElementInstance at, ElementInstance below, Turn turn) {
+  private static List<Integer> eventsOf(ElementInstance at, ElementInstance below) {
     List<Integer> onItsEdge = at.element().node().boundaryEvents();
     Element from = below == null ? null : below.element();
     if (!(at.element() instanceof Container scope) || scope.handlers().isEmpty()) return onItsEdge;

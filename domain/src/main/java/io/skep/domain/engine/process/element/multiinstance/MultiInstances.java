@@ -114,14 +114,14 @@ public final class MultiInstances {
     if (!loop.item().isEmpty()) variables.append(loop.item(), item);
     if (!variables.has(LOOP_COUNTER))
       variables.append(LOOP_COUNTER, Integer.toString(index + 1).getBytes(ISO_8859_1));
-    if (keepsResult(loop, turn) && !variables.has(loop.resultVariable()))
+    if (keepsResult(loop) && !variables.has(loop.resultVariable()))
       variables.append(loop.resultVariable(), Json.nullValue());
     Variables.setLocal(place.key(), place.processInstanceKey(), variables.build(), turn);
     Elements.begin(turn.state().elements().get(place.key()), turn);
   }
 
   /// Whether each iteration has a local variable for its result.
-  private static boolean keepsResult(MultiInstance loop, Turn turn) {
+  private static boolean keepsResult(MultiInstance loop) {
     return !loop.resultVariable().isEmpty();
   }
 
