@@ -32,7 +32,7 @@ class OlderPeersTest {
     "0.10.0, false",
     "1.0.0, false"
   })
-  void shouldTellTheReleasesApart(String version, boolean isOlder) {
+  void shouldRecognizeAnOlderRelease(String version, boolean isOlder) {
     assertEquals(isOlder, OlderPeers.isOlder(member("a", version)));
   }
 

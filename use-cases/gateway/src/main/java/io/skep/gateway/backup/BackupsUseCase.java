@@ -75,7 +75,7 @@ final class BackupsUseCase extends BackupCatalog {
   @Override
   public CompletionStage<Void> recordErasure(ErasureRecord erasure) {
     // A restore of the original must not apply the erasures of its copy.
-    return this.<@Nullable ClusterIdentity>later(ownership::await)
+    return later(() -> Optional.ofNullable(ownership.await()))
         .thenCompose(_ -> super.recordErasure(erasure));
   }
 
