@@ -3,12 +3,17 @@ package io.skep.domain.engine.process.timer;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.PartKind;
+import io.skep.domain.engine.process.element.adhoc.AdHocSubProcess;
 import io.skep.domain.engine.process.element.event.ErrorEndEvent;
 import io.skep.domain.engine.process.element.event.IntermediateCatchEvent;
 import io.skep.domain.engine.process.element.event.SignalThrowEvent;
+import io.skep.domain.engine.process.element.model.Container;
+import io.skep.domain.engine.process.element.task.CallActivity;
 import io.skep.domain.engine.process.instance.Children;
 import io.skep.domain.engine.process.queue.CalledInstances;
 import io.skep.domain.engine.process.queue.Delays;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
 /// Decides whether a timer that was started late is a deadline for something that is late too. A
@@ -22,6 +27,39 @@ final class DelayedWork {
     return !(holder.element() instanceof IntermediateCatchEvent)
         || holder.definition().model().elements().stream()
             .anyMatch(each -> each.endsScope() || each instanceof ErrorEndEvent);
+  }
+
+  /// Whether an element instance has other elements in it, or has called a process.
+  static boolean isScope(ElementInstance holder) {
+    return holder.element() instanceof Container || holder.element() instanceof CallActivity;
+  }
+
+  /// Whether all tokens in a scope wait for events. One that is too large to search has work.
+  static boolean onlyWaits(ElementInstance scope, Turn turn) {
+    var found = new ArrayList<>(List.of(scope.key()));
+    for (int i = 0; i < found.size(); i++) {
+      ElementInstance at = turn.state().elements().get(found.get(i));
+      if (at == null || !isIdle(at)) return false;
+      if (at.calledKey() != 0) found.add(at.calledKey());
+      for (long key = at.firstChild(); key != 0; key = nextSibling(key, turn)) {
+        if (found.size() >= Delays.MAX_SEARCHED_ELEMENTS) return false;
+        found.add(key);
+      }
+    }
+    return true;
+  }
+
+  private static long nextSibling(long key, Turn turn) {
+    return turn.state().elements().get(key).nextSibling();
+  }
+
+  /// Whether an element instance needs nothing from a worker, a user or an operator.
+  private static boolean isIdle(ElementInstance at) {
+    return at.isActive()
+        && !(at.element() instanceof AdHocSubProcess)
+        && at.part(PartKind.JOB) == 0
+        && at.part(PartKind.USER_TASK) == 0
+        && at.part(PartKind.INCIDENT) == 0;
   }
 
   /// Whether anybody may have been asked late for the answer that an element instance waits for.

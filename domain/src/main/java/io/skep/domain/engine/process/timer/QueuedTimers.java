@@ -122,7 +122,7 @@ public final class QueuedTimers {
     Element event = holder.definition().model().element(timer.event());
     boolean isWait = !(event instanceof AttachedEvent) || holder.element() instanceof ReceiveTask;
     boolean isShifted =
-        isWait
+        (isWait || DelayedWork.isScope(holder))
             && DelayedWork.hasDeadline(holder)
             && Subscriptions.definition(event) instanceof TimerDefinition(var kind, _)
             && kind == TimerDefinition.Kind.DURATION;
@@ -136,14 +136,24 @@ public final class QueuedTimers {
   public static void trigger(long key, boolean isManual, long seenAtMs, Turn turn) {
     Timer timer = turn.state().timers().get(key);
     if (timer == null) return;
+    ElementInstance holder = holderOf(timer, turn);
+    if (isEarlyInScope(timer, seenAtMs, turn) && !DelayedWork.onlyWaits(holder, turn)) return;
     boolean isDue = timer.isQueued() || timer.start().dueAtMs() <= turn.nowMs();
     if (timer.isQueued()) turn.append(new TimerQueued(key, false));
-    ElementInstance holder = holderOf(timer, turn);
     if (isManual) turn.inputs().timerFired(key);
     else if (turn.state().timers().isAtLimit(timer)
         || (!isDue && DelayedWork.exists(holder, turn) && !NextCauses.hasLaterCause(holder, turn)))
       return;
     Timers.trigger(key, hasMissedFewDates(timer, seenAtMs, turn) ? seenAtMs : turn.nowMs(), turn);
+  }
+
+  /// Whether the timer of a scope is queued at the date that it would have had without the delay.
+  /// It then fires only if the scope has no work.
+  public static boolean isEarlyInScope(Timer timer, long seenAtMs, Turn turn) {
+    return !timer.isQueued()
+        && seenAtMs != 0
+        && seenAtMs < timer.start().dueAtMs()
+        && DelayedWork.isScope(holderOf(timer, turn));
   }
 
   /// Whether a cycle fires for each of its dates after a time. Under a hold it must not grow.

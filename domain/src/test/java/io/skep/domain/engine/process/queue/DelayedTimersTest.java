@@ -3,6 +3,7 @@ package io.skep.domain.engine.process.queue;
 import static io.skep.domain.engine.EngineFixture.TENANT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.skep.domain.engine.Each;
 import io.skep.domain.engine.EngineFixture;
 import io.skep.domain.engine.Events;
 import io.skep.domain.engine.ModelBuilder;
@@ -13,6 +14,7 @@ import io.skep.domain.engine.process.timer.TimerCommand.FireTimer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -88,6 +90,61 @@ class DelayedTimersTest {
     pass(1);
 
     assertEquals(1, partition.elements("race").size());
+    pass(1);
+    assertEquals(1, partition.elements("remind").size());
+  }
+
+  /// Begins a scope of this kind after the first timer, with a deadline of two seconds.
+  private void pauseBefore(String kind, Consumer<ModelBuilder> content) {
+    ModelBuilder model = afterATimer();
+    switch (kind) {
+      case "sub-process" -> {
+        content.accept(model.subProcess("scope").start("in"));
+        model.endSubProcess();
+      }
+      case "loop" -> content.accept(model.each(Each.times(1)));
+      default -> {
+        ModelBuilder child = ModelBuilder.process("child").start("in");
+        content.accept(child);
+        partition.deploy(child);
+        model.call("scope", "child");
+      }
+    }
+    startAndPause(model.interruptedBy("late", Events.after("PT2S")).task("remind"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"sub-process, 5, 0", "sub-process, 7, 1", "call, 5, 0", "call, 7, 1", "loop, 7, 1"})
+  void shouldLetALateReplyLoseInAScopeThatOnlyWaits(String kind, int replyAt, int reminders) {
+    // given
+    pauseBefore(kind, model -> model.receive("reply", Events.message("reply", "id")));
+
+    // when
+    pass(replyAt);
+    partition.publish("reply", "a", "{}", Duration.ZERO);
+    pass(10);
+    setPaused(false);
+
+    // then
+    assertEquals(reminders, partition.elements("remind").size());
+    assertEquals(0, partition.elements("reply").size());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"sub-process", "call", "loop"})
+  void shouldGiveAScopeWithWorkItsWholeDeadline(String kind) {
+    // given: a later cause is queued
+    pauseBefore(kind, model -> model.task("work"));
+    pass(20);
+    partition.setVariables(partition.element("order").key(), "{\"a\":1}");
+
+    // when
+    setPaused(false);
+    pass(1);
+
+    // then
+    assertEquals(1, partition.activate("work", 5).size());
+    assertEquals(0, partition.elements("remind").size());
     pass(1);
     assertEquals(1, partition.elements("remind").size());
   }
