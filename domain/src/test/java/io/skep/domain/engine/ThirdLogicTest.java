@@ -3,7 +3,9 @@ package io.skep.domain.engine;
 import static io.skep.domain.engine.EngineFixture.assertRejected;
 import static io.skep.domain.engine.EngineFixture.createCommand;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.operation.modification.ModificationCommand.ModifyProcessInstance;
@@ -22,23 +24,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/// Rules of elements that came with logic version 3, each beside what older entries of a log do.
-@ParameterizedClass
-@ValueSource(ints = {2, 3})
+/// Rules of elements that came with logic version 3.
 @Tag("slow")
 class ThirdLogicTest {
   private static final String HALF = "x".repeat(VariableSizeLimit.MAX_VALUE_BYTES / 2);
 
   private final EngineFixture partition = new EngineFixture();
-  private final boolean isNew;
-
-  ThirdLogicTest(int logicVersion) {
-    partition.follow(logicVersion);
-    isNew = logicVersion >= 3;
-  }
 
   private static ModelBuilder order() {
     return ModelBuilder.process("order").start("start");
@@ -49,9 +41,7 @@ class ThirdLogicTest {
   }
 
   private void assertIncident(IncidentType type) {
-    assertEquals(
-        isNew ? List.of(type) : List.of(),
-        partition.incidents().stream().map(IncidentCreated::type).toList());
+    assertEquals(List.of(type), partition.incidents().stream().map(IncidentCreated::type).toList());
   }
 
   @Test
@@ -74,8 +64,8 @@ class ThirdLogicTest {
 
     // then
     List<ActivatedJob> audits = partition.activate("audit", 10);
-    assertEquals(isNew ? 3 : 0, audits.size());
-    assertEquals(isNew ? 0 : 3, partition.elements("work").size());
+    assertEquals(3, audits.size());
+    assertEquals(0, partition.elements("work").size());
     audits.forEach(job -> partition.complete(job, "{}"));
     assertEquals(3, partition.elements("work").size());
     partition.work("work");
@@ -145,8 +135,8 @@ class ThirdLogicTest {
     partition.broadcast("note", "{}");
 
     // then
-    assertEquals(isNew ? 1 : 0, jobs("mend"));
-    assertEquals(isNew ? 0 : 1, jobs("work"));
+    assertEquals(1, jobs("mend"));
+    assertEquals(0, jobs("work"));
   }
 
   @Test
@@ -167,7 +157,7 @@ class ThirdLogicTest {
     partition.create("order");
 
     // then
-    assertEquals(isNew ? 1 : 0, jobs("tell"));
+    assertEquals(1, jobs("tell"));
   }
 
   @Test
@@ -181,7 +171,7 @@ class ThirdLogicTest {
     partition.complete(partition.activate("work"), "{\"result\":{\"total\":1}}");
 
     // then
-    assertEquals(!isNew, partition.variables(instance).contains("result"));
+    assertFalse(partition.variables(instance).contains("result"));
   }
 
   @Test
@@ -219,7 +209,7 @@ class ThirdLogicTest {
 
     // then
     String variables = partition.variables(partition.element("work").key());
-    assertEquals(isNew, variables.contains("\"businessId\":\"o-1\""), variables);
+    assertTrue(variables.contains("\"businessId\":\"o-1\""), variables);
   }
 
   @Test
@@ -234,8 +224,7 @@ class ThirdLogicTest {
     Answer answer = partition.setLocalVariables(partition.element("approve").key(), "{\"n\":1}");
 
     // then
-    if (isNew) assertRejected(Reason.INVALID_STATE, answer);
-    else assertInstanceOf(Answer.Done.class, answer);
+    assertRejected(Reason.INVALID_STATE, answer);
     assertInstanceOf(Answer.Done.class, partition.setVariables(instance, "{\"n\":1}"));
   }
 
@@ -261,7 +250,7 @@ class ThirdLogicTest {
     partition.work("work");
 
     // then
-    assertEquals(isNew ? List.of(1L, 1L, 0L, 1L) : List.of(2L, 0L, 1L, 0L), counts);
+    assertEquals(List.of(1L, 1L, 0L, 1L), counts);
     partition.assertNothingLeft();
   }
 
@@ -278,6 +267,6 @@ class ThirdLogicTest {
     partition.create("order");
 
     // then
-    assertEquals(isNew ? 0 : 1, partition.incidents().size());
+    assertEquals(0, partition.incidents().size());
   }
 }

@@ -186,7 +186,8 @@ public final class CauseGate {
     if (waiting.containsKey(rootKey)) return true;
     if (rootKey == runningKey || elements.get(rootKey).state() == ElementState.TERMINATING)
       return false;
-    if (prepared.add(at.processInstanceKey())) Delays.queueEarlierCauses(at, turn);
+    if (prepared.add(at.processInstanceKey()))
+      Delays.queueEarlierCauses(at, delays.lastKeyBefore(), turn);
     ElementInstance root = elements.get(rootKey);
     if (root.delay() == null || independent.contains(at.processInstanceKey())) return false;
     ElementInstance process = elements.get(at.processInstanceKey());

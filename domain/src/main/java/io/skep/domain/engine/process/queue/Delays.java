@@ -199,7 +199,9 @@ public final class Delays {
   }
 
   /// Queues what has happened to an instance and its callers, but is not among their causes yet.
-  static void queueEarlierCauses(ElementInstance at, Turn turn) {
+  ///
+  /// @param lastKey timers with higher keys belong to the current cause, whatever their dates
+  static void queueEarlierCauses(ElementInstance at, long lastKey, Turn turn) {
     ElementInstanceTable elements = turn.state().elements();
     var keys = new LinkedHashSet<Long>();
     for (long key = at.processInstanceKey(); key != 0; ) {
@@ -214,8 +216,8 @@ public final class Delays {
     keys.addAll(CalledInstances.of(elements.get(keys.getLast()), MAX_SEARCHED_ELEMENTS, turn));
     for (long key : keys)
       if (isSafeMode || elements.suspended().has(key))
-        QueuedTimers.queueOverdue(elements.get(key), turn);
-      else if (hasLeftTimers) QueuedTimers.queueLeftBySafeMode(elements.get(key), turn);
+        QueuedTimers.queueOverdue(elements.get(key), lastKey, turn);
+      else if (hasLeftTimers) QueuedTimers.queueLeftBySafeMode(elements.get(key), lastKey, turn);
   }
 
   /// Lets a modification run ahead of the waiting steps if it ends an element that has one. Such a

@@ -69,6 +69,11 @@ final class StepDelays {
         || (step instanceof CompleteElement && isNew(at));
   }
 
+  /// The last key that was given out before this turn.
+  long lastKeyBefore() {
+    return lastKeyBefore;
+  }
+
   /// Whether an element instance was created in this turn.
   boolean isNew(ElementInstance at) {
     return at.key() > lastKeyBefore;

@@ -86,14 +86,15 @@ public final class QueuedTimers {
     return new Moment(atMs, Long.MIN_VALUE + timer.key(), false);
   }
 
-  /// Queues the due timers of an instance, except the cycles that wait for the end of a hold.
-  public static void queueOverdue(ElementInstance process, Turn turn) {
-    queueOverdue(process, _ -> true, turn);
+  /// Queues the due timers of an instance up to a key, except the cycles that wait for the end of a
+  /// hold.
+  public static void queueOverdue(ElementInstance process, long lastKey, Turn turn) {
+    queueOverdue(process, timer -> timer.key() <= lastKey, turn);
   }
 
   /// Queues those of them that became due in safe mode, which has ended.
-  public static void queueLeftBySafeMode(ElementInstance process, Turn turn) {
-    queueOverdue(process, timer -> wasDueInSafeMode(timer, turn), turn);
+  public static void queueLeftBySafeMode(ElementInstance process, long lastKey, Turn turn) {
+    queueOverdue(process, timer -> timer.key() <= lastKey && wasDueInSafeMode(timer, turn), turn);
   }
 
   private static void queueOverdue(ElementInstance process, Predicate<Timer> selected, Turn turn) {

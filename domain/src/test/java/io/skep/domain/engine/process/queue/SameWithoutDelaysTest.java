@@ -25,7 +25,7 @@ class SameWithoutDelaysTest {
       longs = {
         9363, 20618, 20877, 24322, 25522, 35787, 37168, 37332, 38352, 41501, 45267, 60631, 64490,
         65305, 75377, 79452, 88637, 89536, 102277, 126773, 203280, 225236, 230684, 281055, 562497,
-        582833, 608513, 621031, 650876, 708066, 742427
+        582833, 608513, 621031, 650876, 708066, 742427, 809938
       })
   void shouldGiveTheSameResultsInRareOrders(long seed) {
     new DelayedPair(new SplittableRandom(seed), false).compare(Engine.LOGIC_VERSION);
