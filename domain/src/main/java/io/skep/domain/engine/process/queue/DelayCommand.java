@@ -24,6 +24,10 @@ public sealed interface DelayCommand extends Command {
   record TriggerQueuedTimer(long timerKey, boolean isManual, long seenAtMs)
       implements DelayCommand {}
 
+  /// Gives a deadline that was started late its date without the delay, unless it would end work
+  /// that was delayed too. That is known only when the earlier causes have run.
+  record AdvanceDeadline(long timerKey, long atMs) implements DelayCommand {}
+
   /// Correlates a message that a subscription holds.
   record TakeQueuedMessage(long subscriptionKey, long messageKey) implements DelayCommand {}
 

@@ -14,6 +14,7 @@ import io.skep.domain.engine.process.element.event.Subscriptions;
 import io.skep.domain.engine.process.element.event.definition.ConditionDefinition;
 import io.skep.domain.engine.process.element.model.ProcessModel;
 import io.skep.domain.engine.process.element.multiinstance.MultiInstance;
+import io.skep.domain.engine.process.queue.DelayCommand.AdvanceDeadline;
 import io.skep.domain.engine.process.queue.DelayCommand.OfferJob;
 import java.util.HashSet;
 import java.util.List;
@@ -101,6 +102,7 @@ final class EarlyIterations {
   ///
   /// @param at the step's element instance
   boolean allows(Command step, ElementInstance at) {
+    if (step instanceof AdvanceDeadline) return isAllowed;
     if (!allowsWork(at)) return false;
     if (step instanceof ActivateElement next)
       return QuietSteps.staysInScope(at.definition().model().element(next.element()));

@@ -10,7 +10,6 @@ import io.skep.domain.engine.process.element.ElementEvent.StepsDequeued;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.ElementInstanceTable;
 import io.skep.domain.engine.process.element.ElementState;
-import io.skep.domain.engine.process.queue.DelayCommand.OfferJob;
 import io.skep.domain.engine.process.queue.DelayCommand.TakeQueuedMessage;
 import io.skep.domain.engine.process.queue.DelayCommand.TriggerQueuedTimer;
 import io.skep.domain.engine.process.signal.SignalCommand.ReceiveQueuedSignal;
@@ -21,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Hands out the causes that [Delays] has queued in a root instance, one at a time.
 public final class NextCauses {
-  private static final int MAX_OFFERS = 100;
+  private static final int MAX_UPKEEP = 100;
 
   private NextCauses() {}
 
@@ -60,7 +59,7 @@ public final class NextCauses {
   }
 
   /// Takes the next cause of an instance that a hold has stopped, if it belongs to one of its
-  /// [EarlyIterations]. Offers of jobs are taken together.
+  /// [EarlyIterations]. Steps of [upkeep][QueuedSteps#isUpkeep] are taken together.
   private static List<Command> takeEarly(ElementInstance root, Turn turn) {
     List<QueuedCause> later = root.laterCauses().all();
     if (later.isEmpty() || requireNonNull(root.delay()).status() != Delay.Status.RESTRAINED)
@@ -68,12 +67,12 @@ public final class NextCauses {
     var iterations = new EarlyIterations(root, turn);
     var steps = new ArrayList<Command>();
     for (QueuedCause cause : later) {
-      boolean isOffer = cause.steps().getFirst() instanceof OfferJob;
-      if (!steps.isEmpty() && (!isOffer || steps.size() == MAX_OFFERS)) break;
+      boolean isUpkeep = QueuedSteps.isUpkeep(cause.steps().getFirst());
+      if (!steps.isEmpty() && (!isUpkeep || steps.size() == MAX_UPKEEP)) break;
       if (!mayRunEarly(cause.steps().getFirst(), iterations, turn)) break;
       steps.addAll(cause.steps());
       turn.append(new CauseTaken(root.key()));
-      if (!isOffer) break;
+      if (!isUpkeep) break;
     }
     if (!steps.isEmpty()) turn.gate().runEarly(root, later.getFirst().moment(), iterations);
     return List.copyOf(steps);
@@ -81,7 +80,7 @@ public final class NextCauses {
 
   private static boolean mayRunEarly(Command step, EarlyIterations iterations, Turn turn) {
     ElementInstance at = QueuedSteps.elementOf(step, turn);
-    if (at == null) return step instanceof OfferJob;
+    if (at == null) return QueuedSteps.isUpkeep(step);
     return iterations.allows(step, at) && turn.gate().delayOf(step, at) == null;
   }
 
@@ -157,12 +156,12 @@ public final class NextCauses {
     ElementInstance root = Delays.rootOf(at, turn);
     return root.delay() != null
         && (KeptSignals.nextFor(root, turn.state()) != null
-            || root.laterCauses().all().stream().anyMatch(cause -> !isOnlyTimeOrOffer(cause)));
+            || root.laterCauses().all().stream().anyMatch(cause -> !isOnlyTimeOrUpkeep(cause)));
   }
 
-  private static boolean isOnlyTimeOrOffer(QueuedCause cause) {
+  private static boolean isOnlyTimeOrUpkeep(QueuedCause cause) {
     Command step = cause.steps().getFirst();
-    return step instanceof OfferJob
+    return QueuedSteps.isUpkeep(step)
         || (step instanceof TriggerQueuedTimer(_, boolean isManual, _) && !isManual);
   }
 

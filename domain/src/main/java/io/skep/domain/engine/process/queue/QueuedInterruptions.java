@@ -9,7 +9,7 @@ import io.skep.domain.engine.process.element.event.Subscription;
 import io.skep.domain.engine.process.queue.DelayCommand.TakeQueuedMessage;
 import io.skep.domain.engine.process.queue.DelayCommand.TriggerQueuedTimer;
 import io.skep.domain.engine.process.signal.SignalCommand.ReceiveQueuedSignal;
-import io.skep.domain.engine.process.timer.QueuedTimers;
+import io.skep.domain.engine.process.timer.LateTimers;
 import org.jspecify.annotations.Nullable;
 
 /// Refuses the result of a job or a task that a queued event is going to interrupt. Its sender
@@ -30,7 +30,7 @@ public final class QueuedInterruptions {
       if (!interrupts(step, turn) || !isWithin(at, QueuedSteps.elementOf(step, turn), turn))
         continue;
       if (step instanceof TriggerQueuedTimer(long key, _, long seenAtMs)
-          && QueuedTimers.isEarlyInScope(turn.state().timers().get(key), seenAtMs, turn)) continue;
+          && LateTimers.isEarlyInScope(turn.state().timers().get(key), seenAtMs, turn)) continue;
       Delays.refuse(
           at,
           "Expected to %s, but an earlier event cancels it when the pause, hold or suspension of process instance '%d' ends"

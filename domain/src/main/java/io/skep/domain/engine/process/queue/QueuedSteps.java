@@ -28,6 +28,7 @@ import io.skep.domain.engine.process.message.MessageSubscription;
 import io.skep.domain.engine.process.message.ProcessSubscription;
 import io.skep.domain.engine.process.message.QueuedMessages;
 import io.skep.domain.engine.process.message.Waiting;
+import io.skep.domain.engine.process.queue.DelayCommand.AdvanceDeadline;
 import io.skep.domain.engine.process.queue.DelayCommand.AnnounceLags;
 import io.skep.domain.engine.process.queue.DelayCommand.CatchJobError;
 import io.skep.domain.engine.process.queue.DelayCommand.OfferJob;
@@ -35,6 +36,7 @@ import io.skep.domain.engine.process.queue.DelayCommand.SetJobVariables;
 import io.skep.domain.engine.process.queue.DelayCommand.TakeQueuedMessage;
 import io.skep.domain.engine.process.queue.DelayCommand.TriggerQueuedTimer;
 import io.skep.domain.engine.process.signal.SignalCommand.ReceiveQueuedSignal;
+import io.skep.domain.engine.process.timer.LateTimers;
 import io.skep.domain.engine.process.timer.QueuedTimers;
 import io.skep.domain.engine.process.variable.VariableCommand.SetVariables;
 import io.skep.domain.json.JsonObject;
@@ -49,6 +51,7 @@ public final class QueuedSteps {
     switch (command) {
       case TriggerQueuedTimer(long key, boolean isManual, long seenAtMs) ->
           QueuedTimers.trigger(key, isManual, seenAtMs, turn);
+      case AdvanceDeadline(long key, long atMs) -> LateTimers.advance(key, atMs, turn);
       case TakeQueuedMessage(long key, long messageKey) ->
           QueuedMessages.take(key, messageKey, turn);
       case OfferJob(long key) -> {
@@ -61,6 +64,11 @@ public final class QueuedSteps {
           Jobs.setVariables(key, variables, hasFailed, turn);
       case AnnounceLags(int partitionId, List<Lag> lags) -> Lags.receive(partitionId, lags, turn);
     }
+  }
+
+  /// Whether a step only releases a job or sets a date, and so changes no path and no value.
+  public static boolean isUpkeep(Command step) {
+    return step instanceof OfferJob || step instanceof AdvanceDeadline;
   }
 
   /// The element instance that a step acts on, `null` if it has ended or the step has none.
@@ -82,6 +90,7 @@ public final class QueuedSteps {
     if (!(step instanceof DelayCommand own)) return 0;
     return switch (own) {
       case TriggerQueuedTimer(long key, _, _) -> PartKind.TIMER.holderOf(key, state);
+      case AdvanceDeadline(long key, _) -> PartKind.TIMER.holderOf(key, state);
       case TakeQueuedMessage(long key, _) -> PartKind.MESSAGE_SUBSCRIPTION.holderOf(key, state);
       case OfferJob(long key) -> PartKind.JOB.holderOf(key, state);
       case CatchJobError(long key, _, _, _) -> PartKind.JOB.holderOf(key, state);

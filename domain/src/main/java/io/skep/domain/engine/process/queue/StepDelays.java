@@ -17,7 +17,6 @@ import io.skep.domain.engine.process.element.gateway.EventBasedGateway;
 import io.skep.domain.engine.process.element.model.Element;
 import io.skep.domain.engine.process.element.task.ReceiveTask;
 import io.skep.domain.engine.process.message.CatchUpCommand.ContinueCatchUp;
-import io.skep.domain.engine.process.queue.DelayCommand.OfferJob;
 import io.skep.domain.engine.process.queue.DelayCommand.TriggerQueuedTimer;
 import java.util.HashMap;
 import java.util.Map;
@@ -47,7 +46,7 @@ final class StepDelays {
   ///
   /// @param at the step's element instance
   Delay.@Nullable Status of(Command step, ElementInstance at, ElementInstance root) {
-    if (step instanceof TerminateElement || step instanceof OfferJob) return null;
+    if (step instanceof TerminateElement || QueuedSteps.isUpkeep(step)) return null;
     if (state.elements().suspended().has(at.processInstanceKey())) return Delay.Status.SUSPENDED;
     ProcessLoad load = state.loads().of(at.definition().key());
     boolean isRestrained =

@@ -7,8 +7,10 @@ import io.skep.domain.engine.process.element.adhoc.AdHocSubProcess;
 import io.skep.domain.engine.process.element.event.ErrorEndEvent;
 import io.skep.domain.engine.process.element.event.IntermediateCatchEvent;
 import io.skep.domain.engine.process.element.event.SignalThrowEvent;
+import io.skep.domain.engine.process.element.gateway.EventBasedGateway;
 import io.skep.domain.engine.process.element.model.Container;
 import io.skep.domain.engine.process.element.task.CallActivity;
+import io.skep.domain.engine.process.element.task.ReceiveTask;
 import io.skep.domain.engine.process.instance.Children;
 import io.skep.domain.engine.process.queue.CalledInstances;
 import io.skep.domain.engine.process.queue.Delays;
@@ -27,6 +29,14 @@ final class DelayedWork {
     return !(holder.element() instanceof IntermediateCatchEvent)
         || holder.definition().model().elements().stream()
             .anyMatch(each -> each.endsScope() || each instanceof ErrorEndEvent);
+  }
+
+  /// Whether an element instance is work itself, such as a service task or a user task.
+  static boolean isTask(ElementInstance holder) {
+    return !isScope(holder)
+        && !(holder.element() instanceof IntermediateCatchEvent)
+        && !(holder.element() instanceof EventBasedGateway)
+        && !(holder.element() instanceof ReceiveTask);
   }
 
   /// Whether an element instance has other elements in it, or has called a process.

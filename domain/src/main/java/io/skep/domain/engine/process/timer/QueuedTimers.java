@@ -5,11 +5,8 @@ import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.element.ElementEvent.TimerQueued;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.PartKind;
-import io.skep.domain.engine.process.element.event.AttachedEvent;
 import io.skep.domain.engine.process.element.event.Subscriptions;
 import io.skep.domain.engine.process.element.event.definition.TimerDefinition;
-import io.skep.domain.engine.process.element.model.Element;
-import io.skep.domain.engine.process.element.task.ReceiveTask;
 import io.skep.domain.engine.process.instance.Children;
 import io.skep.domain.engine.process.queue.DelayCommand.TriggerQueuedTimer;
 import io.skep.domain.engine.process.queue.Delays;
@@ -82,7 +79,7 @@ public final class QueuedTimers {
   }
 
   /// A timer fires as its millisecond begins, and timers of one millisecond by their keys.
-  private static Moment momentAt(long atMs, Timer timer) {
+  static Moment momentAt(long atMs, Timer timer) {
     return new Moment(atMs, Long.MIN_VALUE + timer.key(), false);
   }
 
@@ -114,31 +111,14 @@ public final class QueuedTimers {
     for (Timer timer : due) queue(timer, 0, turn);
   }
 
-  /// Queues a timer that a delayed cause has started, if it would be due by now without the delay.
-  /// A deadline of work gets its whole duration, because that work has been delayed too.
-  public static void started(long key, Turn turn) {
-    Timer timer = turn.state().timers().get(key);
-    ElementInstance holder = holderOf(timer, turn);
-    if (!Delays.isLate(holder, turn)) return;
-    Element event = holder.definition().model().element(timer.event());
-    boolean isWait = !(event instanceof AttachedEvent) || holder.element() instanceof ReceiveTask;
-    boolean isShifted =
-        (isWait || DelayedWork.isScope(holder))
-            && DelayedWork.hasDeadline(holder)
-            && Subscriptions.definition(event) instanceof TimerDefinition(var kind, _)
-            && kind == TimerDefinition.Kind.DURATION;
-    long atMs = timer.start().dueAtMs() - (isShifted ? turn.nowMs() - turn.causeMs() : 0);
-    if (atMs <= turn.nowMs())
-      Delays.queue(holder, momentAt(atMs, timer), new TriggerQueuedTimer(key, false, atMs), turn);
-  }
-
   /// Fires a queued timer. One that is not due yet keeps its whole duration if it could end work
   /// that was delayed too, unless a later cause would overtake it.
   public static void trigger(long key, boolean isManual, long seenAtMs, Turn turn) {
     Timer timer = turn.state().timers().get(key);
     if (timer == null) return;
     ElementInstance holder = holderOf(timer, turn);
-    if (isEarlyInScope(timer, seenAtMs, turn) && !DelayedWork.onlyWaits(holder, turn)) return;
+    if (LateTimers.isEarlyInScope(timer, seenAtMs, turn) && !DelayedWork.onlyWaits(holder, turn))
+      return;
     boolean isDue = timer.isQueued() || timer.start().dueAtMs() <= turn.nowMs();
     if (timer.isQueued()) turn.append(new TimerQueued(key, false));
     if (isManual) turn.inputs().timerFired(key);
@@ -146,15 +126,6 @@ public final class QueuedTimers {
         || (!isDue && DelayedWork.exists(holder, turn) && !NextCauses.hasLaterCause(holder, turn)))
       return;
     Timers.trigger(key, hasMissedFewDates(timer, seenAtMs, turn) ? seenAtMs : turn.nowMs(), turn);
-  }
-
-  /// Whether the timer of a scope is queued at the date that it would have had without the delay.
-  /// It then fires only if the scope has no work.
-  public static boolean isEarlyInScope(Timer timer, long seenAtMs, Turn turn) {
-    return !timer.isQueued()
-        && seenAtMs != 0
-        && seenAtMs < timer.start().dueAtMs()
-        && DelayedWork.isScope(holderOf(timer, turn));
   }
 
   /// Whether a cycle fires for each of its dates after a time. Under a hold it must not grow.

@@ -11,7 +11,6 @@ import io.skep.domain.engine.process.element.event.definition.TimerDefinition;
 import io.skep.domain.engine.process.element.lifecycle.Extraction;
 import io.skep.domain.engine.process.incident.Incidents;
 import io.skep.domain.engine.process.message.CatchUpStarts;
-import io.skep.domain.engine.process.queue.Delays;
 import io.skep.domain.engine.process.timer.TimerCommand.*;
 import io.skep.domain.engine.process.timer.TimerEvent.*;
 import io.skep.domain.expression.Evaluation;
@@ -48,11 +47,7 @@ public final class Timers {
   /// @return `null` if that cannot be found out: there is an incident then
   public static Timer.Start start(
       ElementInstance self, int event, TimerDefinition timer, Turn turn) {
-    boolean isLateWait =
-        timer.kind() == TimerDefinition.Kind.DURATION
-            && Delays.isLate(self, turn)
-            && !DelayedWork.hasDeadline(self);
-    return start(self, event, timer, isLateWait ? turn.causeMs() : turn.nowMs(), turn);
+    return start(self, event, timer, LateTimers.startMs(self, timer.kind(), turn), turn);
   }
 
   /// The same for a timer that counts from another time than now, epoch milliseconds.
@@ -174,7 +169,7 @@ public final class Timers {
         && !event.interrupting()) {
       long nextKey = turn.nextKey();
       turn.append(new TimerCreated(nextKey, holder.key(), next, holder.place()));
-      if (next.dueAtMs() <= turn.nowMs()) QueuedTimers.started(nextKey, turn);
+      if (next.dueAtMs() <= turn.nowMs()) LateTimers.started(nextKey, turn);
     }
   }
 

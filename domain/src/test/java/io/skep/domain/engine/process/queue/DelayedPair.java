@@ -62,9 +62,14 @@ final class DelayedPair {
   private long entry;
 
   DelayedPair(SplittableRandom random, boolean isChecked) {
+    this(random, isChecked, false);
+  }
+
+  /// @param onlyWaits whether the models have durations instead of jobs and tasks
+  DelayedPair(SplittableRandom random, boolean isChecked, boolean onlyWaits) {
     this.random = random;
     suspends = random.nextInt(4) == 0;
-    models = OrderedModel.family(!suspends, random);
+    models = OrderedModel.family(!suspends, onlyWaits, random);
     int count = random.nextInt(3) == 0 ? 3 : 1;
     int homeId = 1 + random.nextInt(count);
     plain = new ObservedRun(Partitions.unchecked(count), homeId, models);

@@ -96,8 +96,13 @@ class DelayedTimersTest {
 
   /// Begins a scope of this kind after the first timer, with a deadline of two seconds.
   private void pauseBefore(String kind, Consumer<ModelBuilder> content) {
+    pauseBefore(kind, "PT2S", content);
+  }
+
+  private void pauseBefore(String kind, String deadline, Consumer<ModelBuilder> content) {
     ModelBuilder model = afterATimer();
     switch (kind) {
+      case "task" -> content.accept(model);
       case "sub-process" -> {
         content.accept(model.subProcess("scope").start("in"));
         model.endSubProcess();
@@ -110,7 +115,71 @@ class DelayedTimersTest {
         model.call("scope", "child");
       }
     }
-    startAndPause(model.interruptedBy("late", Events.after("PT2S")).task("remind"));
+    startAndPause(model.interruptedBy("late", Events.after(deadline)).task("remind"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"task", "sub-process", "call", "loop"})
+  void shouldKeepADeadlineThatPassesAfterThePause(String kind) {
+    // given
+    pauseBefore(kind, "PT10S", model -> model.receive("reply", Events.message("reply", "id")));
+
+    // when
+    pass(10);
+    setPaused(false);
+    pass(3);
+
+    // then
+    assertEquals(0, partition.elements("remind").size());
+    pass(1);
+    assertEquals(1, partition.elements("remind").size());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"task", "sub-process", "call", "loop"})
+  void shouldGiveWorkItsWholeDeadlineAfterAShortPause(String kind) {
+    // given
+    pauseBefore(kind, "PT10S", model -> model.task("work"));
+
+    // when
+    pass(10);
+    setPaused(false);
+    pass(9);
+
+    // then
+    assertEquals(0, partition.elements("remind").size());
+    pass(1);
+    assertEquals(1, partition.elements("remind").size());
+  }
+
+  @Test
+  void shouldKeepTheDeadlineOfAGatewayThatPassesAfterThePause() {
+    startAndPause(race(afterATimer()).task("remind"));
+
+    pass(5);
+    setPaused(false);
+    pass(1);
+
+    assertEquals(1, partition.elements("remind").size());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"6, 1", "17, 3"})
+  void shouldCountTheCycleOfAWaitFromItsCause(int seconds, int fees) {
+    // given
+    startAndPause(
+        afterATimer()
+            .receive("reply", Events.message("reply", "id"))
+            .accompaniedBy("again", Events.every("R/PT4S"))
+            .task("fee"));
+
+    // when
+    pass(seconds);
+    setPaused(false);
+    pass(2);
+
+    // then
+    assertEquals(fees, partition.elements("fee").size());
   }
 
   @ParameterizedTest

@@ -16,6 +16,7 @@ import io.skep.domain.expression.Evaluation;
 import io.skep.domain.expression.Expression;
 import io.skep.domain.expression.FakeExpression;
 import io.skep.domain.expression.FakeExpression.Visible;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,6 +42,10 @@ final class OrderedModel {
 
   private final SplittableRandom random;
   private final boolean hasSignals;
+
+  /// Whether the timers are durations. Such a model has no work, which would get its whole time.
+  private final boolean onlyWaits;
+
   private final int level;
   private final ModelBuilder model;
   private int elements;
@@ -50,9 +55,10 @@ final class OrderedModel {
 
   private int scopes;
 
-  private OrderedModel(int level, boolean hasSignals, SplittableRandom random) {
+  private OrderedModel(int level, boolean hasSignals, boolean onlyWaits, SplittableRandom random) {
     this.random = random;
     this.hasSignals = hasSignals;
+    this.onlyWaits = onlyWaits;
     this.level = level;
     model = ModelBuilder.process("p" + level);
     model.start(id("start"));
@@ -60,9 +66,9 @@ final class OrderedModel {
   }
 
   /// The root process first, and then those that it calls.
-  static List<OrderedModel> family(boolean hasSignals, SplittableRandom random) {
+  static List<OrderedModel> family(boolean hasSignals, boolean onlyWaits, SplittableRandom random) {
     return IntStream.range(0, PROCESSES)
-        .mapToObj(level -> new OrderedModel(level, hasSignals, random))
+        .mapToObj(level -> new OrderedModel(level, hasSignals, onlyWaits, random))
         .toList();
   }
 
@@ -125,7 +131,7 @@ final class OrderedModel {
 
   private void script() {
     int salt = elements;
-    boolean mayFail = random.nextInt(8) == 0;
+    boolean mayFail = random.nextInt(8) == 0 && !onlyWaits;
     Expression script =
         FakeExpression.of(
             "fold",
@@ -137,6 +143,7 @@ final class OrderedModel {
   }
 
   private String job() {
+    if (onlyWaits) return receive();
     String id = id("job");
     model.task(id).type(JOB_TYPE);
     int salt = elements;
@@ -149,10 +156,17 @@ final class OrderedModel {
   }
 
   private String userTask() {
+    if (onlyWaits) return receive();
     String id = id("task");
     model.userTask(id, NO_ONE);
     if (random.nextInt(4) == 0)
       model.heardBy(any(List.of(JobKind.CREATING_LISTENER, JobKind.COMPLETING_LISTENER)), JOB_TYPE);
+    return id;
+  }
+
+  private String receive() {
+    String id = id("receive");
+    model.receive(id, Events.message(any(MESSAGES), "key"));
     return id;
   }
 
@@ -174,11 +188,11 @@ final class OrderedModel {
 
   private void throwOrReceive() {
     switch (random.nextInt(3)) {
-      case 0 -> model.receive(id("receive"), Events.message(any(MESSAGES), "key"));
+      case 0 -> receive();
       case 1 -> model.escalate(id("escalate"), "late");
       default -> {
         // No handler waits for it, so it cannot lead to itself.
-        if (hasSignals) model.broadcast(id("throw"), Events.signal("thrown"));
+        if (hasSignals && !onlyWaits) model.broadcast(id("throw"), Events.signal("thrown"));
         else script();
       }
     }
@@ -217,7 +231,11 @@ final class OrderedModel {
     script();
     switch (random.nextInt(8)) {
       case 0 -> model.terminate(id("terminate"));
-      case 1 -> model.fail(id("fail"), ERROR);
+      case 1 -> {
+        // An error that nothing catches is an incident, and so work for an operator.
+        if (onlyWaits) model.to(merge);
+        else model.fail(id("fail"), ERROR);
+      }
       default -> model.to(merge);
     }
     model.at(merge);
@@ -275,8 +293,8 @@ final class OrderedModel {
     };
   }
 
-  /// A date, because a duration counts from when its element was entered.
   private EventDefinition timer() {
+    if (onlyWaits) return Events.after(Duration.ofMillis(random.nextInt(500, 20_000)).toString());
     long atMs =
         EngineFixture.START_MS + random.nextInt(SECONDS) * 1_000L + 100 + elements + level * 300L;
     return Events.on(Instant.ofEpochMilli(atMs).toString());

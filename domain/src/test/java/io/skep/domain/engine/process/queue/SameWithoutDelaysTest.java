@@ -18,6 +18,11 @@ class SameWithoutDelaysTest {
     Seeds.of(SEEDS, random -> new DelayedPair(random, false).compare(Engine.LOGIC_VERSION));
   }
 
+  @Test
+  void shouldCountDurationsAsWithoutADelay() {
+    Seeds.of(SEEDS, random -> new DelayedPair(random, false, true).compare(Engine.LOGIC_VERSION));
+  }
+
   /// Timers of one millisecond, messages with several receivers, and called instances that continue
   /// without their callers.
   @ParameterizedTest

@@ -31,7 +31,7 @@ import io.skep.domain.engine.process.message.ProcessSubscription;
 import io.skep.domain.engine.process.message.ProcessSubscriptions;
 import io.skep.domain.engine.process.signal.SignalSubscription;
 import io.skep.domain.engine.process.signal.Signals;
-import io.skep.domain.engine.process.timer.QueuedTimers;
+import io.skep.domain.engine.process.timer.LateTimers;
 import io.skep.domain.engine.process.timer.Timer;
 import io.skep.domain.engine.process.timer.TimerEvent.TimerCreated;
 import io.skep.domain.engine.process.timer.Timers;
@@ -194,7 +194,7 @@ public final class Subscriptions {
       for (var timer : timers) {
         long key = turn.nextKey();
         turn.append(new TimerCreated(key, self.key(), timer, self.place()));
-        if (turn.lateMoment() != null) QueuedTimers.started(key, turn);
+        if (turn.lateMoment() != null) LateTimers.started(key, turn);
       }
       for (var signal : signals) Signals.listen(self, signal, turn);
       for (var condition : conditions) Conditions.open(self, condition, turn);
