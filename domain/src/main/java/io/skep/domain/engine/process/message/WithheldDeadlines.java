@@ -8,6 +8,7 @@ import io.skep.domain.engine.process.element.PartKind;
 import io.skep.domain.engine.process.element.event.AttachedEvent;
 import io.skep.domain.engine.process.element.event.definition.TimerDefinition;
 import io.skep.domain.engine.process.instance.Children;
+import io.skep.domain.engine.process.timer.DelayedWork;
 import io.skep.domain.engine.process.timer.Timer;
 import io.skep.domain.engine.process.timer.TimerControls;
 import io.skep.domain.engine.process.timer.Timers;
@@ -42,7 +43,8 @@ final class WithheldDeadlines {
 
   static boolean hasWorkAfter(long key, ElementInstance holder, Turn turn) {
     for (ElementInstance element : Children.withDescendants(holder, turn)) {
-      if (element.calledKey() > key) return true;
+      if (element.calledKey() > key
+          && !(turn.has(Feature.WHOLE_CAUSES) && DelayedWork.onlyWaits(element, turn))) return true;
       for (int i = 0; i < element.partCount(); i++) {
         PartKind kind = element.partKind(i);
         boolean isWork = kind == PartKind.JOB || kind == PartKind.USER_TASK;

@@ -20,6 +20,7 @@ import io.skep.domain.engine.process.element.limits.Runaways;
 import io.skep.domain.engine.process.message.CorrelationCommand;
 import io.skep.domain.engine.process.message.MessageCommand;
 import io.skep.domain.engine.process.timer.QueuedTimers;
+import io.skep.domain.engine.process.timer.Timer;
 import io.skep.domain.engine.process.variable.VariableCommand.SetVariables;
 import io.skep.domain.problem.ProblemCode;
 import java.util.ArrayList;
@@ -214,10 +215,13 @@ public final class Delays {
     boolean hasLeftTimers = Restraints.hasTimersOfSafeMode(turn.state());
     if (!hasLeftTimers && elements.suspended().isEmpty()) return;
     keys.addAll(CalledInstances.of(elements.get(keys.getLast()), MAX_SEARCHED_ELEMENTS, turn));
+    var due = new ArrayList<Timer>();
     for (long key : keys)
       if (isSafeMode || elements.suspended().has(key))
-        QueuedTimers.queueOverdue(elements.get(key), lastKey, turn);
-      else if (hasLeftTimers) QueuedTimers.queueLeftBySafeMode(elements.get(key), lastKey, turn);
+        due.addAll(QueuedTimers.overdue(elements.get(key), lastKey, turn));
+      else if (hasLeftTimers)
+        due.addAll(QueuedTimers.leftBySafeMode(elements.get(key), lastKey, turn));
+    QueuedTimers.queueAll(due, turn);
   }
 
   /// Lets a modification run ahead of the waiting steps if it ends an element that has one. Such a

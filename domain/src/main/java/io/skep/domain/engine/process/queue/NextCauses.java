@@ -91,7 +91,7 @@ public final class NextCauses {
     for (long key : CalledInstances.of(root, Delays.MAX_SEARCHED_ELEMENTS, turn)) {
       ElementInstance process = turn.state().elements().get(key);
       if (process.owner().elements() <= Delays.MAX_SEARCHED_ELEMENTS)
-        QueuedTimers.queueOverdue(process, turn.lastKey(), turn);
+        QueuedTimers.queueAll(QueuedTimers.overdue(process, turn.lastKey(), turn), turn);
     }
   }
 

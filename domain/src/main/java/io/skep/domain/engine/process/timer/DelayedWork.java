@@ -21,7 +21,7 @@ import org.jspecify.annotations.NullMarked;
 /// Decides whether a timer that was started late is a deadline for something that is late too. A
 /// request that a pause has held back must not find its deadline passed at the resumption.
 @NullMarked
-final class DelayedWork {
+public final class DelayedWork {
   private DelayedWork() {}
 
   /// Whether a timer of an element instance can end something else. Otherwise it is a plain wait.
@@ -45,7 +45,7 @@ final class DelayedWork {
   }
 
   /// Whether all tokens in a scope wait for events. One that is too large to search has work.
-  static boolean onlyWaits(ElementInstance scope, Turn turn) {
+  public static boolean onlyWaits(ElementInstance scope, Turn turn) {
     var found = new ArrayList<>(List.of(scope.key()));
     for (int i = 0; i < found.size(); i++) {
       ElementInstance at = turn.state().elements().get(found.get(i));

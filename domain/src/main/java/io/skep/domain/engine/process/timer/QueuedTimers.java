@@ -18,7 +18,7 @@ import io.skep.domain.engine.process.queue.QueuedCause;
 import io.skep.domain.engine.process.queue.Restraints;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.function.Predicate;
+import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
 /// Gives the timers of delayed and paused instances their places among the causes, by their dates.
@@ -83,32 +83,36 @@ public final class QueuedTimers {
     return new Moment(atMs, Long.MIN_VALUE + timer.key(), false);
   }
 
-  /// Queues the due timers of an instance up to a key, except the cycles that wait for the end of a
-  /// hold.
-  public static void queueOverdue(ElementInstance process, long lastKey, Turn turn) {
-    queueOverdue(process, timer -> timer.key() <= lastKey, turn);
-  }
-
-  /// Queues those of them that became due in safe mode, which has ended.
-  public static void queueLeftBySafeMode(ElementInstance process, long lastKey, Turn turn) {
-    queueOverdue(process, timer -> timer.key() <= lastKey && wasDueInSafeMode(timer, turn), turn);
-  }
-
-  private static void queueOverdue(ElementInstance process, Predicate<Timer> selected, Turn turn) {
-    if (!Subscriptions.awaitsAny(process.definition().model(), TimerDefinition.class)) return;
+  /// The due timers of an instance up to a key, except the cycles that wait for the end of a hold.
+  public static List<Timer> overdue(ElementInstance process, long lastKey, Turn turn) {
+    if (!Subscriptions.awaitsAny(process.definition().model(), TimerDefinition.class))
+      return List.of();
     boolean isAtHold = Restraints.isAtHold(process.definition().key(), turn.state());
     var due = new ArrayList<Timer>();
     for (ElementInstance at : Children.withDescendants(process, turn)) {
       for (long key : at.parts(PartKind.TIMER)) {
         Timer timer = turn.state().timers().get(key);
         if (timer.start().dueAtMs() <= turn.nowMs()
-            && selected.test(timer)
+            && key <= lastKey
             && !turn.state().timers().isStopped(timer)
             && !(timer.repeats() && isAtHold)) due.add(timer);
       }
     }
-    due.sort(Comparator.comparing(timer -> momentAt(timer.start().dueAtMs(), timer)));
-    for (Timer timer : due) queue(timer, 0, turn);
+    return due;
+  }
+
+  /// Those of them that became due in safe mode, which has ended.
+  public static List<Timer> leftBySafeMode(ElementInstance process, long lastKey, Turn turn) {
+    return overdue(process, lastKey, turn).stream()
+        .filter(timer -> wasDueInSafeMode(timer, turn))
+        .toList();
+  }
+
+  /// Queues due timers, the earliest first, because the first one begins the delay.
+  public static void queueAll(List<Timer> due, Turn turn) {
+    due.stream()
+        .sorted(Comparator.comparing(timer -> momentAt(timer.start().dueAtMs(), timer)))
+        .forEachOrdered(timer -> queue(timer, 0, turn));
   }
 
   /// Fires a queued timer. One that is not due yet keeps its whole duration if it could end work

@@ -23,6 +23,14 @@ class SameWithoutDelaysTest {
     Seeds.of(SEEDS, random -> new DelayedPair(random, false, true).compare(Engine.LOGIC_VERSION));
   }
 
+  /// Timers of several called instances in safe mode, and a deadline around a called instance that
+  /// only waits.
+  @ParameterizedTest
+  @ValueSource(longs = {3059, 4426, 5627})
+  void shouldCountDurationsInRareOrders(long seed) {
+    new DelayedPair(new SplittableRandom(seed), false, true).compare(Engine.LOGIC_VERSION);
+  }
+
   /// Timers of one millisecond, messages with several receivers, and called instances that continue
   /// without their callers.
   @ParameterizedTest
