@@ -113,8 +113,8 @@ spec:
             - {name: ZEEBE_BROKER_CLUSTER_REPLICATIONFACTOR, value: "3"}
             - name: ZEEBE_BROKER_CLUSTER_INITIALCONTACTPOINTS
               value: skep-0.skep-brokers:26502,skep-1.skep-brokers:26502,skep-2.skep-brokers:26502
-            # A sidecar passes on other pods' requests from a loopback address. This is skep.access.monitoring.trustLoopback.
-            - {name: MANAGEMENT_SERVER_TRUSTLOOPBACK, value: "false"}
+            # A sidecar passes on other pods' requests from a loopback address.
+            - {name: SKEP_ACCESS_MONITORING_TRUSTLOOPBACK, value: "false"}
             - name: SKEP_CLUSTER_SECRET
               valueFrom:
                 secretKeyRef: {name: skep-members, key: secret, optional: true}

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { after, describe, test } from 'node:test';
-import { CHART, isReady, startCluster, WORK } from './support/cluster.js';
+import { CHART, isReady, startCluster, STOP, WORK } from './support/cluster.js';
 import { runChecks } from './support/hooks.js';
 import { markPods } from './support/kubelet.js';
 import { run } from './support/programs.js';
@@ -254,58 +254,47 @@ describe('a change of a release', { concurrency: 4 }, () => {
     ['gateways', 4, { 'gateways.count': 1 }],
     ['zones', 6, { 'cluster.zones': ZONES }],
   ])) {
-    test(`upgrades the chart of 0.5 with ${name}, and rolls back to it`, async () => {
-      const all = { ...values, 'brokers.config': { 'skep.broker.backup.keep': 1 } };
-      const release = await install(`earlier-${name}`, all, { pods, chart: EARLIER_CHART });
+    test(`refuses to roll from the chart of 0.5 with ${name}, and upgrades it by stop and start`, async () => {
+      const release = await install(`earlier-${name}`, values, { pods, chart: EARLIER_CHART });
       const before = await release.uids();
       const secret = (await release.require('secrets', 'skep-members')).data;
-      const config = (await release.require('configmaps', 'skep-broker')).data;
-      const { selector } = (await release.require('services', 'skep')).spec;
+      const claims = async () => (await release.list('persistentvolumeclaims')).map(({ metadata }) => metadata.uid);
+      const volumes = await claims();
 
-      await release.upgrade({ 'brokers.config': { 'skep.broker.backup.keep': 2 } }, '--reuse-values');
-
+      await assert.rejects(release.upgrade({}, '--reuse-values'), /Stop and start on Kubernetes/);
       assert.deepEqual(await release.uids(), before);
-      assert.deepEqual((await release.require('secrets', 'skep-members')).data, secret);
-      assert.deepEqual((await release.require('configmaps', 'skep-broker')).data, config);
-      assert.deepEqual((await release.require('services', 'skep')).spec.selector, selector);
 
-      await release.restart(...(await release.list('pods', BROKERS)).map((pod) => pod.metadata.name));
-      await release.upgrade(all);
+      await release.sh(STOP);
+      await release.upgrade({}, '--reuse-values');
+
+      await release.readyPods(pods);
+      assert.deepEqual((await release.require('secrets', 'skep-members')).data, secret);
+      assert.deepEqual(await claims(), volumes);
       assert.equal(await release.get('configmaps', 'skep-broker'), undefined);
-
-      await release.helm('rollback', 'skep', '1');
-      assert.deepEqual((await release.require('secrets', 'skep-members')).data, secret);
-      assert.deepEqual((await release.require('configmaps', 'skep-broker')).data, config);
     });
   }
 
-  test('keeps a variable that client-side apply has stored twice for the chart of 0.5', async () => {
+  test('refuses to drop a variable that client-side apply has stored twice', async () => {
     const count = { name: 'ZEEBE_BROKER_CLUSTER_PARTITIONSCOUNT', value: '7' };
-    const release = await install('twice', { 'brokers.env': [count] }, { chart: EARLIER_CHART, isClientSide: true });
-    const stored = async () => variables((await release.require('statefulsets', 'skep')).spec.template, count.name);
+    const release = await install('twice', { 'brokers.env': [count] }, { isClientSide: true });
+    const patch = [{ op: 'add', path: '/spec/template/spec/containers/0/env/0', value: { ...count, value: '3' } }];
+    await release.kubectl('patch', 'statefulset', 'skep', '--type=json', '-p', JSON.stringify(patch));
 
-    await release.upgrade({ 'brokers.env': [count] });
-    assert.deepEqual((await stored()).at(-1), count);
-
-    const changed = { ...count, value: '8' };
-    await assert.rejects(release.upgrade({ 'brokers.env': [changed] }), /delete statefulset skep --cascade=orphan/);
+    await assert.rejects(release.upgrade({ 'brokers.env': [count] }), /delete statefulset skep --cascade=orphan/);
     await release.kubectl('delete', 'statefulset', 'skep', '--cascade=orphan');
-    await release.upgrade({ 'brokers.env': [changed] });
-    assert.deepEqual(await stored(), [changed]);
+    await release.upgrade({ 'brokers.env': [count] });
+
+    assert.deepEqual(variables((await release.require('statefulsets', 'skep')).spec.template, count.name), [count]);
   });
 
-  test('applies the output of helm template over that of 0.5', async () => {
+  test('applies the output of helm template twice', async () => {
     const namespace = await cluster.namespace('template');
     const values = '--set members.existingSecret=own,gateways.count=1';
-    const apply = (/** @type {string} */ chart) =>
-      namespace.sh(`helm template skep ${chart} --no-hooks ${values} | kubectl apply -f -`);
-    await apply(EARLIER_CHART);
+    const apply = () => namespace.sh(`helm template skep ${CHART} --no-hooks ${values} | kubectl apply -f -`);
+    await apply();
     await namespace.readyPods(4);
 
-    const applied = await apply(CHART);
-
-    assert.match(applied, /configmap\/skep-broker configured/);
-    assert.doesNotMatch(applied, /^(job|pod|secret).* created/m);
+    assert.doesNotMatch(await apply(), / created/);
     assert.equal((await namespace.get('services', 'skep'))?.spec.selector['app.kubernetes.io/component'], 'gateway');
   });
 });

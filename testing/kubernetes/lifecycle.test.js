@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { after, test } from 'node:test';
 import { Client, USER } from './support/client.js';
-import { CHART, startCluster, WORK } from './support/cluster.js';
+import { CHART, startCluster, STOP, WORK } from './support/cluster.js';
 import { layOutImage } from './support/image.js';
 import { Load } from './support/load.js';
 import { Processes } from './support/processes.js';
@@ -13,7 +13,7 @@ import { until } from './support/until.js';
 
 /** @import { TestContext } from 'node:test' */
 
-/** The folder in which .ci/former has built the last release. */
+/** The folder in which .ci/former has built the last release, or an older one. */
 const FORMER = String(process.env.FORMER);
 
 const BROKERS = 'app.kubernetes.io/instance=skep,app.kubernetes.io/component=broker';
@@ -171,6 +171,24 @@ step(
   },
   { build: FORMER },
 );
+
+if (process.env.OLDER_RELEASE) {
+  step(
+    'stops and starts an older release',
+    async () => {
+      await assert.rejects(sh(UPGRADE), /Stop and start on Kubernetes/);
+      await serving();
+
+      await sh(`${STOP} && ${UPGRADE}`);
+
+      await serving();
+      const versions = (await topology()).map(({ version }) => `skep:${version}`);
+      assert.deepEqual(versions, Array(3).fill(imageOf(REPOSITORY)));
+      await sh('helm test skep');
+    },
+    { build: FORMER, hasOutage: true },
+  );
+}
 
 step('reaches a restarted broker at its new address', async (t) => {
   const former = processes.pod('skep-1');

@@ -27,7 +27,7 @@ brokers:
   # The pods that this upgrade may delete, such as [skep-3]. Remove their brokers with `skep cluster scale --remove` first.
   remove: []
   # Whether `helm upgrade` and `helm rollback` restart changed brokers, one at a time. A Job does that, with a Role for their pods.
-  # If null, they do unless the cluster has zones, or image.tag names a release before 0.6.
+  # If null, they do unless the cluster has zones.
   restartOnUpgrade: null
   # A broker sizes its heap and other memory from the memory limit.
   resources:

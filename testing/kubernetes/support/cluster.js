@@ -12,6 +12,9 @@ import { provisionVolumes, ZONE } from './volumes.js';
 
 export const CHART = 'packaging/helm/skep';
 
+/** The manual's command that stops all pods of a release, and keeps their volumes. */
+export const STOP = 'kubectl delete statefulset,deployment -l app.kubernetes.io/instance=skep --cascade=foreground';
+
 /** The directory for everything that a test file writes. */
 export const WORK = process.env.KUBERNETES_WORK ?? '';
 if (!WORK) throw new Error('Run this file with .ci/kubernetes, which gives it a network of its own');

@@ -20,19 +20,15 @@
 
 {{/*
 The component that the clients' Service selects, or nothing for both. Selecting both is safe because the Service refers to its ports
-by name, and a broker without a gateway does not declare them. Such a broker of the charts up to 0.5 does.
+by name, and a broker without a gateway does not declare them.
 */}}
 {{- define "skep.servingComponent" -}}
 {{- include "skep.readLive" . }}
 {{- $isAnyEmbedded := false }}
-{{- $isAnyMisleading := false }}
 {{- range .Release.Live.brokers }}
-{{- $container := first .spec.containers }}
-{{- if not (include "skep.disablesGateway" $container.env) }}{{ $isAnyEmbedded = true }}
-{{- else }}{{ range $container.ports }}{{ if eq (toString .name) "grpc" }}{{ $isAnyMisleading = true }}{{ end }}{{ end }}
-{{- end }}
+{{- if not (include "skep.disablesGateway" (first .spec.containers).env) }}{{ $isAnyEmbedded = true }}{{ end }}
 {{- end }}
 {{- if not (or .Values.gateways.count (include "skep.keepsGateways" .)) }}broker
-{{- else if or $isAnyMisleading (not (or $isAnyEmbedded (include "skep.embedsGateway" .))) }}gateway
+{{- else if not (or $isAnyEmbedded (include "skep.embedsGateway" .)) }}gateway
 {{- end }}
 {{- end }}

@@ -39,8 +39,7 @@ helm.sh/chart: {{ .Chart.Name }}-{{ .Chart.Version }}
 {{/* Not empty if an upgrade restarts the brokers. */}}
 {{- define "skep.restarts" -}}
 {{- $given := .Values.brokers.restartOnUpgrade }}
-{{- $isUsual := and (empty .Values.cluster.zones) (not (empty (include "skep.hasPrograms" .))) }}
-{{- if ternary $isUsual $given (kindIs "invalid" $given) }}true{{ end -}}
+{{- if ternary (empty .Values.cluster.zones) $given (kindIs "invalid" $given) }}true{{ end -}}
 {{- end }}
 
 {{/* Not skep.selector, which would admit the Jobs to the internal ports. */}}
@@ -63,19 +62,6 @@ app.kubernetes.io/instance: {{ .Release.Name | quote }}
 {{- range $index, $pod := $pods -}}
 {{ if $index }},{{ end }}{{ $pod }}.{{ $name }}-brokers.{{ $.Release.Namespace }}.svc:26502
 {{- end -}}
-{{- end }}
-
-{{/* Server-side apply cannot remove the defaults of a rolling update, and would fail halfway through the upgrade. */}}
-{{- define "skep.checkUpdateStrategy" -}}
-{{- $name := include "skep.name" . }}
-{{- $running := lookup "apps/v1" "StatefulSet" .Release.Namespace $name }}
-{{- if dig "spec" "updateStrategy" "rollingUpdate" "" $running }}
-{{- range dig "metadata" "managedFields" list $running }}
-{{- if and (eq .manager "helm") (eq .operation "Apply") }}
-{{- fail (printf "Change the StatefulSet's update strategy first, which restarts no pod: kubectl -n %s patch statefulset %s -p '%s'" $.Release.Namespace $name `{"spec":{"updateStrategy":{"type":"OnDelete","rollingUpdate":null}}}`) }}
-{{- end }}
-{{- end }}
-{{- end }}
 {{- end }}
 
 {{/* Of a dictionary of names and values: the variables that have a value. */}}
@@ -155,16 +141,12 @@ app.kubernetes.io/instance: {{ .Release.Name | quote }}
 {{- $all := print (include "skep.commonEnv" $root) (include (printf "skep.%sEnv" $role) $root) }}
 {{- if eq $role "broker" }}{{ $all = print $all (include "skep.layoutEnv" (initial .)) }}{{ end }}
 {{- if not (regexMatch "(?m)^\\.\\w*trustloopback=" (include "skep.settingsOf" $own)) }}
-{{- /* A name of skep.access.monitoring.trustLoopback that releases up to 0.5 ignore. They do not start with the key itself. */}}
-{{- $all = print $all (include "skep.variables" (dict "MANAGEMENT_SERVER_TRUSTLOOPBACK" "false")) }}
+{{- $all = print $all (include "skep.variables" (dict "SKEP_ACCESS_MONITORING_TRUSTLOOPBACK" "false")) }}
 {{- end }}
 {{- $overridden := list }}
 {{- range $own.env }}{{ $overridden = append $overridden .name }}{{ end }}
-{{- $hidden := include "skep.hiddenVariables" . | fromJson }}
 {{- range fromYamlArray $all }}
-{{- if hasKey $hidden .name }}
-- {{ get $hidden .name | toJson }}
-{{- else if has .name $overridden }}
+{{- if has .name $overridden }}
 {{- else if .valueFrom }}
 - name: {{ .name }}
   valueFrom: {{ toJson .valueFrom }}

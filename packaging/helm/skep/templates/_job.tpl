@@ -1,12 +1,7 @@
-{{/* Not empty unless the image is of a release up to 0.5, which lacks the programs of the chart's Jobs. */}}
-{{- define "skep.hasPrograms" -}}
-{{- if not (regexMatch "^v?0\\.[1-5]\\b" .Values.image.tag) }}true{{ end -}}
-{{- end }}
-
 {{/* Not empty if the release has hooks for `helm test` and `helm rollback`. A tool that applies rendered manifests would run them at once. */}}
 {{- define "skep.hasChecks" -}}
 {{- include "skep.readLive" . }}
-{{- if .Release.Live.isKnown }}{{ include "skep.hasPrograms" . }}{{ end -}}
+{{- if .Release.Live.isKnown }}true{{ end -}}
 {{- end }}
 
 {{/* The pod of a Job. Of a list: the root, its service account, its container's name, its Java class, and that class's own arguments. */}}

@@ -100,62 +100,25 @@ pods that are not terminating, and the gateways' Deployment. Without cluster acc
 {{- end }}
 {{- end }}
 
-{{/*
-Pods of the charts up to 0.5 read their settings from a ConfigMap, which stays unchanged until the last of them is gone. Without
-cluster access, there may always be one. Of a list: the root, and "broker" or "gateway".
-*/}}
-{{- define "skep.earlierConfigMap" -}}
-{{- $root := first . }}
-{{- include "skep.readLive" $root }}
-{{- $name := printf "%s-%s" (include "skep.name" $root) (last .) }}
-{{- $data := dict }}
-{{- range $root.Release.Live.pods }}
+{{/* Refuses an upgrade that cannot restart one broker at a time. */}}
+{{- define "skep.checkUpgrade" -}}
+{{- include "skep.readLive" . }}
+{{- range $pod := .Release.Live.pods }}
 {{- range .spec.volumes }}
-{{- if and (not $data) (eq (dig "configMap" "name" "" .) $name) }}{{ $data = (lookup "v1" "ConfigMap" $root.Release.Namespace $name).data }}{{ end }}
+{{- /* Only the charts before 0.6 keep the settings in such a ConfigMap. */}}
+{{- if regexMatch (printf "^%s-(broker|gateway)$" (include "skep.name" $)) (dig "configMap" "name" "" .) }}
+{{- fail (printf "Expected a release of the chart 0.6 or later, but the pod %s is older. Stop all pods first, as \"Stop and start on Kubernetes\" in docs/operate/upgrading.md describes, or upgrade to 0.6 first" $pod.metadata.name) }}
 {{- end }}
 {{- end }}
-{{- if or $data (not $root.Release.Live.isKnown) }}
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: {{ $name }}
-  labels: {{- include "skep.labels" $root | nindent 4 }}
-{{- if $data }}
-data: {{ toJson $data }}
-{{- else }}
-data:
-  skep.yaml: | {{- toYaml (get $root.Values (printf "%ss" (last .))).config | nindent 4 }}
 {{- end }}
----
-{{- end }}
-{{- end }}
-
-{{/*
-As JSON, by name: the variables that a chart up to 0.5 has left in front of their overrides. They must stay as they are, because
-client-side apply deletes both variables of a pair if one is removed. Of a list: the root, the zone, and the role.
-*/}}
-{{- define "skep.hiddenVariables" -}}
-{{- $root := first . }}
-{{- $role := last . }}
-{{- include "skep.readLive" $root }}
-{{- $name := include "skep.name" $root }}
-{{- with index . 1 }}{{ $name = printf "%s-%s" $name .name }}{{ end }}
-{{- $live := ternary dict $root.Release.Live.gateways (eq $role "broker") }}
-{{- range $root.Release.Live.sets }}{{ if and (eq $role "broker") (eq .metadata.name $name) }}{{ $live = . }}{{ end }}{{ end }}
-{{- $overrides := dict }}
-{{- range (get $root.Values (printf "%ss" $role)).env }}{{ $_ := set $overrides .name . }}{{ end }}
+{{- range $live := append .Release.Live.sets .Release.Live.gateways | compact }}
 {{- $seen := dict }}
-{{- $hidden := dict }}
-{{- range (dig "spec" "template" "spec" "containers" (list dict) $live | first).env }}
+{{- range (first .spec.template.spec.containers).env }}
+{{- /* Client-side apply deletes both variables of a pair if one is removed. */}}
 {{- if hasKey $seen .name }}
-{{- $override := get $overrides .name | default dict }}
-{{- /* Kubernetes drops an empty value, and adds a default to a fieldRef. */}}
-{{- if or (not $override) (ne (get . "value") (get $override "value" | toString)) (ne (omit (.valueFrom | default dict) "fieldRef" | toJson) (omit ($override.valueFrom | default dict) "fieldRef" | toJson)) }}
-{{- fail (printf "%s has the variable %s twice, so Helm cannot change it. Run this first, which restarts no pod: kubectl -n %s delete %s %s --cascade=orphan" $live.metadata.name .name $root.Release.Namespace (ternary "statefulset" "deployment" (eq $role "broker")) $live.metadata.name) }}
+{{- fail (printf "%s has the variable %s twice, so Helm cannot change it. Run this first, which restarts no pod: kubectl -n %s delete %s %s --cascade=orphan" $live.metadata.name .name $.Release.Namespace (ternary "statefulset" "deployment" (hasKey $live.spec "serviceName")) $live.metadata.name) }}
 {{- end }}
-{{- $_ := set $hidden .name (get $seen .name) }}
+{{- $_ := set $seen .name true }}
 {{- end }}
-{{- $_ := set $seen .name . }}
 {{- end }}
-{{- toJson $hidden }}
 {{- end }}

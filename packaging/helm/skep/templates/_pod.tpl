@@ -164,7 +164,6 @@ spec:
 {{- if gt (len (toYaml $config)) 200000 }}
 {{- fail (printf "%ss.config is larger than the 200 kB that fit into a pod. Mount a file with %ss.volumes, and set SKEP_CONFIG in %ss.env" $role $role $role) }}
 {{- end }}
-{{- include "skep.earlierConfigMap" . }}
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:

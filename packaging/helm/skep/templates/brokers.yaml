@@ -7,7 +7,7 @@
 {{- include "skep.checkZones" . }}
 {{- include "skep.checkRemovals" . }}
 {{- include "skep.checkStorage" . }}
-{{- if $hasUnzoned }}{{ include "skep.checkUpdateStrategy" . }}{{ end }}
+{{- include "skep.checkUpgrade" . }}
 {{ include "skep.besidePods" (list . "broker") }}
 {{- /* The empty zone stands for the brokers without one. */}}
 {{- range $zone := concat (ternary (list) (list dict) (empty $hasUnzoned)) ($cluster.zones | default list) }}
@@ -27,8 +27,7 @@ spec:
   # Brokers become ready together: a partition needs a majority.
   podManagementPolicy: Parallel
   # A rolling update would stop a broker while a lower one is down, and a broker in every zone at the same time.
-  # The null removes the default that Kubernetes has added to the StatefulSet of an earlier chart.
-  updateStrategy: {type: OnDelete, rollingUpdate: null}
+  updateStrategy: {type: OnDelete}
   selector:
     matchLabels:
       {{- include "skep.selector" $ | nindent 6 }}

@@ -105,7 +105,6 @@ public final class AccessKeys {
               ValueType.bool(),
               "true",
               "Whether requests to the Monitoring API from 127.0.0.1 or ::1, without a proxy's headers, need no credentials. Set `false` if a sidecar or proxy runs beside the node. Has no effect without authentication")
-          // For the Helm chart: releases up to 0.5 ignore this name, but do not start with the key.
           .alias("management.server.trust-loopback", "");
 
   public static final List<Key<?>> ALL =
