@@ -2,6 +2,7 @@ package io.skep.bootstrap.replay;
 
 import io.skep.bootstrap.replay.recorder.RecordedLog;
 import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Replayed;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -13,9 +14,6 @@ import java.util.function.UnaryOperator;
 /// Finds the earlier branches that no recorded log needs. It changes constants, so it must run in a
 /// class loader of its own.
 public final class BranchSearch implements UnaryOperator<Set<String>> {
-  /// Has a constant for each earlier branch, with the field `sinceLogic`.
-  private static final Class<? extends Enum<?>> BRANCHES = Feature.class;
-
   /// In the order of their scenarios, which is about that of the constants.
   private final List<RecordedLog> logs = new ArrayList<>();
 
@@ -36,14 +34,18 @@ public final class BranchSearch implements UnaryOperator<Set<String>> {
   @Override
   public Set<String> apply(Set<String> skipped) {
     var found = new TreeSet<>(skipped);
-    for (Enum<?> branch : BRANCHES.getEnumConstants())
-      if (!found.remove(branch.name()) && !isNeeded(branch)) found.add(branch.name());
+    for (Replayed branch : Replayed.values())
+      if (!found.remove(branch.name()) && !isNeeded(branch, "replacedInLogic"))
+        found.add(branch.name());
+    for (Feature branch : Feature.values())
+      if (!found.remove(branch.name()) && !isNeeded(branch, "sinceLogic")) found.add(branch.name());
     return found;
   }
 
-  private boolean isNeeded(Enum<?> branch) {
+  /// @param field has the first logic version with today's behavior
+  private boolean isNeeded(Enum<?> branch, String field) {
     try {
-      Field sinceLogic = BRANCHES.getDeclaredField("sinceLogic");
+      Field sinceLogic = branch.getDeclaringClass().getDeclaredField(field);
       sinceLogic.setAccessible(true);
       int original = sinceLogic.getInt(branch);
       sinceLogic.setInt(branch, 1);

@@ -22,17 +22,16 @@ class ReplayBranchesTest {
   private static final String WITHOUT_A_LOG =
       """
       # No command of a released log asks for them.
-      PACKED_HISTORY RECORD_BLOCKS HISTORY_RUNS HISTORY_CHECKSUMS CONNECTOR_FAILURE_RULE
-      KEY_LEAP_OF_NEW_PARTITIONS
+      UNPACKED_HISTORY HISTORY_CHECKSUMS CONNECTOR_FAILURE_RULE KEY_LEAP_OF_NEW_PARTITIONS
 
       # They change only what the history and the list of webhooks derive from a turn.
-      KEPT_CLAIMS RECORDED_CAUSES SIGNAL_KEYS_IN_FOLLOW_UPS
+      CLAIMS_OF_OLDEST_VERSION UNRECORDED_CAUSES SIGNAL_FOLLOW_UPS_WITHOUT_KEYS
 
       # They change only the form in which a checkpoint stores the state.
-      CLUSTER_SETTINGS SIGNAL_VALUES_STORED_ONCE
+      MESSAGES_BY_SETTING SIGNAL_VALUES_FOR_EACH_RECEIVER
 
       # It checks for missing values, and no file is known to cause one any more.
-      STORABLE_VALUES
+      UNCHECKED_VALUES
       """;
 
   @Test

@@ -70,7 +70,7 @@ final class BackgroundWork {
     this.runner = runner;
   }
 
-  /// Runs the due items in the order of their times, for entries before [Feature#PROCESS_QUEUES].
+  /// Runs the due items in the order of their times, for entries with [Replayed#ONE_BACKLOG].
   void triggerDue(long seed) {
     long enough = runner.position() + MAX_DUE_RECORDS;
     for (var due : state.due().dueAt(state.clock().at(runner.nowMs()), MAX_DUE)) {
@@ -216,9 +216,9 @@ final class BackgroundWork {
       case null -> new EndBatchItem(batch.key(), FAULT, null);
       case VariableUpdates.Refused refused -> new EndBatchItem(batch.key(), refused.reason(), null);
       case VariableUpdates.Accepted accepted ->
-          turn.has(Feature.ATOMIC_REPAIRS)
-              ? repair(batch, accepted, seed)
-              : setAndRetry(batch, accepted, seed);
+          turn.replays(Replayed.REPAIRS_IN_TWO_STEPS)
+              ? setAndRetry(batch, accepted, seed)
+              : repair(batch, accepted, seed);
     };
   }
 
@@ -265,7 +265,8 @@ final class BackgroundWork {
         turn);
   }
 
-  /// For entries before [Feature#ATOMIC_REPAIRS], in which the variable stays if the retry fails.
+  /// For entries with [Replayed#REPAIRS_IN_TWO_STEPS], in which the variable stays if the retry
+  /// fails.
   private EndBatchItem setAndRetry(
       RunningBatch batch, VariableUpdates.Accepted accepted, long seed) {
     Command change = accepted.change();

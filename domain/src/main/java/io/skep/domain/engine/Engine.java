@@ -193,7 +193,7 @@ public final class Engine {
   public Outcome process(Command command, int logicVersion, long timeMs, long seed, long request) {
     turn.follow(logicVersion);
     Command origin =
-        turn.has(Feature.VERSION_RULES) ? UpgradeOrigin.report(state.logicVersion()) : null;
+        turn.replays(Replayed.RULES_BY_ENTRY) ? null : UpgradeOrigin.report(state.logicVersion());
     state.acted(logicVersion);
     runner.setTime(Math.max(nowMs(), timeMs));
     outcome.clear();
@@ -238,16 +238,16 @@ public final class Engine {
   }
 
   private void triggerDue(List<ProcessName> busy, long seed) {
-    if (turn.has(Feature.PROCESS_QUEUES)) processes.triggerDue(busy, seed);
-    else background.triggerDue(seed);
+    if (turn.replays(Replayed.ONE_BACKLOG)) background.triggerDue(seed);
+    else processes.triggerDue(busy, seed);
     background.reviewQuotas(seed);
     background.reviewGuards(seed);
     outcome.answer = new Answer.Done(-1);
   }
 
   private void continueSteps(List<ProcessName> busy, long seed) {
-    if (turn.has(Feature.PROCESS_QUEUES)) processes.continueSteps(busy, seed);
-    else runner.continueBacklog(seed);
+    if (turn.replays(Replayed.ONE_BACKLOG)) runner.continueBacklog(seed);
+    else processes.continueSteps(busy, seed);
     outcome.answer = new Answer.Done(-1);
   }
 
@@ -294,8 +294,8 @@ public final class Engine {
     else if (Recoveries.delays(own, state))
       outcome.answer = new Answer.Redirected(state.partitionId());
     else if (own instanceof DryRun dryRun) runner.tryOut(dryRun, seed);
-    else if (own instanceof TryVariableUpdate repair && turn.has(Feature.ATOMIC_REPAIRS))
-      background.tryRepair(repair, seed);
+    else if (own instanceof TryVariableUpdate repair
+        && !turn.replays(Replayed.REPAIRS_IN_TWO_STEPS)) background.tryRepair(repair, seed);
     else if (Envelopes.isWrapped(own)) outcome.answer = Deciders.MISPLACED_ENVELOPE;
     else runner.run(own, seed, request, -1);
     if (own instanceof ResumeProcessInstance(long key)

@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// Follow-ups that were too many for one turn and wait for the next. With [Feature#PROCESS_QUEUES],
-/// only those that belong to no process instance wait here.
+/// Follow-ups that were too many for one turn and wait for the next. Without
+/// [Replayed#ONE_BACKLOG], only those that belong to no process instance wait here.
 public final class FollowUpBacklog implements Journal.Undoable {
   private final Journal journal;
   private List<Command> commands;
@@ -73,7 +73,8 @@ public final class FollowUpBacklog implements Journal.Undoable {
   Consumer<StateWriter> capture(int logicVersion) {
     List<Command> captured = commands;
     return out ->
-        PendingResults.writeAll(captured, Feature.VALUES_STORED_ONCE.isIn(logicVersion), out);
+        PendingResults.writeAll(
+            captured, !Replayed.VALUES_STORED_IN_EACH_PLACE.isIn(logicVersion), out);
   }
 
   void read(StateReader in) {

@@ -6,7 +6,7 @@ package io.skep.domain.engine;
 ///
 /// @param heapMegabytes the leader's heap, or one partition's share of it; 0 if the entry has none
 public record HeapLimits(int heapMegabytes) {
-  /// For log entries before [Feature#LIMITS_BY_HEAP], to which only the fixed limits apply.
+  /// For log entries with [Replayed#FIXED_LIMITS], to which only the fixed limits apply.
   public static final HeapLimits UNKNOWN = new HeapLimits(0);
 
   /// The largest heap size that a log entry can carry.

@@ -89,7 +89,7 @@ public final class Outcome {
     return events;
   }
 
-  /// What has caused the events, in their order. Empty before [Feature#RECORDED_CAUSES].
+  /// What has caused the events, in their order. Empty with [Replayed#UNRECORDED_CAUSES].
   public List<TurnCause> causes() {
     return causes;
   }

@@ -109,6 +109,11 @@ final class ScopeContext implements EvaluationContext {
     return feature.isIn(logicVersion) && (!feature.belongsToVersion() || rules().has(feature));
   }
 
+  @Override
+  public boolean replays(Replayed behavior) {
+    return behavior.isIn(logicVersion);
+  }
+
   /// Those of the scope's process, unless others were given. An expression that belongs to no
   /// version has the current ones.
   private ModelRules rules() {
@@ -141,7 +146,7 @@ final class ScopeContext implements EvaluationContext {
 
   @Override
   public HeapLimits limits() {
-    return has(Feature.LIMITS_BY_HEAP) ? limits : HeapLimits.UNKNOWN;
+    return replays(Replayed.FIXED_LIMITS) ? HeapLimits.UNKNOWN : limits;
   }
 
   /// What all expressions of the turn have taken.
@@ -193,7 +198,7 @@ final class ScopeContext implements EvaluationContext {
   ///
   /// @param byName whether also by `camunda.secrets`, and not only by cluster variables
   void beginSecrets(boolean byName) {
-    hasSecrets = has(Feature.SECRETS);
+    hasSecrets = !replays(Replayed.NO_SECRETS);
     namesSecrets = byName;
     placed = List.of();
   }
@@ -251,7 +256,7 @@ final class ScopeContext implements EvaluationContext {
   public byte[] variable(String name) {
     if (isReadable != null && !isReadable.test(name)) return null;
     byte[] value = own(name);
-    if (value == null && name.equals(ABOUT) && has(Feature.CAMUNDA_VARIABLE))
+    if (value == null && name.equals(ABOUT) && !replays(Replayed.NO_CAMUNDA_VARIABLE))
       value = about(processInstanceKey());
     ExpressionObserver observer = state.observer();
     if (displayed != null) displayed.add(name);

@@ -184,7 +184,8 @@ public final class State {
     processes = new ProcessTable(journal, aggregates, settings);
     resources = new ResourceTable(journal, aggregates, settings);
     distributions = new DistributionTable(journal, due);
-    BooleanSupplier storesValuesOnce = () -> Feature.VALUES_STORED_ONCE.isIn(logicVersion);
+    BooleanSupplier storesValuesOnce =
+        () -> !Replayed.VALUES_STORED_IN_EACH_PLACE.isIn(logicVersion);
     elements = new ElementInstanceTable(journal, aggregates, fingerprints, loads, storesValuesOnce);
     awaitedResults = new AwaitedResultTable(journal, aggregates);
     long lastValueKey = variables == null ? 0 : variables.values().lastKey();
@@ -343,7 +344,9 @@ public final class State {
       case InstanceEvent e -> awaitedResults.apply(e);
       case DeploymentEvent e -> {
         processes.apply(e);
-        processes.inbound().apply(e, logicVersion == 0 || Feature.KEPT_CLAIMS.isIn(logicVersion));
+        processes
+            .inbound()
+            .apply(e, logicVersion == 0 || !Replayed.CLAIMS_OF_OLDEST_VERSION.isIn(logicVersion));
         resources.apply(e);
         startSubscriptions.apply(e);
         distributions.apply(e);
@@ -358,7 +361,7 @@ public final class State {
       case SignalEvent e -> {
         signalSubscriptions.apply(e);
         if (e instanceof SignalEvent.SignalBroadcast signal
-            && Feature.SIGNAL_VALUES_STORED_ONCE.isIn(logicVersion))
+            && !Replayed.SIGNAL_VALUES_FOR_EACH_RECEIVER.isIn(logicVersion))
           variables.values().expect(signal.variables());
       }
       case OutboxEvent e -> mailboxes.apply(e);

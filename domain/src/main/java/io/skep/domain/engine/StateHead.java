@@ -27,15 +27,11 @@ final class StateHead {
     int logicVersion = state.logicVersion() == 0 ? Engine.LOGIC_VERSION : state.logicVersion();
     List<HeadSection> needed =
         HeadSection.ALL.stream().filter(section -> section.isNeeded().test(state)).toList();
-    boolean isTagged =
-        Feature.CLUSTER_SETTINGS.isIn(logicVersion)
-            || !needed.stream().allMatch(UntaggedFormats::has);
-    int format = isTagged ? TAGGED_FORMAT : UntaggedFormats.oldestFor(state, logicVersion);
-    out.writeInt(format).writeInt(logicVersion).writeInt(state.partitionId());
+    out.writeInt(TAGGED_FORMAT).writeInt(logicVersion).writeInt(state.partitionId());
     out.writeLong(position).writeLong(nowMs).writeLong(state.lastKey());
-    if (isTagged) out.writeInt(needed.size());
-    for (HeadSection section : isTagged ? needed : UntaggedFormats.sections(format)) {
-      if (isTagged) parts.add(head -> head.writeText(section.tag()));
+    out.writeInt(needed.size());
+    for (HeadSection section : needed) {
+      parts.add(head -> head.writeText(section.tag()));
       parts.add(section.capture().apply(state));
     }
   }
@@ -69,7 +65,7 @@ final class StateHead {
     engine.restore(in.readLong(), in.readLong());
     state.restoreLastKey(in.readLong());
     if (format == TAGGED_FORMAT) readTagged(in, state);
-    else for (HeadSection each : UntaggedFormats.sections(format)) each.read().accept(state, in);
+    else UntaggedFormats.read(format, state, in);
     if (!in.atEnd())
       throw new CorruptStateException("Expected the end of a state's head, but there is more");
   }

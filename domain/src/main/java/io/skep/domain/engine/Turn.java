@@ -303,6 +303,11 @@ public final class Turn {
     return feature.isIn(logicVersion);
   }
 
+  /// Whether the log entry is one of an earlier release that had a behavior.
+  public boolean replays(Replayed behavior) {
+    return behavior.isIn(logicVersion);
+  }
+
   /// The rules by which a version of a process or decision runs in this turn.
   ///
   /// @param stored those that the version has stored; `null` if it has none
@@ -446,9 +451,9 @@ public final class Turn {
   }
 
   /// The time that the state keeps of what begins in this turn: [#machineMs], as in the history. 0
-  /// in entries from before [Feature#KNOWN_STARTS].
+  /// in entries with [Replayed#UNKNOWN_STARTS].
   public long startTimeMs() {
-    return has(Feature.KNOWN_STARTS) ? machineMs : 0;
+    return replays(Replayed.UNKNOWN_STARTS) ? 0 : machineMs;
   }
 
   /// Has the next record get a position behind this one, unless it would anyway.
@@ -493,7 +498,7 @@ public final class Turn {
 
   /// States a fact, and applies it.
   public void append(Event event) {
-    if (has(Feature.STORABLE_VALUES)) Storable.check(event);
+    if (!replays(Replayed.UNCHECKED_VALUES)) Storable.check(event);
     if (gate != null && event instanceof VariableEvent.Assignment set) gate.beforeAssignment(set);
     if (!state.guards().isEmpty()) InstanceSteps.before(event, this);
     RecordContext context = recording ? contexts.of(event) : null;
@@ -573,7 +578,7 @@ public final class Turn {
 
   /// Fails the step if an answer cannot be encoded, as [Storable] does for an event.
   Answer checked(Answer answer) {
-    if (has(Feature.STORABLE_VALUES)) NullCheck.of(answer);
+    if (!replays(Replayed.UNCHECKED_VALUES)) NullCheck.of(answer);
     return answer;
   }
 
@@ -627,7 +632,7 @@ public final class Turn {
     return context.steps() > LONG_STEPS
         || ((bytesMade + bytesShared > limits().scaled(LONG_BYTES)
                 || lastKey() - keyAtBegin > limits().scaled(LONG_KEYS))
-            && has(Feature.RUNAWAY_LIMITS));
+            && !replays(Replayed.UNLIMITED_RUNAWAYS));
   }
 
   /// Takes down that a step has made variables.

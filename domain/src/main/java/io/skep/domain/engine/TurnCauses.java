@@ -21,8 +21,8 @@ import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/// Adds each [TurnCause] to the [Outcome], in entries with [Feature#RECORDED_CAUSES]. It copies no
-/// values, and nothing in the engine reads what it has noted.
+/// Adds each [TurnCause] to the [Outcome], in entries without [Replayed#UNRECORDED_CAUSES]. It
+/// copies no values, and nothing in the engine reads what it has noted.
 @NullMarked
 public final class TurnCauses {
   /// The parts that clients address by key, the most frequent first.
@@ -48,7 +48,7 @@ public final class TurnCauses {
   }
 
   void follow(int logicVersion) {
-    isOn = Feature.RECORDED_CAUSES.isIn(logicVersion);
+    isOn = !Replayed.UNRECORDED_CAUSES.isIn(logicVersion);
   }
 
   /// Call this before the command runs, because it may end its target.

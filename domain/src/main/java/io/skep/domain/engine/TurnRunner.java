@@ -34,8 +34,8 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /// Runs one command with its follow-ups as a [Turn], for the [Engine] and [BackgroundWork]. If a
-/// decider throws, the turn is rolled back. With [Feature#FAULTS_AS_INCIDENTS], it then runs again
-/// with isolated steps, so that a bug in a follow-up stops only that step's process instance.
+/// decider throws, the turn is rolled back. Without [Replayed#FAULTS_END_THE_TURN], it then runs
+/// again with isolated steps, so that a bug in a follow-up stops only that step's process instance.
 @NullMarked
 final class TurnRunner {
   /// The command of each turn that continues postponed steps.
@@ -157,7 +157,7 @@ final class TurnRunner {
       state.undoTurn();
       outcome.rollback();
       outcome.fault = bug;
-      if (!isolating && turn.has(Feature.FAULTS_AS_INCIDENTS))
+      if (!isolating && !turn.replays(Replayed.FAULTS_END_THE_TURN))
         return run(command, seed, request, cause, true);
       outcome.answer = rejection(command, bug);
       return false;
@@ -273,7 +273,7 @@ final class TurnRunner {
     List<Command> rest = restFrom(next);
     List<Command> goOn = efforts == null ? rest : efforts.settle(rest);
     int returned = goOn.size() == rest.size() ? Math.max(0, taken - done - queued) : 0;
-    if (turn.has(Feature.PROCESS_QUEUES)) StepQueues.postpone(goOn, returned, fromKey, turn);
+    if (!turn.replays(Replayed.ONE_BACKLOG)) StepQueues.postpone(goOn, returned, fromKey, turn);
     else if (!goOn.isEmpty()) turn.append(new FollowUpsLeft(-1, goOn));
     return false;
   }
@@ -360,7 +360,8 @@ final class TurnRunner {
           fromKey == 0 ? CauseQueue.EMPTY : state.elements().get(fromKey).laterCauses();
       turn.continueOthers();
       steps.forEach(turn::then);
-      var efforts = turn.has(Feature.RUNAWAY_LIMITS) && !isolating ? new StepBudget(turn) : null;
+      var efforts =
+          !turn.replays(Replayed.UNLIMITED_RUNAWAYS) && !isolating ? new StepBudget(turn) : null;
       boolean isDone = drain(efforts, fromKey == 0 ? 0 : steps.size(), fromKey);
       if (!later.isEmpty() && state.elements().get(fromKey) == null) Delays.release(later, turn);
       settleLimits();
@@ -372,7 +373,8 @@ final class TurnRunner {
     } catch (RuntimeException bug) {
       state.undoTurn();
       outcome.rollback();
-      if (!isolating && turn.has(Feature.FAULTS_AS_INCIDENTS)) continueSteps(fromKey, seed, true);
+      if (!isolating && !turn.replays(Replayed.FAULTS_END_THE_TURN))
+        continueSteps(fromKey, seed, true);
       else runOneByOne(fromKey, seed);
       outcome.fault = bug;
       return false;

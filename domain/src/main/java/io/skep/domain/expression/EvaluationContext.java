@@ -2,6 +2,7 @@ package io.skep.domain.expression;
 
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.HeapLimits;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.process.job.secret.SecretPlace;
 import io.skep.domain.engine.process.job.secret.SecretSight;
 import java.util.List;
@@ -54,6 +55,11 @@ public interface EvaluationContext {
   /// log of before stay as they were. A feature that belongs to a version also needs its rules.
   default boolean has(Feature feature) {
     return true;
+  }
+
+  /// Whether what is evaluated is in the log of an earlier release that had a behavior.
+  default boolean replays(Replayed behavior) {
+    return false;
   }
 
   /// What a path below the variable `camunda` has to do with secrets in this evaluation.

@@ -1,13 +1,11 @@
 package io.skep.domain.requirement;
 
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /// A running node, with the [RequirementReport] that it has published.
 ///
 /// @param id `broker/N`, or `gateway/NAME/RANDOM`, which differs for each process
-/// @param report `null` if the node runs an earlier release, which publishes none
-public record Peer(String id, @Nullable RequirementReport report) {
+public record Peer(String id, RequirementReport report) {
   static boolean isBroker(String id) {
     return id.startsWith("broker/");
   }
@@ -23,18 +21,18 @@ public record Peer(String id, @Nullable RequirementReport report) {
   }
 
   boolean isAccepted() {
-    return report == null || report.isAccepted();
+    return report.isAccepted();
   }
 
   boolean isEnforced() {
-    return report != null && report.isEnforced();
+    return report.isEnforced();
   }
 
   List<Requirement> active() {
-    return report == null ? List.of() : report.guards().active();
+    return report.guards().active();
   }
 
   List<Requirement> required() {
-    return report == null ? List.of() : report.required();
+    return report.required();
   }
 }

@@ -38,10 +38,6 @@ final class RequirementMessages {
     var findings = new ArrayList<String>();
     for (Peer peer : running) {
       RequirementReport report = peer.report();
-      if (report == null) {
-        if (!required.isEmpty()) findings.add(unknown(peer.id()));
-        continue;
-      }
       List<Requirement> missing =
           report.guards().missingOf(report.isAccepted() ? expected : required);
       if (missing.isEmpty()) continue;
@@ -51,11 +47,6 @@ final class RequirementMessages {
               : refused(peer.id(), missing));
     }
     return findings;
-  }
-
-  private static String unknown(String id) {
-    return "The security settings of %s cannot be checked, because it runs an earlier release"
-        .formatted(node(id));
   }
 
   private static String serving(String id, List<Requirement> missing, boolean isEnforced) {

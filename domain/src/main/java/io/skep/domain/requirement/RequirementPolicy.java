@@ -74,7 +74,7 @@ final class RequirementPolicy {
 
   private void remember(Peer peer, Set<String> current) {
     RequirementReport report = peer.report();
-    if (report == null || !report.isAccepted()) return;
+    if (!report.isAccepted()) return;
     isEnforced |= report.isEnforced();
     required.addAll(report.required());
     if (!peer.isBroker()) seenOnGateways.addAll(peer.active());

@@ -91,7 +91,7 @@ final class CheckedEngine {
       messages.check(event);
     }
     history.check(step.records());
-    boolean isLost = step.fault() != null && !Feature.FAULTS_AS_INCIDENTS.isIn(logicVersion);
+    boolean isLost = step.fault() != null && Replayed.FAULTS_END_THE_TURN.isIn(logicVersion);
     if (command instanceof ContinueFollowUps && isLost) lossless = false;
     check();
     goOn();
@@ -109,7 +109,7 @@ final class CheckedEngine {
     faults.arm(looks);
     Step step = process(command, nowMs, request);
     // The turn is run again, step by step, and a bug on demand does not come twice.
-    if (step.fault() != null && Feature.FAULTS_AS_INCIDENTS.isIn(logicVersion)) {
+    if (step.fault() != null && !Replayed.FAULTS_END_THE_TURN.isIn(logicVersion)) {
       assertFalse(
           step.answer() instanceof Rejection refused
               && refused.reason() == Rejection.Reason.PROCESSING_ERROR);

@@ -231,7 +231,7 @@ class ClusterSettingsTest {
     assertEquals(
         List.of("uniqueness", "job-types", "clock", "cluster-variables", "tracing"),
         ClusterSettings.ALL.stream()
-            .filter(each -> each.feature() == null)
+            .filter(each -> each.logicVersions() == null)
             .map(ClusterSetting::id)
             .toList(),
         "Declare a new setting with .since(feature)");

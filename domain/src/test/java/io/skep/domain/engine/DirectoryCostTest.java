@@ -43,7 +43,7 @@ class DirectoryCostTest {
       identities.add(new Identity.User(0, "u" + i, "", i % 1_000 == 0 ? "ada@x.org" : "", "hash"));
     List<Member> members = IntStream.range(0, USERS).mapToObj(DirectoryCostTest::member).toList();
     var command = new InitializeDirectory(new DirectoryContent(identities, members, List.of()));
-    engine.process(command, Feature.PAGED_DIRECTORY.sinceLogic() - 1, 1, 1, 1);
+    engine.process(command, Replayed.UNPAGED_DIRECTORY.replacedInLogic() - 1, 1, 1, 1);
     original = table().current();
     restart();
     assertTrue(table().awaitsPaging());

@@ -168,7 +168,7 @@ class FanOutSizeTest {
   @Test
   void shouldKeepHeldResultsReadableForAnEarlierRelease() {
     // given
-    logicVersion = Feature.VALUES_STORED_ONCE.sinceLogic() - 1;
+    logicVersion = Replayed.VALUES_STORED_IN_EACH_PLACE.replacedInLogic() - 1;
     fanOut(working(), 10);
     process(new SuspendProcessInstance(rootKey));
 

@@ -249,7 +249,7 @@ class StoredValuesTest {
   @Test
   void shouldWriteCopiesUntilAllBrokersCanReadStoredValues() {
     // given
-    partition.follow(Feature.VALUES_STORED_ONCE.sinceLogic() - 1);
+    partition.follow(Replayed.VALUES_STORED_IN_EACH_PLACE.replacedInLogic() - 1);
     deployFanOut();
     partition.create("batch", document("list", A));
     assertEquals(4, copiesOnDisk(A));

@@ -2,6 +2,7 @@ package io.skep.domain.engine;
 
 import static io.skep.domain.engine.EngineFixture.TENANT;
 import static io.skep.domain.engine.EngineFixture.json;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.skep.domain.directory.Identity;
@@ -14,6 +15,7 @@ import io.skep.domain.engine.admin.clustervariable.ClusterVariableCommand.Create
 import io.skep.domain.engine.admin.directory.DirectoryCommand.CreateIdentity;
 import io.skep.domain.engine.admin.purge.PurgeCommand.PurgePartition;
 import io.skep.domain.engine.admin.scale.ScaleCommand.SetPartitionCount;
+import io.skep.domain.engine.kernel.store.Archive;
 import io.skep.domain.engine.kernel.trace.ConfigureTracing;
 import io.skep.domain.engine.kernel.trace.Sampling;
 import io.skep.domain.engine.process.businessid.BusinessIdCommand.ConfigureUniqueness;
@@ -25,49 +27,38 @@ import io.skep.domain.engine.process.usertask.listener.GlobalListenerCommand.Con
 import io.skep.domain.engine.process.usertask.listener.GlobalListenerCommand.CreateGlobalListener;
 import io.skep.domain.engine.process.usertask.listener.ListenerSource;
 import io.skep.domain.engine.process.usertask.listener.TaskStep;
+import java.util.HexFormat;
 import java.util.List;
-import java.util.TreeSet;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.CsvFileSource;
 
-/// A checkpoint during the replay of an old log has that log's format. The expected digests were
-/// computed by the last version without tagged sections, and must not change.
+/// Reads the heads that releases before 0.4 have written after the first of some commands.
 class UntaggedFormatsTest {
-  private final EngineFixture first = new EngineFixture(1, 2);
-  private final TreeSet<Integer> formats = new TreeSet<>();
-  private long digest;
+  @ParameterizedTest(name = "format {0}")
+  @CsvFileSource(resources = "untagged-heads.csv")
+  void shouldReadTheStateThatTheCommandsGive(int format, int logicVersion, int count, String hex) {
+    // given
+    byte[] stored = HexFormat.of().parseHex(hex);
+    assertEquals(format, new StateReader(stored).readInt());
+    var first = new EngineFixture(1, 2);
+    first.follow(logicVersion);
+    ModelBuilder daily = ModelBuilder.process("daily").start("start");
+    first.deploy(first.file("daily.bpmn", daily.build()));
+    commands().stream()
+        .filter(command -> firstLogicOf(command) <= logicVersion)
+        .limit(count)
+        .forEach(first::process);
 
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      textBlock =
-          """
-          2 | [8, 9, 11, 12, 13, 14, 16] 9f80f2776bcb95da
-          3 | [8, 9, 11, 12, 13, 14, 16] 4470ccf2eac82c78
-          4 | [16] 06ce37a782d36696
-          5 | [16] 5cfe08c457a42778
-          6 | [16, 17] e786a9431cd7a2bc
-          7 | [18] dcf3845db75a41f8
-          8 | [19] 35f6cd573278f0ef
-          9 | [19] 086ca912669fb619
-          """)
-  void shouldWriteTheSameBytesAsOlderVersions(int logicVersion, String expected) {
-    assertEquals(expected, run(logicVersion));
+    // when
+    var restored = new Engine(1, 2, first.resources(), false);
+    var _ = new EngineRestore(restored, stored, first.resources(), Archive.EMPTY);
+
+    // then
+    assertEquals(headOf(first.state()), headOf(restored.state()));
   }
 
-  /// Returns the formats that were written, and a digest of all states on the way.
-  private String run(int logicVersion) {
-    first.follow(logicVersion);
-    ModelBuilder daily = ModelBuilder.process("daily").startOnTimer("day", Events.every("R/P1D"));
-    first.deploy(first.file("daily.bpmn", daily.build()));
-    noteState();
-    for (Command command : commands()) {
-      if (firstLogicOf(command) > logicVersion) continue;
-      first.process(command);
-      first.restart();
-      noteState();
-    }
-    return "%s %016x".formatted(formats, digest);
+  private static String headOf(State state) {
+    return new String(StateHead.of(state, 0, 0).toBytes(), ISO_8859_1);
   }
 
   private static int firstLogicOf(Command command) {
@@ -78,11 +69,6 @@ class UntaggedFormatsTest {
       case PauseJobType _, PauseProcess _, ConfigureTracing _ -> 8;
       default -> 1;
     };
-  }
-
-  private void noteState() {
-    formats.add(new StateReader(StateHead.of(first.state(), 0, 0).toBytes()).readInt());
-    digest = 31 * digest + EngineDigest.of(first.engine());
   }
 
   private static List<Command> commands() {

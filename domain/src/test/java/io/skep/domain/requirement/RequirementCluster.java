@@ -13,7 +13,6 @@ final class RequirementCluster {
   private final Map<String, RequirementState> running = new LinkedHashMap<>();
   private final Map<String, String> ids = new HashMap<>();
   private final Map<String, StoredPolicy> disks = new HashMap<>();
-  private final List<Peer> earlierReleases = new ArrayList<>();
   private long nowMs;
   private int starts;
 
@@ -65,11 +64,6 @@ final class RequirementCluster {
         words.contains("enforce"));
   }
 
-  RequirementCluster withEarlierRelease(String id) {
-    earlierReleases.add(new Peer(id, null));
-    return pass(0);
-  }
-
   RequirementCluster stop(String... names) {
     for (String name : names) running.remove(name);
     return pass(0);
@@ -88,7 +82,7 @@ final class RequirementCluster {
   }
 
   private void update(String name, RequirementState state) {
-    var others = new ArrayList<>(earlierReleases);
+    var others = new ArrayList<Peer>();
     running.forEach(
         (other, its) -> {
           if (!other.equals(name)) others.add(new Peer(ids.get(other), its.report()));

@@ -285,27 +285,6 @@ class RequirementStateTest {
     assertEquals(List.of("bare"), single.notAccepted());
   }
 
-  @Test
-  void shouldNotEnforceWhenNewNodesJoinBrokersOfAnEarlierRelease() {
-    // given
-    cluster.withEarlierRelease("broker/0").start("", "first");
-
-    // when
-    cluster.start("auth", "1").start("", "2", "second");
-
-    // then
-    assertNotAccepted();
-  }
-
-  @Test
-  void shouldReportANodeOfAnEarlierReleaseInAClusterThatRequiresGuards() {
-    // when
-    cluster.start("auth", BROKERS).withEarlierRelease("gateway/old/1");
-
-    // then
-    assertContains(cluster.problem("0"), "gateway 'old'", "earlier release");
-  }
-
   @ParameterizedTest
   @CsvSource({
     "*, *Iban, true",

@@ -73,7 +73,7 @@ public interface Erasures {
   /// @param running how many matching instances have not ended, and stay
   /// @param parents how many instances called an erased one, and stay
   /// @param sharedDocuments how many documents stay because something else refers to them
-  /// @param documents how many are removed; 0 while brokers of release 0.3 are in the cluster
+  /// @param documents how many are removed
   /// @param decisions how many decision instances that were evaluated through the API are removed
   record Extent(
       int instances,

@@ -16,14 +16,6 @@ public interface RecordSink {
   /// @param records will not be written to
   void accept(int partitionId, List<Record> records);
 
-  /// Like [#accept(int, List)], for a sink that stores records in a form that all brokers of the
-  /// cluster must be able to read.
-  ///
-  /// @param logicVersion of the turn's log entry, 1 or more
-  default void accept(int partitionId, int logicVersion, List<Record> records) {
-    accept(partitionId, records);
-  }
-
   /// Waits until the records up to this position are on disk, all of which have been accepted: a
   /// checkpoint is about to take the place of the log that would make them again. Comes from
   /// another thread than [#accept].

@@ -28,11 +28,6 @@ record RecordSinks(List<RecordSink> open) implements RecordSink {
   }
 
   @Override
-  public void accept(int partitionId, int logicVersion, List<Record> records) {
-    for (RecordSink sink : open) sink.accept(partitionId, logicVersion, records);
-  }
-
-  @Override
   public boolean give(ReadRecords wanted, int maxBytes, Consumer<byte[]> answer) {
     return open.stream().anyMatch(sink -> sink.give(wanted, maxBytes, answer));
   }

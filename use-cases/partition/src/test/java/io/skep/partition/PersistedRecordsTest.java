@@ -4,7 +4,6 @@ import static io.skep.partition.replica.SimulatedPartition.oneTask;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.admin.record.Record;
 import io.skep.partition.replica.BrokerWorld;
 import io.skep.partition.replica.SimulatedPartition;
@@ -18,7 +17,6 @@ import org.junit.jupiter.api.Test;
 class PersistedRecordsTest {
   private final BrokerWorld world = new BrokerWorld(1, 1);
   private long accepted;
-  private int acceptedLogic;
   private long persisted;
   private boolean isDiskWell = true;
 
@@ -26,12 +24,6 @@ class PersistedRecordsTest {
     @Override
     public void accept(int partitionId, List<Record> records) {
       accepted = records.getLast().position();
-    }
-
-    @Override
-    public void accept(int partitionId, int logicVersion, List<Record> records) {
-      acceptedLogic = logicVersion;
-      accept(partitionId, records);
     }
 
     @Override
@@ -64,18 +56,6 @@ class PersistedRecordsTest {
 
     // then
     assertEquals(accepted, persisted);
-  }
-
-  @Test
-  void shouldPassTheLogicVersionToEverySink() {
-    // given
-    world.records = RecordSinks.of(List.of(new Records(), new Records()));
-
-    // when
-    SimulatedPartition.alone(world).deploy(oneTask());
-
-    // then
-    assertEquals(Engine.LOGIC_VERSION, acceptedLogic);
   }
 
   @Test

@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 public final class AddressBook {
   private static final Logger LOG = LoggerFactory.getLogger(AddressBook.class);
 
-  /// Earlier releases skip these lines, because they have no equals sign.
+  /// These lines have no equals sign.
   private static final String SELF = "self ";
 
   private static final String CONTACTS = "contacts ";

@@ -33,9 +33,6 @@ public final class RequirementWatch {
   private static final Logger LOG = LoggerFactory.getLogger(RequirementWatch.class);
   private static final long INTERVAL_MS = 1_000;
 
-  /// Brokers with this logic version or a higher one publish their guards.
-  private static final int FIRST_LOGIC_VERSION = 12;
-
   private final RequirementState state;
   private final @Nullable RequirementFile file;
   private final Supplier<List<Integer>> brokers;
@@ -118,9 +115,6 @@ public final class RequirementWatch {
     try {
       if (member.extension().length > 0)
         peers.put(id, new Peer(id, RequirementCodec.report(member.extension())));
-      // Otherwise an older member has dropped the extension, and the broker will send it itself.
-      else if (ProfileCodec.logicVersion(member.profile()) < FIRST_LOGIC_VERSION)
-        peers.putIfAbsent(id, new Peer(id, null));
     } catch (MalformedException e) {
       LOG.warn("Could not decode the guards of member '{}': {}", id, e.getMessage());
     }

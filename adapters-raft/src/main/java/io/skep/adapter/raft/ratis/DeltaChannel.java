@@ -79,7 +79,6 @@ final class DeltaChannel implements DeltaLink, AutoCloseable {
     } catch (ExecutionException e) {
       Status status = Status.fromThrowable(e);
       throw switch (status.getCode()) {
-        case UNIMPLEMENTED -> new IOException("it runs an earlier release", e);
         case FAILED_PRECONDITION -> new IOException(status.getDescription(), e);
         default -> new InterruptedIOException(status.getCode() + ": " + status.getDescription());
       };

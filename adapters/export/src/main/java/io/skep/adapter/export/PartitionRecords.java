@@ -5,7 +5,6 @@ import io.skep.adapter.export.stream.Gap;
 import io.skep.adapter.export.stream.RecordFiles;
 import io.skep.adapter.export.stream.RecordTransfer;
 import io.skep.adapter.export.stream.StoredRecord;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.admin.clock.ClockEvent.ClockMoved;
 import io.skep.domain.engine.admin.erasure.ErasureCommand.ScrubFiles;
 import io.skep.domain.engine.admin.export.ExportCommand;
@@ -85,7 +84,7 @@ final class PartitionRecords {
 
   private sealed interface Item {}
 
-  private record Brought(List<Record> records, long bytes, boolean inBlocks) implements Item {}
+  private record Brought(List<Record> records, long bytes) implements Item {}
 
   /// A task that runs after all earlier queued records.
   private record Step(IoStep work, CompletableFuture<Void> done) implements Item {}
@@ -130,10 +129,10 @@ final class PartitionRecords {
 
   /// Queues the records of a turn. Blocks only if the queue is full.
   @SuppressWarnings("NonAtomicVolatileUpdate") // Only the partition's thread writes the count.
-  void accept(int logicVersion, List<Record> records) {
+  void accept(List<Record> records) {
     if (records.isEmpty() || incomplete) return;
     long bytes = Footprint.ofRecords(records);
-    items.add(new Brought(records, bytes, Feature.RECORD_BLOCKS.isIn(logicVersion)));
+    items.add(new Brought(records, bytes));
     broughtBytes = broughtBytes + bytes;
     // A pause or a switch has been answered, so it takes effect without waiting for the next poll.
     if (asleep || records.getFirst().content() instanceof ExportCommand) LockSupport.unpark(thread);
@@ -259,9 +258,9 @@ final class PartitionRecords {
   @SuppressWarnings("NonAtomicVolatileUpdate") // Only the writer's thread writes the count.
   private void take(Item item) {
     switch (item) {
-      case Brought(var records, long bytes, boolean inBlocks) -> {
+      case Brought(var records, long bytes) -> {
         for (Record record : records) {
-          take(record, inBlocks);
+          take(record);
           // Also within a turn, because the record of each deployed process has the whole file.
           if (files.waitingBytes() >= PLENTY) write();
         }
@@ -279,7 +278,7 @@ final class PartitionRecords {
     }
   }
 
-  private void take(Record record, boolean inBlocks) {
+  private void take(Record record) {
     long position = record.position();
     if (record.content() instanceof ExportCommand command && record.rejection() == null) {
       states.apply(command, position);
@@ -294,7 +293,7 @@ final class PartitionRecords {
     if (record.content() instanceof PartitionPurged) purged(position);
     if (record.content() instanceof ScrubFiles) untilDone(() -> endFileBefore(position));
     StoredRecord stored = words.of(record);
-    if (stored != null) untilDone(() -> files.append(stored, inBlocks));
+    if (stored != null) untilDone(() -> files.append(stored));
   }
 
   /// Starts a new file, so that records before an erasure can be deleted once they are exported.

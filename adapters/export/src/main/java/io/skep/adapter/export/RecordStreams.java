@@ -9,7 +9,6 @@ import io.skep.domain.cluster.Broker;
 import io.skep.domain.cluster.PartitionRole;
 import io.skep.domain.cluster.PartitionState;
 import io.skep.domain.cluster.Topology;
-import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.admin.record.Record;
 import io.skep.domain.protocol.PeerCall.ReadRecords;
 import io.skep.port.out.BrokerClient;
@@ -128,12 +127,7 @@ public final class RecordStreams implements RecordSink {
 
   @Override
   public void accept(int partitionId, List<Record> records) {
-    accept(partitionId, Engine.LOGIC_VERSION, records);
-  }
-
-  @Override
-  public void accept(int partitionId, int logicVersion, List<Record> records) {
-    partition(partitionId).records.accept(logicVersion, records);
+    partition(partitionId).records.accept(records);
   }
 
   @Override

@@ -5,7 +5,6 @@ import io.skep.adapter.history.retention.Oldest;
 import io.skep.adapter.history.store.ArchiveLedger;
 import io.skep.adapter.history.store.ArchiveLedger.EntryKind;
 import io.skep.adapter.history.store.ArchiveMark;
-import io.skep.adapter.history.store.Progress;
 import io.skep.adapter.history.store.Removal;
 import io.skep.adapter.history.store.Removals;
 import io.skep.domain.engine.admin.history.Expiry;
@@ -21,11 +20,6 @@ import java.util.LongSummaryStatistics;
 /// @param heads see [ArchiveLedger#heads]
 record ArchiveStep(Move move, Oldest leaving, List<Long> heads) {
 
-  /// Whether all brokers of the cluster keep a ledger.
-  static boolean areMarksShared(Connection live) throws SQLException {
-    return Progress.ARE_RUNS_SHARED.read(live) == 1;
-  }
-
   /// Reads the pending deletions and the ledger, in the transaction that has found the rows.
   ///
   /// @param limit the most deletions
@@ -33,11 +27,7 @@ record ArchiveStep(Move move, Oldest leaving, List<Long> heads) {
       throws SQLException {
     var ledger = new ArchiveLedger(live);
     var move =
-        new Move(
-            leaving.batch(),
-            ahead.batch(),
-            Removals.read(live, limit),
-            areMarksShared(live) ? ledger.writers() : null);
+        new Move(leaving.batch(), ahead.batch(), Removals.read(live, limit), ledger.writers());
     return new ArchiveStep(move, leaving, ledger.heads());
   }
 

@@ -15,7 +15,6 @@ import io.skep.adapter.history.store.Contents;
 import io.skep.adapter.history.store.Database;
 import io.skep.adapter.history.store.ElementDictionary;
 import io.skep.adapter.history.store.Losses;
-import io.skep.adapter.history.store.Progress;
 import io.skep.adapter.history.store.Row;
 import io.skep.adapter.history.store.copy.RowTransfers;
 import io.skep.domain.engine.admin.history.Expiry;
@@ -95,9 +94,7 @@ record HistoryHandOver(int partitionId, LocalHistory history, LocalRows local) {
               item -> parcels.add(Row.copyOf(item)));
       send(files, Entity.BATCH_OPERATION, batches.ids(), parcels);
       parcels.send();
-      // Replicas of earlier releases could not read them.
-      if (instances.rows().isEmpty() && Progress.ARE_RUNS_SHARED.read(connection) == 1)
-        parcels.sendLosses(new Losses(connection).all());
+      if (instances.rows().isEmpty()) parcels.sendLosses(new Losses(connection).all());
       return new Expiry(
           instances.cut(),
           decisions.cut(),

@@ -22,6 +22,7 @@ import io.skep.adapter.history.store.pack.Packer;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Event;
 import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.admin.history.HistoryEvent;
 import io.skep.domain.engine.admin.purge.PurgeEvent;
 import io.skep.domain.engine.process.deployment.DeploymentEvent.ProcessDeployed;
@@ -77,9 +78,6 @@ final class IndexWriter implements AutoCloseable {
   /// The size of the definitions that the batch refers to.
   private long definitionBytes;
 
-  /// See [Progress#ARE_RUNS_SHARED].
-  private boolean areRunsShared;
-
   /// Whether no earlier release can get the live file any longer.
   private boolean mayHaveChecksums;
 
@@ -123,7 +121,6 @@ final class IndexWriter implements AutoCloseable {
     written = Progress.POSITION.read(connection);
     writtenMs = Progress.TIME.read(connection);
     gathered = written;
-    areRunsShared = Progress.ARE_RUNS_SHARED.read(connection) == 1;
     gaps = Coverage.gaps(connection);
     archiveGaps = new ArchiveLedger(connection).gaps();
     supplement = new TimerAndMessageBackfill(Progress.TIMERS_POSITION.read(connection) != written);
@@ -169,7 +166,7 @@ final class IndexWriter implements AutoCloseable {
   boolean packsBefore(Turn turn) {
     return turn.position() > gathered
         && !turn.events().isEmpty()
-        && Feature.PACKED_HISTORY.isIn(turn.logicVersion())
+        && !Replayed.UNPACKED_HISTORY.isIn(turn.logicVersion())
         && packer.isDueAt(turn.position());
   }
 
@@ -236,7 +233,6 @@ final class IndexWriter implements AutoCloseable {
       return;
     }
     if (survey == null && seen > surveyedUpTo) indexer.surveying(false);
-    areRunsShared |= Feature.HISTORY_RUNS.isIn(turn.logicVersion());
     mayHaveChecksums |= Feature.HISTORY_CHECKSUMS.isIn(turn.logicVersion());
     // Items are deleted at the end of a transaction, which must not affect newly adopted ones,
     // or leave a note without its instance.
@@ -421,7 +417,6 @@ final class IndexWriter implements AutoCloseable {
           if (mayHaveChecksums) new TableChecksums(connection).start();
           places.write(connection);
           Progress.TIMERS_POSITION.write(connection, supplement.isDoneAt(gathered) ? position : -1);
-          if (areRunsShared) Progress.ARE_RUNS_SHARED.write(connection, 1);
           if (isPurged) {
             Coverage.clear(connection);
             new Losses(connection).clear();

@@ -210,7 +210,7 @@ public final class LocalHistory implements History, HistoryFeed, HistoryMoves {
       List<Event> events,
       List<TurnCause> causes) {
     PartitionIndex index = index(partitionId);
-    if (postgres != null) postgres.follow(partitionId, logicVersion, events);
+    if (postgres != null) postgres.follow(partitionId, events);
     if (index != null)
       index.accept(new TurnQueue.Turn(position, timeMs, logicVersion, events, causes, null, null));
   }

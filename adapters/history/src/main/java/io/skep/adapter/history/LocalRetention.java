@@ -251,7 +251,7 @@ final class LocalRetention implements HistoryRetention, RetentionShortfalls {
                 among.decisions(aloneBeforeMs, limit),
                 audit(partitionId, among, written, cutoff, limit));
     Oldest expired = finder.find(rows);
-    long holdNanos = holdNanos(connection, overflow);
+    long holdNanos = holdNanos(overflow);
     if (holdNanos == 0) held.remove(partitionId);
     HeldCopies copies =
         holdNanos == 0 ? null : held.computeIfAbsent(partitionId, _ -> new HeldCopies());
@@ -323,14 +323,14 @@ final class LocalRetention implements HistoryRetention, RetentionShortfalls {
   }
 
   /// How long archived rows stay in the files. A filling disk is the greater danger.
-  private long holdNanos(Connection live, Overflow overflow) throws SQLException {
+  private long holdNanos(Overflow overflow) {
     PostgresSettings postgres = settings.postgres();
-    return postgres == null || overflow.isUrgent || !ArchiveStep.areMarksShared(live)
+    return postgres == null || overflow.isUrgent
         ? 0
         : TimeUnit.NANOSECONDS.convert(postgres.keepMovedFor());
   }
 
-  /// Whether the writer is converting rows . Size limits wait for the final size.
+  /// Whether the writer is converting rows. Size limits wait for the final size.
   private static boolean isConverting(Contents files) throws SQLException {
     return !files.open().rows().isEmpty()
         || (Progress.WINDOW_CLOSED_AT.read(files.live()) != 0

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.adapter.history.postgres.PostgresServer;
 import io.skep.adapter.history.postgres.PostgresSettings;
-import io.skep.domain.engine.ModelBuilder;
 import io.skep.domain.engine.admin.history.Expiry;
 import io.skep.domain.engine.admin.history.HistoryCommand;
 import io.skep.domain.engine.admin.purge.PurgeCommand.PurgePartition;
@@ -34,7 +33,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(240)
 class ArchiveRestoreTest {
   private static final Entity INSTANCE = Entity.PROCESS_INSTANCE;
-  private static final int LOGIC_OF_0_5 = 17;
 
   @TempDir private Path directory;
   private PostgresServer server;
@@ -288,28 +286,6 @@ class ArchiveRestoreTest {
       // then
       assertEquals(0, archived());
       assertEquals(0, heir.gaps().getFirst().fromMs());
-    }
-  }
-
-  @Test
-  void shouldLogNoMarkUntilAllBrokersAreUpgraded() throws Exception {
-    // given
-    try (var empty = new PostgresServer();
-        var old =
-            new HistoryFixture(
-                ArchiveFixture.settings(
-                    directory.resolve("old"),
-                    empty.plain(null).keepingMovedFor(Duration.ofHours(1))))) {
-      old.newestLogic = LOGIC_OF_0_5;
-      old.engine.deploy(ModelBuilder.process("order").start("start").end("end"));
-      old.engine.create("order");
-
-      // when
-      Expiry expiry = old.dueAt(old.engine.nowMs());
-
-      // then
-      assertEquals(1, expiry.instances().ids().size());
-      assertEquals(List.of(), expiry.erased());
     }
   }
 }

@@ -13,7 +13,6 @@ import io.skep.adapter.history.store.Database;
 import io.skep.adapter.history.store.Schema;
 import io.skep.adapter.history.store.Table;
 import io.skep.domain.Seeds;
-import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.admin.history.Expiry;
 import io.skep.domain.engine.admin.history.HistoryEvent.HistoryExpired;
 import io.skep.domain.search.Search;
@@ -137,7 +136,9 @@ class CombinedSearchTest {
             .filter(_ -> draw.random().nextBoolean())
             .toList();
     var leaving = new ArchiveBatch(instances, decisions, entries);
-    postgres.move(1, new Move(leaving, ArchiveBatch.NONE, List.of(), null), searcher::each).join();
+    postgres
+        .move(1, new Move(leaving, ArchiveBatch.NONE, List.of(), List.of()), searcher::each)
+        .join();
     for (ArchiveBatch.Instance each : instances) {
       if (draw.random().nextBoolean()) continue;
       expire(new Expiry.Cut(each.endMs(), List.of()), Expiry.Cut.NONE, Expiry.Cut.NONE);
@@ -164,7 +165,7 @@ class CombinedSearchTest {
   private void expire(Expiry.Cut instances, Expiry.Cut decisions, Expiry.Cut audit) {
     var expiry =
         new Expiry(instances, decisions, Expiry.Cut.NONE, true, 0, List.of(), List.of(audit));
-    postgres.follow(1, Engine.LOGIC_VERSION, List.of(new HistoryExpired(-1, expiry)));
+    postgres.follow(1, List.of(new HistoryExpired(-1, expiry)));
   }
 
   private void check(SearchModel model, Entity entity) throws SQLException {

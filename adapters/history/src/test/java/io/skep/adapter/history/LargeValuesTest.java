@@ -13,8 +13,8 @@ import io.skep.adapter.history.store.Removal;
 import io.skep.adapter.history.store.rows.EarlierRelease;
 import io.skep.adapter.history.store.segment.SegmentFiles;
 import io.skep.domain.engine.EngineFixture;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.ModelBuilder;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.admin.history.HistoryCommand;
 import io.skep.domain.engine.admin.purge.PurgeCommand.PurgePartition;
 import io.skep.domain.engine.operation.batch.BatchType;
@@ -58,7 +58,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Timeout(120)
 @Tag("slow")
 class LargeValuesTest {
-  private static final int SHARING = Feature.PACKED_HISTORY.sinceLogic();
+  private static final int SHARING = Replayed.UNPACKED_HISTORY.replacedInLogic();
   private static final List<Entity> WITH_VALUES = List.of(Entity.VARIABLE, Entity.VARIABLE_VALUE);
 
   @TempDir private Path directory;

@@ -17,8 +17,8 @@ import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.EngineFixture;
 import io.skep.domain.engine.Event;
 import io.skep.domain.engine.Events;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.ModelBuilder;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.admin.history.Expiry;
 import io.skep.domain.engine.admin.history.HistoryCommand;
 import io.skep.domain.engine.admin.history.HistoryEvent;
@@ -53,7 +53,7 @@ import java.util.function.Consumer;
 /// has only runs.
 final class SegmentedFixture implements AutoCloseable {
   /// The last logic version that does not pack instances.
-  static final int ROWS_LOGIC = Feature.PACKED_HISTORY.sinceLogic() - 1;
+  static final int ROWS_LOGIC = Replayed.UNPACKED_HISTORY.replacedInLogic() - 1;
 
   final HistoryFixture segmented;
   final LocalHistory single;

@@ -1,5 +1,6 @@
 package io.skep.domain.cluster.gossip;
 
+import io.skep.domain.time.Backoff;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -36,8 +37,8 @@ final class Pushes {
     State state = byMember.computeIfAbsent(id, _ -> new State());
     if (state.pushed != incarnation) state.attempts = 0;
     state.pushed = incarnation;
-    long backoffMs = settings.pushRetryMs() << Math.min(state.attempts, 16);
-    state.nextAtMs = nowMs + Math.min(backoffMs, settings.syncMs());
+    var backoff = new Backoff(settings.pushRetryMs(), settings.syncMs());
+    state.nextAtMs = nowMs + backoff.afterPauses(state.attempts);
     return ++state.attempts;
   }
 

@@ -139,7 +139,7 @@ public final class Links {
     }
   }
 
-  /// Whether a third member reports whom it reaches. Earlier releases do not.
+  /// Whether a third member reports whom it reaches.
   private boolean hasWitness(String member, int nodeId) {
     return reporters.entrySet().stream()
         .filter(each -> !each.getKey().equals(member))

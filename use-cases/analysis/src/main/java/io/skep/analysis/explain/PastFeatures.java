@@ -8,6 +8,7 @@ import io.skep.analysis.past.Past;
 import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.ModelRules;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.view.CauseFields;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.ProcessDefinitionFields;
@@ -16,12 +17,14 @@ import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Hit;
 import io.skep.domain.view.value.CauseType;
 import java.util.List;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Knows with which [Feature]s the engine evaluated the expressions of a step: by the logic version
 /// of its log entry, and from release 0.6 on also by the rules of its process version.
 final class PastFeatures {
+  /// A logic version, and the rules of a process version.
+  record Logic(int version, ModelRules rules) {}
+
   private final HistoryReader reader;
   private final Past past;
   private final Models models;
@@ -36,15 +39,15 @@ final class PastFeatures {
   }
 
   /// @param step `null` for an evaluation that the element would make now
-  Predicate<Feature> of(ElementRun run, @Nullable Moment step) {
+  Logic of(ElementRun run, @Nullable Moment step) {
     Hit version = models.versionOf(run);
     int logicVersion =
         step == null || step.timeMs() == 0 ? Engine.LOGIC_VERSION : logicAt(step.timeMs(), version);
     ModelRules rules =
-        version != null && Feature.VERSION_RULES.isIn(logicVersion)
+        version != null && !Replayed.RULES_BY_ENTRY.isIn(logicVersion)
             ? VersionRules.of(Entity.PROCESS_DEFINITION, version)
             : ModelRules.ofLogic(logicVersion);
-    return feature -> feature.isIn(logicVersion) && rules.has(feature);
+    return new Logic(logicVersion, rules);
   }
 
   private int logicAt(long timeMs, @Nullable Hit version) {

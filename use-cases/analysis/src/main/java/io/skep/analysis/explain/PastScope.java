@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNull;
 import io.skep.analysis.replay.PastEvaluations;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.HeapLimits;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.process.job.secret.SecretSight;
 import io.skep.domain.expression.Evaluation;
 import io.skep.domain.expression.EvaluationContext;
@@ -26,7 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Evaluates expressions with the variables, the time and the rules of a past step.
@@ -87,7 +87,7 @@ final class PastScope implements EvaluationContext {
   private final Budget values;
   private final Map<String, VariableVersion> visible;
   private final long timeMs;
-  private final Predicate<Feature> features;
+  private final PastFeatures.Logic logic;
   private final Map<String, byte[]> loaded = new HashMap<>();
 
   /// Further names to suggest for a missing variable.
@@ -115,16 +115,12 @@ final class PastScope implements EvaluationContext {
   private int draws;
 
   /// @param timeMs epoch milliseconds, for `now()`
-  /// @param features see [PastFeatures]
   PastScope(
-      Budget values,
-      Map<String, VariableVersion> visible,
-      long timeMs,
-      Predicate<Feature> features) {
+      Budget values, Map<String, VariableVersion> visible, long timeMs, PastFeatures.Logic logic) {
     this.values = values;
     this.visible = visible;
     this.timeMs = timeMs;
-    this.features = features;
+    this.logic = logic;
   }
 
   /// Adds a variable that the engine provides without storing it.
@@ -359,7 +355,12 @@ final class PastScope implements EvaluationContext {
 
   @Override
   public boolean has(Feature feature) {
-    return features.test(feature);
+    return feature.isIn(logic.version()) && logic.rules().has(feature);
+  }
+
+  @Override
+  public boolean replays(Replayed behavior) {
+    return behavior.isIn(logic.version());
   }
 
   @Override

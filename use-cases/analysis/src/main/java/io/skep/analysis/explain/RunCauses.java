@@ -7,6 +7,7 @@ import io.skep.analysis.explain.Slot.Phase;
 import io.skep.analysis.replay.PastEvaluations.Seen;
 import io.skep.analysis.sandbox.Sandbox;
 import io.skep.analysis.scenario.ModelNames;
+import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.HeapLimits;
 import io.skep.domain.engine.ModelRules;
 import io.skep.domain.engine.process.element.Place;
@@ -126,10 +127,7 @@ final class RunCauses implements PastScope.Budget {
     ModelRules rules = own == null ? ModelRules.CURRENT : own;
     var scope =
         new PastScope(
-            this,
-            Map.of(),
-            sandbox.nowMs(),
-            feature -> !feature.belongsToVersion() || rules.has(feature));
+            this, Map.of(), sandbox.nowMs(), new PastFeatures.Logic(Engine.LOGIC_VERSION, rules));
     JsonObject visible = sandbox.variables(place.key());
     scope.mention(IntStream.range(0, visible.size()).mapToObj(visible::name).toList());
     return scope;

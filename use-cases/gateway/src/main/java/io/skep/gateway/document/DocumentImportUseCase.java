@@ -29,11 +29,10 @@ import java.util.concurrent.CountDownLatch;
 import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 
-/// Imports the files of this node's local document directory into the cluster, once all brokers
-/// support documents.
+/// Imports the files of this node's local document directory into the cluster.
 ///
-/// A file stays until its document is deleted or expires, because older gateways that share the
-/// directory still read it. The cluster remembers each imported file, so none is imported twice.
+/// A file stays until its document is deleted or expires. The cluster remembers each imported file,
+/// so none is imported twice.
 @Singleton
 final class DocumentImportUseCase implements DocumentImport {
   private static final long LOOK_MS = 10_000;

@@ -18,7 +18,7 @@ import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.EngineFixture;
 import io.skep.domain.engine.Event;
-import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.admin.directory.DirectoryCommand;
 import io.skep.domain.engine.admin.directory.DirectoryEvent;
 import io.skep.domain.engine.admin.directory.DirectoryEvent.Change;
@@ -78,7 +78,7 @@ class RandomDirectoryTest {
     }
 
     void run() {
-      leader.follow(Feature.PAGED_DIRECTORY.sinceLogic() - 1);
+      leader.follow(Replayed.UNPAGED_DIRECTORY.replacedInLogic() - 1);
       for (int step = 0; step < 500; step++) {
         if (step == 100) leader.follow(Engine.LOGIC_VERSION);
         int roll = random.nextInt(100);

@@ -236,8 +236,7 @@ final class EntryApplier {
     if (recordSink.isOpen()) {
       // Copy the list, because the engine reuses it.
       List<Record> records = List.copyOf(outcome.records());
-      int logicVersion = stamp.logicVersion();
-      withheld.add(() -> recordSink.accept(partitionId, logicVersion, records));
+      withheld.add(() -> recordSink.accept(partitionId, records));
     }
     leader.recentAnswers.ran(command, stamp.firstRequest() + i, outcome);
     if (notes != null) notes.ran(turns.engine().state(), outcome.events());

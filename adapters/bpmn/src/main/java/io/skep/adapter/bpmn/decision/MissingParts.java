@@ -2,7 +2,7 @@ package io.skep.adapter.bpmn.decision;
 
 import io.skep.adapter.bpmn.model.Problems;
 import io.skep.adapter.bpmn.model.xml.UnreadableModelException;
-import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Replayed;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,7 +63,8 @@ final class MissingParts {
     var problems = new Problems();
     if (check(DmnXml.parse(content), problems))
       return new UnreadableModelException(
-          problems.text(content), isReference ? 1 : Feature.INCOMPLETE_FILES_REJECTED.sinceLogic());
+          problems.text(content),
+          isReference ? 1 : Replayed.INCOMPLETE_FILES_AS_FAULTS.replacedInLogic());
     if (!isReference) throw failure;
     return new UnreadableModelException(
         "Expected references to lead to decisions and knowledge models of this file: "

@@ -1,6 +1,7 @@
 package io.skep.adapter.bpmn.feel;
 
 import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Replayed;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -36,7 +37,7 @@ record Assignments(List<Assignment> all, boolean merging, MappingPlan plan) impl
   }
 
   Val evaluate(CountedInterpreter interpreter, Budget budget, EvalContext context) {
-    if (!interpreter.has(Feature.MAPPINGS_IN_ORDER))
+    if (interpreter.replays(Replayed.GROUPED_MAPPINGS))
       return new FormerMappings(interpreter, merging).evaluate(all, context);
     return new Run(interpreter, budget, context).evaluate(-1);
   }

@@ -6,6 +6,7 @@ import io.skep.adapter.bpmn.feel.function.TurnFunctions;
 import io.skep.adapter.bpmn.feel.juel.JuelRules;
 import io.skep.adapter.bpmn.feel.syntax.EscapedSyntax;
 import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.process.job.secret.SecretSight;
 import io.skep.domain.expression.EvaluationContext;
 import java.util.IdentityHashMap;
@@ -104,7 +105,7 @@ public final class CountedInterpreter extends FeelInterpreter {
     this.scope = scope;
     this.evaluation = evaluation;
 
-    this.comparesInstants = evaluation.has(Feature.EQUAL_INSTANTS);
+    this.comparesInstants = !evaluation.replays(Replayed.TIMES_COMPARED_WITH_ZONES);
     this.isStandard = evaluation.has(Feature.STANDARD_EXPRESSIONS);
   }
 
@@ -377,7 +378,7 @@ public final class CountedInterpreter extends FeelInterpreter {
   /// An expression may define a function of that name itself.
   private boolean isJuel(FunctionInvocation call, EvalContext context) {
     return call.function().equals(JuelRules.FUNCTION)
-        && evaluation.has(Feature.JUEL_FUNCTION)
+        && !evaluation.replays(Replayed.NO_JUEL_FUNCTION)
         && call.params() instanceof PositionalFunctionParameters given
         && given.params().size() == 1
         && !(context.function(JuelRules.FUNCTION, 1) instanceof ValFunction);
@@ -391,6 +392,10 @@ public final class CountedInterpreter extends FeelInterpreter {
     } finally {
       juel = around;
     }
+  }
+
+  boolean replays(Replayed behavior) {
+    return evaluation.replays(behavior);
   }
 
   boolean has(Feature feature) {

@@ -3,6 +3,7 @@ package io.skep.adapter.bpmn.feel;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.expression.EvaluationContext;
 import io.skep.domain.expression.ValueType;
 import io.skep.domain.json.Json;
@@ -120,7 +121,7 @@ public final class ValueWriter {
   /// `LocalTime` omits the seconds on the full minute, but RFC 3339 requires them.
   private String time(LocalTime time) {
     boolean lacksSeconds = time.getSecond() == 0 && time.getNano() == 0;
-    return lacksSeconds && evaluation.has(Feature.TIMES_WITH_SECONDS)
+    return lacksSeconds && !evaluation.replays(Replayed.TIMES_WITHOUT_SECONDS)
         ? time + ":00"
         : time.toString();
   }

@@ -5,8 +5,8 @@ import io.camunda.zeebe.model.bpmn.instance.Process;
 import io.skep.adapter.bpmn.model.xml.BpmnXml;
 import io.skep.adapter.bpmn.model.xml.DocumentedOrder;
 import io.skep.adapter.bpmn.model.xml.UnreadableModelException;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.HeapLimits;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.process.element.model.ProcessModel;
 import io.skep.domain.expression.ProcessReader.Objection;
 import io.skep.domain.expression.ProcessReader.Readable;
@@ -77,28 +77,32 @@ public final class BpmnFile {
     if (!sinceLogic2.isEmpty()) objections.add(new Objection(2, sinceLogic2.text(content)));
     Problems secrets = misplacedSecrets(outlines);
     if (!secrets.isEmpty())
-      objections.add(new Objection(Feature.SECRETS.sinceLogic(), secrets.text(content)));
+      objections.add(new Objection(Replayed.NO_SECRETS.replacedInLogic(), secrets.text(content)));
     var retries = new Problems();
     for (var outline : outlines) RetryReader.read(outline, retries);
     if (!retries.isEmpty())
-      objections.add(new Objection(Feature.RETRY_POLICIES.sinceLogic(), retries.text(content)));
+      objections.add(
+          new Objection(Replayed.NO_RETRY_POLICIES.replacedInLogic(), retries.text(content)));
     var camunda7 = new Problems();
     for (var outline : outlines) Camunda7Reader.read(outline, camunda7);
     if (!camunda7.isEmpty())
       objections.add(
-          new Objection(Feature.CAMUNDA7_VARIABLES.sinceLogic(), camunda7.text(content)));
+          new Objection(Replayed.NO_CAMUNDA7_VARIABLES.replacedInLogic(), camunda7.text(content)));
     var summaries = new Problems();
     for (var outline : outlines) SummaryReader.check(outline, summaries);
     if (!summaries.isEmpty())
-      objections.add(new Objection(Feature.TASK_SUMMARIES.sinceLogic(), summaries.text(content)));
+      objections.add(
+          new Objection(Replayed.NO_TASK_SUMMARIES.replacedInLogic(), summaries.text(content)));
     var rules = new Problems();
     for (var outline : outlines) RulesReader.read(outline, rules);
     if (!rules.isEmpty())
-      objections.add(new Objection(Feature.VERSION_RULES.sinceLogic(), rules.text(content)));
+      objections.add(new Objection(Replayed.RULES_BY_ENTRY.replacedInLogic(), rules.text(content)));
     var targetTimes = new Problems();
     for (var outline : outlines) TargetTimeCheck.check(outline, targetTimes);
     if (!targetTimes.isEmpty())
-      objections.add(new Objection(Feature.TARGET_TIMES.sinceLogic(), targetTimes.text(content)));
+      objections.add(
+          new Objection(
+              Replayed.UNCHECKED_TARGET_TIMES.replacedInLogic(), targetTimes.text(content)));
     int firstLogic = firstLogic(outlines, wereFlowsUnlisted, sinceLogic);
     return new Readable(processes, objections, firstLogic, problems.underRules(content));
   }
@@ -107,13 +111,13 @@ public final class BpmnFile {
   private static int firstLogic(
       List<ProcessOutline> outlines, boolean wereFlowsUnlisted, int parsedSince) {
     if (outlines.stream().anyMatch(ProcessOutline::hasFlowsOutsideTheirScope))
-      return Feature.FLOWS_OUTSIDE_THEIR_SCOPE.sinceLogic();
+      return Replayed.FLOWS_ONLY_IN_THEIR_SCOPE.replacedInLogic();
     if (outlines.stream().anyMatch(ProcessOutline::hasBoundaryEventsWithoutFlows))
-      return Feature.BOUNDARY_EVENTS_WITHOUT_FLOWS.sinceLogic();
+      return Replayed.BOUNDARY_EVENTS_NEED_FLOWS.replacedInLogic();
     if (wereFlowsUnlisted) return 3;
     return outlines.stream().allMatch(FormerSupport::accepts)
         ? parsedSince
-        : Feature.MORE_FILES_AND_ELEMENTS.sinceLogic();
+        : Replayed.ONLY_BASIC_BPMN.replacedInLogic();
   }
 
   private static Problems misplacedSecrets(List<ProcessOutline> outlines) {

@@ -3,6 +3,7 @@ package io.skep.adapter.bpmn.model;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.HeapLimits;
 import io.skep.domain.engine.ModelRules;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.expression.EvaluationContext;
 import java.util.function.Supplier;
 
@@ -25,10 +26,14 @@ record NoVariables(HeapLimits limits, boolean isStandard) implements EvaluationC
   /// A model is read again after each restart, and its constants must keep their values.
   @Override
   public boolean has(Feature feature) {
-    if (isStandard) return ModelRules.RELEASE_0_6.has(feature);
-    return feature != Feature.TIMES_WITH_SECONDS
-        && feature != Feature.EQUAL_INSTANTS
-        && ModelRules.RELEASE_0_5.has(feature);
+    return (isStandard ? ModelRules.RELEASE_0_6 : ModelRules.RELEASE_0_5).has(feature);
+  }
+
+  @Override
+  public boolean replays(Replayed behavior) {
+    return !isStandard
+        && (behavior == Replayed.TIMES_WITHOUT_SECONDS
+            || behavior == Replayed.TIMES_COMPARED_WITH_ZONES);
   }
 
   @Override

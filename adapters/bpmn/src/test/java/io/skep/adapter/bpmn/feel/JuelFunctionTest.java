@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.adapter.bpmn.feel.syntax.FeelSyntaxException;
-import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.expression.Evaluation;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -36,7 +36,8 @@ class JuelFunctionTest {
   @Test
   void shouldBeUnknownInOlderLogs() throws Exception {
     assertEquals(
-        "null", result("juel(1)", Scope.of("{}").logic(Feature.JUEL_FUNCTION.sinceLogic() - 1)));
+        "null",
+        result("juel(1)", Scope.of("{}").logic(Replayed.NO_JUEL_FUNCTION.replacedInLogic() - 1)));
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.skep.adapter.bpmn.feel;
 
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.HeapLimits;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.expression.EvaluationContext;
 import io.skep.domain.expression.ValueCache;
 import io.skep.domain.json.JsonObject;
@@ -89,6 +90,11 @@ public final class Scope implements EvaluationContext {
   public Scope logic(int version) {
     logicVersion = version;
     return this;
+  }
+
+  @Override
+  public boolean replays(Replayed behavior) {
+    return behavior.isIn(logicVersion);
   }
 
   @Override

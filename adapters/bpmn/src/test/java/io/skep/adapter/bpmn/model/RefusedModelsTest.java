@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.expression.ProcessReader;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -172,7 +172,7 @@ class RefusedModelsTest {
 
     var read = assertInstanceOf(ProcessReader.Readable.class, BpmnFile.read(file));
 
-    assertEquals(Feature.FLOWS_OUTSIDE_THEIR_SCOPE.sinceLogic(), read.sinceLogic());
+    assertEquals(Replayed.FLOWS_ONLY_IN_THEIR_SCOPE.replacedInLogic(), read.sinceLogic());
     assertEquals("g", read.processes().getFirst().flows().getLast().id());
   }
 
@@ -186,7 +186,7 @@ class RefusedModelsTest {
 
     var read = assertInstanceOf(ProcessReader.Readable.class, BpmnFile.read(file));
 
-    assertEquals(Feature.BOUNDARY_EVENTS_WITHOUT_FLOWS.sinceLogic(), read.sinceLogic());
+    assertEquals(Replayed.BOUNDARY_EVENTS_NEED_FLOWS.replacedInLogic(), read.sinceLogic());
   }
 
   @Test

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.engine.Answer.ResourcesDeployed;
 import io.skep.domain.engine.EngineFixture;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.process.element.task.Assignment;
 import io.skep.domain.engine.process.usertask.TaskSummary;
 import io.skep.domain.expression.ModelReference;
@@ -115,7 +115,7 @@ class SummaryReaderTest {
       String tag, String values, String said) {
     byte[] file = file(tag, values.split(";", -1));
     var earlier = new EngineFixture();
-    earlier.follow(Feature.TASK_SUMMARIES.sinceLogic() - 1);
+    earlier.follow(Replayed.NO_TASK_SUMMARIES.replacedInLogic() - 1);
 
     var refusal = engine.deploy(engine.file("order.bpmn", BpmnFile.read(file)));
     var deployed = earlier.deploy(earlier.file("order.bpmn", BpmnFile.read(file)));

@@ -8,8 +8,8 @@ import io.skep.adapter.bpmn.description.DescriptionScan;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Answer.ResourcesDeployed;
 import io.skep.domain.engine.EngineFixture;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.view.TargetTime;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -63,7 +63,7 @@ class TargetTimeCheckTest {
             ? onProcess(values)
             : Files.after("<bpmn:task id='next'>%s</bpmn:task>".formatted(extension(values)));
     var earlier = new EngineFixture();
-    earlier.follow(Feature.TARGET_TIMES.sinceLogic() - 1);
+    earlier.follow(Replayed.UNCHECKED_TARGET_TIMES.replacedInLogic() - 1);
 
     // when
     Answer answer = deploy(new EngineFixture(), file);

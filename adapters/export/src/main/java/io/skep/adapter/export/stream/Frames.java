@@ -90,7 +90,7 @@ final class Frames {
     blockStart = NO_BLOCK;
   }
 
-  /// Appends a record as a frame of its own with the value as text, which every release can read.
+  /// Appends a record as a frame of its own with the value as text, as replicas send it.
   void append(StoredRecord record) {
     byte[] value = PackedJson.text(record.value());
     boolean isReferenced = record.operationReference() != 0;

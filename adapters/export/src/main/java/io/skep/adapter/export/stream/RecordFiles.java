@@ -142,17 +142,8 @@ public final class RecordFiles implements AutoCloseable {
 
   /// Appends a record to a block. It becomes readable after [#write].
   public void append(StoredRecord record) throws IOException {
-    append(record, true);
-  }
-
-  /// Like [#append(StoredRecord)].
-  ///
-  /// @param inBlock `false` for a frame of its own, which is larger, but which every release can
-  ///   read
-  public void append(StoredRecord record, boolean inBlock) throws IOException {
     if (frames.bytes() == 0 && isFull()) begin(record.position());
-    if (inBlock) frames.appendToBlock(record);
-    else frames.append(record);
+    frames.appendToBlock(record);
     last = record.position();
     appended = last;
   }

@@ -119,8 +119,8 @@ final class ArchiveWriter {
   }
 
   /// Tries once: the upkeep reports an outage, and searches check the marks themselves.
-  private CompletableFuture<Move.Outcome> compare(@Nullable List<ArchiveLedger.Writer> writers) {
-    if (writers == null || (writers.isEmpty() && !marks.hasWritten()))
+  private CompletableFuture<Move.Outcome> compare(List<ArchiveLedger.Writer> writers) {
+    if (writers.isEmpty() && !marks.hasWritten())
       return CompletableFuture.completedFuture(UNMARKED);
     var done = new CompletableFuture<Move.Outcome>();
     schedule(
@@ -137,7 +137,7 @@ final class ArchiveWriter {
     return done;
   }
 
-  CompletableFuture<Move.Outcome> handOver(@Nullable List<ArchiveLedger.Writer> writers) {
+  CompletableFuture<Move.Outcome> handOver(List<ArchiveLedger.Writer> writers) {
     return change(
         PostgresConnections.LONG_MS,
         writers,
@@ -153,15 +153,14 @@ final class ArchiveWriter {
 
   /// Makes a change with a mark, unless the archive has diverged from the ledger.
   private CompletableFuture<Move.Outcome> change(
-      long timeoutMs, @Nullable List<ArchiveLedger.Writer> writers, Change change) {
+      long timeoutMs, List<ArchiveLedger.Writer> writers, Change change) {
     PostgresConnections.Work<Move.Outcome> work =
         connection -> {
           TableNames tables = connections.lockTables(connection, partitionId);
-          if (writers != null
-              && marks.compare(connection, writers, clock.nowMs())
-                  instanceof Move.Diverged diverged) return diverged;
+          if (marks.compare(connection, writers, clock.nowMs()) instanceof Move.Diverged diverged)
+            return diverged;
           boolean isLate = change.make(connection, tables);
-          return writers == null ? UNMARKED : marks.mark(connection, isLate);
+          return marks.mark(connection, isLate);
         };
     var done = new CompletableFuture<Move.Outcome>();
     schedule(0, () -> attempt(timeoutMs, work, done));

@@ -5,18 +5,17 @@ import io.skep.adapter.history.store.ArchiveLedger;
 import io.skep.adapter.history.store.ArchiveMark;
 import io.skep.adapter.history.store.Removal;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /// The changes of one transaction in the archive.
 ///
 /// @param leaving rows that leave the files afterwards. What the archive lacks of them is written
 /// @param ahead rows that are copied now, and stay in the files for a while
-/// @param writers from the [ArchiveLedger]; `null` until all brokers know marks
+/// @param writers from the [ArchiveLedger]
 public record Move(
     ArchiveBatch leaving,
     ArchiveBatch ahead,
     List<Removal> removals,
-    @Nullable List<ArchiveLedger.Writer> writers) {
+    List<ArchiveLedger.Writer> writers) {
 
   public boolean isEmpty() {
     return leaving.isEmpty() && ahead.isEmpty() && removals.isEmpty();
@@ -27,7 +26,7 @@ public record Move(
 
   /// The move is committed.
   ///
-  /// @param mark of its transaction; 0 if it was empty, or had no writers
+  /// @param mark of its transaction; 0 if it was empty
   /// @param lateMark of the last transaction that wrote rows of a `leaving`; 0 if there is none
   public record Done(long mark, long lateMark) implements Outcome {}
 

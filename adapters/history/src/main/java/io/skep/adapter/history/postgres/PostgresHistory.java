@@ -6,7 +6,7 @@ import io.skep.adapter.history.search.Searcher;
 import io.skep.adapter.history.sql.ResultReader;
 import io.skep.adapter.history.store.ArchiveLedger;
 import io.skep.domain.engine.Event;
-import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.admin.history.Expiry;
 import io.skep.domain.engine.admin.history.HistoryEvent.HistoryExpired;
 import io.skep.domain.search.ArchiveShare;
 import io.skep.domain.search.Hits;
@@ -105,17 +105,20 @@ public final class PostgresHistory implements AutoCloseable {
   ///
   /// @param writers see [Move#writers]
   public CompletableFuture<Move.Outcome> handOver(
-      int partitionId, @Nullable List<ArchiveLedger.Writer> writers) {
+      int partitionId, List<ArchiveLedger.Writer> writers) {
     return mover(partitionId).handOver(writers);
   }
 
   /// Tracks the expiries in a turn's events. Call it before the events are written to the files.
-  ///
-  /// @param logicVersion of the turn, which all brokers support
-  public void follow(int partitionId, int logicVersion, List<Event> events) {
-    if (Feature.HISTORY_RUNS.isIn(logicVersion)) partitions.allowSharing();
+  /// From the first turn on, the archive stores large values once.
+  public void follow(int partitionId, List<Event> events) {
+    partitions.allowSharing();
     for (Event event : events)
-      if (event instanceof HistoryExpired expired) overlap(partitionId).leave(expired.expiry());
+      if (event instanceof HistoryExpired expired) leave(partitionId, expired.expiry());
+  }
+
+  void leave(int partitionId, Expiry expiry) {
+    overlap(partitionId).leave(expiry);
   }
 
   /// The threads for searches that wait for PostgreSQL, so that they do not delay local searches.

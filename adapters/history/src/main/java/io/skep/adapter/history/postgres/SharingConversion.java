@@ -12,8 +12,6 @@ import org.slf4j.LoggerFactory;
 
 /// Prepares a partitioned table for [SharedValues], within the open transaction. The table gets a
 /// prefix, and a view with its name and grants shows the whole values. No row is read or written.
-///
-/// Releases before 0.6 cannot write to the view.
 record SharingConversion(Connection connection, Entity entity) {
   private static final Logger LOG = LoggerFactory.getLogger(SharingConversion.class);
 

@@ -5,7 +5,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 
 /// The rows of the live file's table `progress`. An absent row reads as 0. The numbers are stored,
-/// and earlier releases use 5 and 6.
+/// and earlier releases use 5, 6 and 15.
 public enum Progress {
   /// The position up to which the history has everything but its gaps; 0 during a backfill.
   POSITION(1),
@@ -29,8 +29,6 @@ public enum Progress {
   GENERATION(13),
   /// The highest number that a run has had.
   LAST_RUN(14),
-  /// 1 once all brokers of the cluster can read runs.
-  ARE_RUNS_SHARED(15),
   /// 1 once [Losses] covers what earlier releases may have removed.
   ARE_LOSSES_RECORDED(16);
 

@@ -5,9 +5,7 @@ import io.skep.adapter.history.store.ArchiveBatch;
 import io.skep.adapter.history.store.Database;
 import io.skep.adapter.history.store.Removal;
 import io.skep.adapter.history.store.rows.EarlierRelease;
-import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.admin.history.Expiry;
-import io.skep.domain.engine.admin.history.HistoryEvent.HistoryExpired;
 import io.skep.domain.search.Hits;
 import io.skep.domain.search.Page;
 import io.skep.domain.search.Search;
@@ -33,7 +31,6 @@ import java.util.stream.Collectors;
 /// A test fixture of a broker's archive in PostgreSQL, with local files whose rows the test writes
 /// itself.
 final class Archive implements AutoCloseable {
-  private static final int LOGIC_OF_0_5 = 17;
 
   final PostgresHistory postgres;
   private final Database database;
@@ -72,9 +69,9 @@ final class Archive implements AutoCloseable {
     }
   }
 
-  /// Reports a turn by which all brokers run this release.
-  void finishUpgrade() {
-    postgres.follow(1, Engine.LOGIC_VERSION, List.of());
+  /// Reports the first turn, after which the tables are converted.
+  void startSharing() {
+    postgres.follow(1, List.of());
   }
 
   void open() {
@@ -83,7 +80,9 @@ final class Archive implements AutoCloseable {
 
   CompletableFuture<Move.Outcome> move(int partitionId, ArchiveBatch leaving, Removal... removals) {
     return postgres.move(
-        partitionId, new Move(leaving, ArchiveBatch.NONE, List.of(removals), null), this::read);
+        partitionId,
+        new Move(leaving, ArchiveBatch.NONE, List.of(removals), List.of()),
+        this::read);
   }
 
   /// Moves instances of the first partition, and removes them from the files.
@@ -97,7 +96,7 @@ final class Archive implements AutoCloseable {
     long key = instance.key();
     var cut = new Expiry.Cut(instance.endMs(), List.of(key));
     var expiry = new Expiry(cut, Expiry.Cut.NONE, Expiry.Cut.NONE, true, 0, List.of());
-    postgres.follow(partitionId, LOGIC_OF_0_5, List.of(new HistoryExpired(-1, expiry)));
+    postgres.leave(partitionId, expiry);
     execute("DELETE FROM process_instance WHERE id = " + key);
     execute("DELETE FROM variable WHERE processInstanceKey = " + key);
   }

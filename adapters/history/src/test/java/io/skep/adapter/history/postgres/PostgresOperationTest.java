@@ -227,7 +227,7 @@ class PostgresOperationTest {
     moveWithCauseAndNote(20);
     moveWithCauseAndNote(30);
     archive.delete(Kind.PROCESS_INSTANCE, 20);
-    archive.postgres.handOver(1, null).join();
+    archive.postgres.handOver(1, List.of()).join();
 
     // then
     assertEquals(List.of(32L), archive.found(Entity.CAUSE));

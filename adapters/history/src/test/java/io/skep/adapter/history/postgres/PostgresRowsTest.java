@@ -214,8 +214,8 @@ class PostgresRowsTest {
     assertEquals(List.of(), archive.found(INSTANCE));
 
     // when
-    archive.postgres.handOver(3, null).join();
-    archive.postgres.handOver(3, null).join();
+    archive.postgres.handOver(3, List.of()).join();
+    archive.postgres.handOver(3, List.of()).join();
 
     // then
     assertEquals(List.of(11L), archive.found(Entity.VARIABLE));

@@ -97,7 +97,7 @@ class SharedValuesTest {
   @Test
   void shouldDeleteAValueWithItsLastUseAndShareNoneBetweenRoots() throws Exception {
     // given
-    archive.finishUpgrade();
+    archive.startSharing();
     archive.move(instance(10, 10, todayMs), instance(20, 20, todayMs));
     archive.move(instance(110, 10, todayMs), instance(210, 10, todayMs - DAY_MS));
     assertEquals(2, rows(VALUES));
@@ -126,7 +126,7 @@ class SharedValuesTest {
   @Test
   void shouldPurgeMoreValuesThanAreWrittenOrDeletedAtOnce() throws Exception {
     // given
-    archive.finishUpgrade();
+    archive.startSharing();
     ArchiveBatch.Instance many = instance(10, 10, todayMs);
     archive.execute(
         "WITH RECURSIVE n(i) AS (SELECT 100 UNION ALL SELECT i + 1 FROM n WHERE i < 1599)"
@@ -149,7 +149,7 @@ class SharedValuesTest {
     // given
     var old = new TimeRange(todayMs - 30 * DAY_MS, todayMs - 29 * DAY_MS);
     restart(server.settings(Duration.ofDays(48)));
-    archive.finishUpgrade();
+    archive.startSharing();
     archive.instance(20, 1, 0, "runs");
     archive.move(instance(10, 10, old.fromMs()), instance(120, 20, old.fromMs()));
     assertEquals(0, rows(TABLE + "_other"));
@@ -168,7 +168,7 @@ class SharedValuesTest {
   @Test
   void shouldNotReadTheValuesOfInstancesThatAnErasureHasSelected() throws Exception {
     // given
-    archive.finishUpgrade();
+    archive.startSharing();
     archive.move(instance(10, 10, todayMs), instance(20, 20, todayMs), instance(30, 30, todayMs));
     Condition others =
         Condition.all(
@@ -218,7 +218,7 @@ class SharedValuesTest {
   /// Runs two transactions on a value whose only instance is gone. The second waits for the first.
   private void whileOpen(PostgresConnections.Change first, PostgresConnections.Change second)
       throws Exception {
-    archive.finishUpgrade();
+    archive.startSharing();
     archive.move(instance(10, 10, todayMs));
     server.execute("DELETE FROM process_instance; DELETE FROM variable");
     try (Connection one = server.connect();
@@ -252,12 +252,11 @@ class SharedValuesTest {
         CREATE TABLE files AS SELECT relfilenode FROM pg_class WHERE relnamespace = '%2$s'::regnamespace
         """
             .formatted(reader, server.schema()));
-    // Earlier releases need a table.
     archive.move(instance(110, 10, todayMs));
     assertFalse(isView("variable") || isView("variable_value"));
 
     // when
-    archive.finishUpgrade();
+    archive.startSharing();
     archive.move(instance(210, 10, todayMs), instance(310, 10, todayMs + DAY_MS));
     long indexes = rows("pg_indexes WHERE schemaname = current_schema()");
     restart(server.settings(KEEP_FOR));
@@ -280,7 +279,7 @@ class SharedValuesTest {
     try (var dump = SharedValuesTest.class.getResourceAsStream("tables-of-3511c162.sql")) {
       server.execute(new String(dump.readAllBytes(), UTF_8));
     }
-    archive.finishUpgrade();
+    archive.startSharing();
     archive.move(instance(10, 10, todayMs));
     assertFalse(isView("variable"));
 
@@ -288,7 +287,7 @@ class SharedValuesTest {
     archive.open();
     await(() -> server.number("SELECT to_regclass('variable_other')::oid") != 0);
     restart(server.settings(KEEP_FOR));
-    archive.finishUpgrade();
+    archive.startSharing();
     archive.move(instance(110, 10, todayMs), instance(210, 10, todayMs));
 
     // then
@@ -304,7 +303,7 @@ class SharedValuesTest {
 
     // when
     try (var other = new Archive(directory.resolve("1.db"), server.settings(KEEP_FOR))) {
-      other.finishUpgrade();
+      other.startSharing();
       other.move(moved);
     }
 
@@ -319,7 +318,7 @@ class SharedValuesTest {
     // given
     archive.move(instance(10, 10, todayMs));
     server.execute("ALTER TABLE variable DROP COLUMN createdByKey");
-    archive.finishUpgrade();
+    archive.startSharing();
     archive.delete(Kind.PROCESS_INSTANCE, 4711);
     assertTrue(isView("variable"));
 
@@ -348,7 +347,7 @@ class SharedValuesTest {
     server.execute(statement.replace("%s", server.schema()));
 
     // when
-    archive.finishUpgrade();
+    archive.startSharing();
     archive.move(instance(110, 10, todayMs));
 
     // then

@@ -87,7 +87,7 @@ public final class ItemWriter {
       // Rows of former versions have none, and are all of instances.
       if (value == null && field.equals(MessageSubscriptionFields.MESSAGE_SUBSCRIPTION_TYPE))
         value = MessageSubscriptionType.PROCESS_EVENT.name();
-      // Rows that an earlier version has moved to PostgreSQL, or an older broker has found.
+      // Rows that an earlier version has moved to PostgreSQL.
       if (value == null && field.equals(JobFields.PRIORITY)) value = 0L;
       if (value == null && field.equals(BatchOperationFields.IS_ERASURE)) value = false;
       if (TRUNCATION.contains(field) && hasLongText(hit)) value = false;

@@ -1,9 +1,9 @@
 package io.skep.bootstrap.architecture.violation.gateway;
 
-import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Replayed;
 
 public record ServesAnOldRelease(int logicVersion) {
   boolean hasBusinessIds() {
-    return Feature.BUSINESS_IDS.isIn(logicVersion);
+    return !Replayed.NO_BUSINESS_IDS.isIn(logicVersion);
   }
 }

@@ -3,8 +3,8 @@ package io.skep.domain.engine.admin.audit;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Event;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.Sender;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.admin.audit.AuditCommand.NoteAttempts;
@@ -86,7 +86,8 @@ public final class Audit {
     if (command instanceof EndBatchItem end)
       return deletion(turn.state().batches().get(end.batchKey()));
     Act declared = command.rules().done(command, turn.state());
-    if (!turn.has(Feature.AUDITED_SETTINGS_AND_JOBS)) return isSetting(command) ? null : declared;
+    if (turn.replays(Replayed.UNAUDITED_SETTINGS_AND_JOBS))
+      return isSetting(command) ? null : declared;
     return declared == null && command instanceof JobOutcome outcome
         ? byHand(outcome, turn)
         : declared;

@@ -1,7 +1,7 @@
 package io.skep.domain.engine.admin.backup;
 
 import io.skep.domain.encoding.RecordForm;
-import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.kernel.setting.ClusterSetting;
 
 /// Distinguishes a cluster from all others that use the same backup store. Partition 1 stores the
@@ -23,7 +23,7 @@ public record ClusterIdentity(
   public static final ClusterSetting<ClusterIdentity> SETTING =
       ClusterSetting.of(
               "identity", new ClusterIdentity("", "", "", 0, 0, 0), FORM::write, FORM::read)
-          .since(Feature.CLUSTER_IDENTITY)
+          .after(Replayed.NO_CLUSTER_IDENTITY)
           .keptByPurge(identity -> identity);
 
   /// Whether this cluster runs from a copy of the other's data directories. A restore would have

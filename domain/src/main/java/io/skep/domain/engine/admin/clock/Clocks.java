@@ -1,7 +1,7 @@
 package io.skep.domain.engine.admin.clock;
 
 import io.skep.domain.engine.Answer;
-import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.admin.clock.ClockCommand.MoveClock;
 import io.skep.domain.engine.admin.clock.ClockCommand.ReadClock;
@@ -27,7 +27,7 @@ public final class Clocks {
           .sentAs(clock -> List.of(new MoveClock(clock)))
           .recoveredBy(
               SettingRecovery.from(Source.FIRST_PARTITION, Clocks::move)
-                  .since(Feature.RECOVERED_CLOCK));
+                  .after(Replayed.UNRECOVERED_CLOCK));
 
   private Clocks() {}
 

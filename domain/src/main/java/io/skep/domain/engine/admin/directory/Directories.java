@@ -9,8 +9,8 @@ import io.skep.domain.directory.IdentityType;
 import io.skep.domain.directory.Member;
 import io.skep.domain.directory.Predefined;
 import io.skep.domain.engine.Answer;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection.Reason;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.Tenants;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.admin.directory.DirectoryCommand.AddMember;
@@ -98,8 +98,8 @@ public final class Directories {
   static @Nullable String problemOfNew(Identity identity, Turn turn) {
     if (identity.type() == IdentityType.TENANT
         && (identity.id().equals(Tenants.ALL)
-            ? !turn.has(Feature.TENANT_RULES)
-            : Tenants.isUuid(identity.id()) && !turn.has(Feature.UUID_TENANTS)))
+            ? turn.replays(Replayed.NO_TENANT_RULES)
+            : Tenants.isUuid(identity.id()) && turn.replays(Replayed.NO_UUID_TENANTS)))
       return "Expected all brokers to support the tenant '%s', but some run an older version of Skep: try again after the upgrade"
           .formatted(identity.id());
     return identity instanceof User user && user.passwordHash().isEmpty()
@@ -141,7 +141,7 @@ public final class Directories {
   /// Rejects the deletion of a tenant that has processes. Their start events and webhooks would
   /// keep creating instances that no member can see.
   private boolean refusesInUse(String tenantId) {
-    if (!turn.has(Feature.TENANT_RULES)) return false;
+    if (turn.replays(Replayed.NO_TENANT_RULES)) return false;
     List<String> processIds = turn.state().processes().idsOf(tenantId);
     if (processIds.isEmpty()) return false;
     turn.reject(

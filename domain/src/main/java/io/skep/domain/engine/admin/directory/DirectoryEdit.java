@@ -8,8 +8,8 @@ import io.skep.domain.directory.IdentityType;
 import io.skep.domain.directory.Member;
 import io.skep.domain.directory.Predefined;
 import io.skep.domain.engine.Answer;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection.Reason;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.admin.directory.DirectoryEvent.AuthorizationChanged;
 import io.skep.domain.engine.admin.directory.DirectoryEvent.Change;
@@ -57,11 +57,11 @@ record DirectoryEdit(Turn turn) {
   private boolean refusesGrowth(List<DirectoryEntry> before, List<DirectoryEntry> after) {
     int entries = after.size() - before.size();
     String problem;
-    if (turn.has(Feature.PAGED_DIRECTORY)) {
+    if (turn.replays(Replayed.UNPAGED_DIRECTORY)) {
+      problem = unpagedExcess(entries, unpagedBytes(after) - unpagedBytes(before));
+    } else {
       problem = excess(entries, EntrySize.of(after) - EntrySize.of(before));
       if (problem != null && isWithinUnpagedLimits(before, after)) return false;
-    } else {
-      problem = unpagedExcess(entries, unpagedBytes(after) - unpagedBytes(before));
     }
     if (problem != null) turn.reject(Reason.EXCEEDED_BATCH_RECORD_SIZE, problem);
     return problem != null;
@@ -150,13 +150,14 @@ record DirectoryEdit(Turn turn) {
   /// @param entries with the identities last, because the other entries may depend on them
   void deleteAll(List<DirectoryEntry> entries) {
     var ordered = new ArrayList<>(entries);
-    if (!turn.has(Feature.PAGED_DIRECTORY)) ordered.sort(Entries.formerOrder());
+    if (turn.replays(Replayed.UNPAGED_DIRECTORY)) ordered.sort(Entries.formerOrder());
     ordered.forEach(this::delete);
   }
 
   /// Moves the entries into pages, unless they are paged or some brokers could not read pages.
   void page() {
-    if (turn.has(Feature.PAGED_DIRECTORY) && !table().isPaged()) turn.append(new DirectoryPaged());
+    if (!turn.replays(Replayed.UNPAGED_DIRECTORY) && !table().isPaged())
+      turn.append(new DirectoryPaged());
   }
 
   /// Assigns the directory's next version. Mixing in the time and the position makes it differ from

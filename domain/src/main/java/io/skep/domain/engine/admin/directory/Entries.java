@@ -32,8 +32,8 @@ final class Entries {
     };
   }
 
-  /// The order in which entries were deleted before
-  /// [io.skep.domain.engine.Feature#PAGED_DIRECTORY].
+  /// The order in which entries were deleted with
+  /// [io.skep.domain.engine.Replayed#UNPAGED_DIRECTORY].
   static Comparator<DirectoryEntry> formerOrder() {
     return Comparator.comparing(
         entry ->

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.skep.domain.directory.Identity;
 import io.skep.domain.engine.Answer;
-import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.State;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.admin.setting.ClusterSettings;
@@ -38,16 +38,17 @@ public final class GroupNaming {
 
   /// Distributes the names after a change of groups for which no client waits.
   static void update(Turn turn) {
-    if (turn.has(Feature.CANDIDATE_GROUP_NAMES)) configure(!current(turn.state()).isOff(), turn);
+    if (!turn.replays(Replayed.UNRESOLVED_GROUP_NAMES))
+      configure(!current(turn.state()).isOff(), turn);
   }
 
   /// Answers a change of a group once all partitions resolve its name.
   static void updateAndAnswer(Answer answer, Turn turn) {
     GroupNames current = current(turn.state());
     GroupNames wanted =
-        turn.has(Feature.CANDIDATE_GROUP_NAMES)
-            ? wanted(!current.isOff(), turn.state().directory())
-            : current;
+        turn.replays(Replayed.UNRESOLVED_GROUP_NAMES)
+            ? current
+            : wanted(!current.isOff(), turn.state().directory());
     if (wanted.equals(current)) turn.answer(answer);
     else ClusterSettings.change(GroupNames.SETTING, wanted, answer, turn);
   }

@@ -1,8 +1,8 @@
 package io.skep.domain.engine.admin.listener;
 
 import io.skep.domain.engine.Answer;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection.Reason;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.admin.setting.ClusterSettings;
 import io.skep.domain.engine.kernel.setting.SettingChanged;
@@ -96,7 +96,7 @@ public final class GlobalListeners {
     all.remove(before);
     if (after != null) all.add(after);
     var answer = new Answer.GlobalListenersRead(after == null ? List.of() : List.of(after));
-    if (turn.has(Feature.CLUSTER_SETTINGS)) {
+    if (!turn.replays(Replayed.MESSAGES_BY_SETTING)) {
       ClusterSettings.change(GlobalListenerTable.SETTING, sorted(all), answer, turn);
       return;
     }

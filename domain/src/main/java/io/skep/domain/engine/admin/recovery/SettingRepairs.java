@@ -1,7 +1,7 @@
 package io.skep.domain.engine.admin.recovery;
 
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.admin.setting.ClusterSettings;
 import io.skep.domain.engine.admin.setting.SettingCommand;
@@ -13,7 +13,6 @@ import io.skep.domain.engine.process.deployment.rollout.Rollouts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
-import org.jspecify.annotations.Nullable;
 
 /// Repairs each cluster setting as its [SettingRecovery] declares.
 final class SettingRepairs {
@@ -36,13 +35,15 @@ final class SettingRepairs {
   private static List<SettingValue> ownValues(Source source, Turn turn) {
     return ClusterSettings.ALL.stream()
         .filter(setting -> setting.recovery().source() == source)
-        .filter(setting -> has(setting.feature(), turn) && has(setting.recovery().feature(), turn))
+        .filter(setting -> isRepaired(setting, turn))
         .map(setting -> SettingValue.in(turn.state(), setting))
         .toList();
   }
 
-  private static boolean has(@Nullable Feature feature, Turn turn) {
-    return feature == null || turn.has(feature);
+  private static boolean isRepaired(ClusterSetting<?> setting, Turn turn) {
+    Replayed earlier = setting.recovery().omittedBy();
+    return (setting.logicVersions() == null || setting.logicVersions().test(turn.logicVersion()))
+        && (earlier == null || !turn.replays(earlier));
   }
 
   static void adopt(SettingValue value, Turn turn) {

@@ -1,6 +1,6 @@
 package io.skep.domain.engine.admin.rollout;
 
-import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.admin.audit.Actor;
 import io.skep.domain.engine.admin.audit.Attempt;
@@ -43,7 +43,7 @@ public final class GuardChecks {
     }
   }
 
-  /// Takes a report from before [Feature#COMPARING_GUARD].
+  /// Takes a report with [Replayed#GUARD_WITHOUT_COMPARISON].
   static void note(ReportRolloutFigures report, Turn turn) {
     if (Rollouts.of(turn.state()).running(report.rolloutId()) == null) return;
     // The partition's own report may have waited in the backlog, and its tally is always current.
@@ -64,7 +64,7 @@ public final class GuardChecks {
     RolloutGuard guard = rollout == null ? null : rollout.guard();
     if (rollout == null || guard == null) return;
     RolloutFigures figures = RolloutCounts.of(turn.state()).total(rolloutId);
-    if (turn.has(Feature.COMPARING_GUARD)) {
+    if (!turn.replays(Replayed.GUARD_WITHOUT_COMPARISON)) {
       GuardFinding finding = GuardVerdict.of(rollout, turn);
       if (finding == null && local != null && local.guard().equals(guard)) finding = local;
       if (finding != null) stop(rollout, new GuardStop(turn.machineMs(), figures, finding), turn);
@@ -76,7 +76,7 @@ public final class GuardChecks {
   private static void stop(Rollout rollout, GuardStop why, Turn turn) {
     Context.OfSetting owner = RolloutChanges.stop(rollout, why, turn);
     // The guard is not a caller, so neither authentication nor a gateway's audit settings apply.
-    if (rollout.audited() == 0 && !turn.has(Feature.COMPARING_GUARD)) return;
+    if (rollout.audited() == 0 && turn.replays(Replayed.GUARD_WITHOUT_COMPARISON)) return;
     String id = rollout.version() == 0 ? "" + rollout.deploymentKey() : owner.bpmnProcessId();
     Act act =
         Act.on(Subject.RESOURCE, Verb.UPDATE, id)

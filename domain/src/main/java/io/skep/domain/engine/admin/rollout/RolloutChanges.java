@@ -1,9 +1,9 @@
 package io.skep.domain.engine.admin.rollout;
 
 import io.skep.domain.engine.Answer;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.Rejection.Reason;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.admin.setting.ClusterSettings;
 import io.skep.domain.engine.process.audit.Context;
@@ -121,7 +121,8 @@ public final class RolloutChanges {
     ProcessRelease process = Rollouts.of(turn.state()).process(id, tenantId);
     Rejection objection = objection(command, process, version, currentVersion);
     if (objection != null) return objection;
-    String problem = turn.has(Feature.RELEASES) ? problemOf(command, process, target, turn) : null;
+    String problem =
+        turn.replays(Replayed.NO_RELEASES) ? null : problemOf(command, process, target, turn);
     if (problem != null) return conflict(problem);
     return switch (command) {
       case RollOutVersion rollOut -> rollOut(rollOut, process, current, target, turn);
@@ -205,7 +206,7 @@ public final class RolloutChanges {
     Rollout before = process.running();
     if (before == null && isAtLimit(turn)) return TOO_MANY_RUNNING;
     if (before != null && before.candidateKey() != candidate.key()) before = null;
-    if (turn.has(Feature.RELEASES)) {
+    if (!turn.replays(Replayed.NO_RELEASES)) {
       String refusal =
           before == null
               ? StartConflicts.of(current, candidate, terms.condition(), turn)
@@ -251,7 +252,7 @@ public final class RolloutChanges {
   }
 
   private static List<Long> changesOf(@Nullable Rollout before, Terms terms, Turn turn) {
-    if (before == null || !turn.has(Feature.RELEASES)) return List.of();
+    if (before == null || turn.replays(Replayed.NO_RELEASES)) return List.of();
     if (before.share() == terms.share() && before.condition().equals(terms.condition()))
       return before.changedAtMs();
     var times = new ArrayList<>(before.changedAtMs());
@@ -287,7 +288,8 @@ public final class RolloutChanges {
   /// @param mayGrow whether the size limit applies. It never prevents the end of a rollout
   static @Nullable Rejection change(Rollouts value, boolean mayGrow, Turn turn) {
     if (mayGrow && value.isTooLarge()) return Withholding.TOO_MANY;
-    Rollouts next = turn.has(Feature.RELEASES) ? ReleaseUpkeep.valid(value, turn.state()) : value;
+    Rollouts next =
+        turn.replays(Replayed.NO_RELEASES) ? value : ReleaseUpkeep.valid(value, turn.state());
     ClusterSettings.change(Rollouts.SETTING, next, new Answer.Done(-1), turn);
     return null;
   }

@@ -1,6 +1,6 @@
 package io.skep.domain.engine.admin.rollout;
 
-import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.expression.Expression;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +21,8 @@ final class RolloutConditions {
     } catch (IllegalArgumentException e) {
       return "The condition is not a valid FEEL expression: " + e.getMessage();
     }
-    String reason = turn.has(Feature.CHECKED_ROLLOUT_CONDITIONS) ? expression.whyNeverTrue() : null;
+    String reason =
+        turn.replays(Replayed.UNCHECKED_ROLLOUT_CONDITIONS) ? null : expression.whyNeverTrue();
     return reason == null ? null : "The condition cannot select instances: %s.".formatted(reason);
   }
 }

@@ -7,9 +7,9 @@ import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.cluster.layout.Recovery;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.Rejection.Reason;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.State;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.admin.recovery.RecoveryMark;
@@ -144,7 +144,7 @@ public final class Scaling {
     if (!turn.isRetired()) return false;
     // The history is moving to another partition, which would miss a deletion.
     boolean isBatch =
-        command instanceof BatchCommand.CreateBatch && turn.has(Feature.HISTORY_BY_LOG);
+        command instanceof BatchCommand.CreateBatch && !turn.replays(Replayed.HISTORY_BESIDE_LOG);
     if (!isBatch && !command.kind().isForAnyPartition(command)) return false;
     turn.reject(
         Reason.INVALID_STATE,

@@ -4,7 +4,6 @@ import io.skep.domain.encoding.StateReader;
 import io.skep.domain.encoding.StateWriter;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.State;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.admin.backup.ClusterIdentity;
@@ -93,8 +92,8 @@ public final class ClusterSettings {
 
   /// The messages that carry a value to another partition, chosen by the turn's logic version.
   private static <T> List<Command> messages(ClusterSetting<T> setting, T value, Turn turn) {
-    Feature feature = setting.feature();
-    if (feature == null || !turn.has(feature)) return setting.ownMessages().apply(value);
+    if (setting.logicVersions() == null || !setting.logicVersions().test(turn.logicVersion()))
+      return setting.ownMessages().apply(value);
     var out = new StateWriter();
     setting.writer().accept(value, out);
     return List.of(new DistributeSetting(setting.id(), out.toBytes()));

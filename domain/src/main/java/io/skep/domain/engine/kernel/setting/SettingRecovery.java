@@ -1,7 +1,7 @@
 package io.skep.domain.engine.kernel.setting;
 
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.Turn;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -9,13 +9,14 @@ import org.jspecify.annotations.Nullable;
 /// Declares how a forced recovery repairs a [ClusterSetting].
 ///
 /// @param source the partition whose value all partitions get
-/// @param feature the feature that enables the repair; `null` if the setting is always repaired
+/// @param omittedBy the earlier behavior without the repair; `null` if the setting is always
+///   repaired
 /// @param adoption gives a partition the chosen value; `null` to replace the stored value
 /// @param changes the client commands that wait until partition 1 has the chosen value; `null` if
 ///   there are none outside `SettingCommand`
 public record SettingRecovery<T>(
     Source source,
-    @Nullable Feature feature,
+    @Nullable Replayed omittedBy,
     @Nullable BiConsumer<T, Turn> adoption,
     @Nullable Class<? extends Command> changes) {
 
@@ -40,14 +41,13 @@ public record SettingRecovery<T>(
     return new SettingRecovery<>(source, null, adoption, null);
   }
 
-  /// Repairs the setting only in log entries that have a feature. Not needed for the feature that
-  /// introduces the setting.
-  public SettingRecovery<T> since(Feature needed) {
-    return new SettingRecovery<>(source, needed, adoption, changes);
+  /// Repairs the setting, except in the log entries of releases that had a behavior.
+  public SettingRecovery<T> after(Replayed earlier) {
+    return new SettingRecovery<>(source, earlier, adoption, changes);
   }
 
   /// Delays clients' commands of a type, because the chosen value would overwrite their changes.
   public SettingRecovery<T> delaying(Class<? extends Command> commands) {
-    return new SettingRecovery<>(source, feature, adoption, commands);
+    return new SettingRecovery<>(source, omittedBy, adoption, commands);
   }
 }

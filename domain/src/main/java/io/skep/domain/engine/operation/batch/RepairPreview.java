@@ -35,7 +35,7 @@ public final class RepairPreview {
 
   private RepairPreview() {}
 
-  /// For entries before [io.skep.domain.engine.Feature#ATOMIC_REPAIRS], which try no retry.
+  /// For entries with [io.skep.domain.engine.Replayed#REPAIRS_IN_TWO_STEPS], which try no retry.
   static void answerWithoutRetry(TryVariableUpdate command, Turn turn) {
     Answer answer =
         of(

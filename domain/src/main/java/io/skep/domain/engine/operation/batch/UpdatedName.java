@@ -1,6 +1,6 @@
 package io.skep.domain.engine.operation.batch;
 
-import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.variable.Variables;
@@ -18,7 +18,8 @@ record UpdatedName(VariablePath path, String problem, String warning) {
   static UpdatedName of(VariableUpdate update, ElementInstance self, Turn turn) {
     String name = update.name();
     var whole = new VariablePath(name, List.of());
-    VariablePath path = turn.has(Feature.ATOMIC_REPAIRS) ? VariablePath.parse(name) : whole;
+    VariablePath path =
+        turn.replays(Replayed.REPAIRS_IN_TWO_STEPS) ? whole : VariablePath.parse(name);
     if (whole.equals(path)) return new UpdatedName(whole, "", "");
     JsonObject visible =
         Variables.visible(

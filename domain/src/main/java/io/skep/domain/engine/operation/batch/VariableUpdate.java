@@ -1,7 +1,7 @@
 package io.skep.domain.engine.operation.batch;
 
 import io.skep.domain.access.MaskedVariables;
-import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.variable.MappedSources;
@@ -32,9 +32,9 @@ public record VariableUpdate(
     List<String> own = List.of(variable);
     return new MaskedVariables(masked)
         .hasAny(
-            turn.has(Feature.ATOMIC_REPAIRS)
-                ? MappedSources.including(own, scope, turn.state())
-                : own);
+            turn.replays(Replayed.REPAIRS_IN_TWO_STEPS)
+                ? own
+                : MappedSources.including(own, scope, turn.state()));
   }
 
   /// Leaves out the value, which can be personal data.

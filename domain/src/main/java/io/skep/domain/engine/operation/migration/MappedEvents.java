@@ -1,6 +1,6 @@
 package io.skep.domain.engine.operation.migration;
 
-import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.condition.ConditionCommand.CheckCondition;
 import io.skep.domain.engine.process.condition.ConditionSubscription;
@@ -82,7 +82,7 @@ final class MappedEvents {
   Set<Integer> spent(ElementInstance instance, Element to, Turn turn) {
     var spent = new HashSet<Integer>();
     if (!instance.isActive()) return spent;
-    boolean atAnyStep = turn.has(Feature.MIGRATION_AT_ANY_STEP);
+    boolean atAnyStep = !turn.replays(Replayed.MIGRATION_ONLY_AT_REST);
     List<Integer> deferred = DeferredEvents.of(instance);
     for (AwaitedEvent missing : Subscriptions.missing(instance, turn.state().elements())) {
       AwaitedEvent moved = targetOf(missing, instance, to);

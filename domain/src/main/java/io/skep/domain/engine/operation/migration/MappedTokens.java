@@ -1,6 +1,6 @@
 package io.skep.domain.engine.operation.migration;
 
-import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.model.Element;
@@ -19,7 +19,7 @@ record MappedTokens(MigrationTargets counterparts, Turn turn) {
   /// @param counted receives pairs of a target flow's index and its token count
   /// @return why the tokens cannot be migrated, `null` if they can
   @Nullable String map(ElementInstance scope, Element to, List<Long> counted) {
-    if (!scope.hasOnlyCountedTokens() && !turn.has(Feature.MIGRATION_AT_ANY_STEP))
+    if (!scope.hasOnlyCountedTokens() && turn.replays(Replayed.MIGRATION_ONLY_AT_REST))
       return "a token is on its way in element with id '%s'. Try again."
           .formatted(scope.element().id());
     List<Long> waiting = scope.countedTokens();

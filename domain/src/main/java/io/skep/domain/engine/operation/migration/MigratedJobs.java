@@ -2,7 +2,7 @@ package io.skep.domain.engine.operation.migration;
 
 import static java.util.Objects.requireNonNull;
 
-import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.operation.dryrun.OutdatedJob;
 import io.skep.domain.engine.process.deployment.ProcessDefinition;
@@ -67,7 +67,7 @@ final class MigratedJobs {
   /// @return why the job cannot be recreated, `null` if it can or need not be
   @Nullable String plan(ElementInstance self, Element to) {
     long key = self.part(PartKind.JOB);
-    if (key == 0 || !turn.has(Feature.RECREATED_JOBS)) return null;
+    if (key == 0 || turn.replays(Replayed.UNREPORTED_JOB_TYPES)) return null;
     Job job = turn.state().jobs().get(key);
     if (!turn.isDryRun() && !recreatedTypes.contains(job.type())) return null;
     JobKind kind = job.origin().kind();

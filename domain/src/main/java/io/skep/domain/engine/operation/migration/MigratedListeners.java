@@ -1,6 +1,6 @@
 package io.skep.domain.engine.operation.migration;
 
-import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.element.ElementEvent.ListenerReached;
 import io.skep.domain.engine.process.element.ElementInstance;
@@ -38,7 +38,7 @@ final class MigratedListeners {
     if (reached < 0) return;
     List<Listener> before = from.node().listeners();
     int place =
-        underWay(self, from) != null && turn.has(Feature.LISTENERS_MIGRATED_BY_TYPE)
+        underWay(self, from) != null && !turn.replays(Replayed.UNMATCHED_LISTENERS)
             ? placeByType(self, before, self.element(), turn)
             : place(reached, before, self.element().node().listeners());
     if (place != reached) turn.append(new ListenerReached(self.key(), place));

@@ -1,6 +1,6 @@
 package io.skep.domain.engine.operation.migration;
 
-import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.businessid.UniqueIds;
 import io.skep.domain.engine.process.camunda7.Camunda7Rules;
@@ -123,9 +123,9 @@ final class MigrationPlan {
   /// @return why it cannot be migrated, `null` if it can
   @Nullable String prepare() {
     String problem = add(root, target.model().root());
-    if (problem == null && turn.has(Feature.MIGRATED_MESSAGES))
+    if (problem == null && !turn.replays(Replayed.UNMIGRATED_MESSAGES))
       problem = MigratedMessages.problemOf(root.key(), target.bpmnProcessId(), turn);
-    if (problem != null || !turn.has(Feature.MIGRATION_AT_ANY_STEP)) return problem;
+    if (problem != null || turn.replays(Replayed.MIGRATION_ONLY_AT_REST)) return problem;
     if (root.state() == ElementState.ACTIVATING
         && !root.isInterrupted()
         && target.model().root().startEvent() < 0)
@@ -143,7 +143,7 @@ final class MigrationPlan {
 
   private @Nullable String add(ElementInstance instance, Element to) {
     if ((instance.endedBy() >= 0 || instance.isInterrupted())
-        && !turn.has(Feature.MIGRATION_AT_ANY_STEP))
+        && turn.replays(Replayed.MIGRATION_ONLY_AT_REST))
       return "element with id '%s' is about to end. Try again.".formatted(instance.element().id());
 
     var move =
@@ -187,7 +187,7 @@ final class MigrationPlan {
   }
 
   private @Nullable String problemOfListeners(ElementInstance instance, Element to) {
-    if (!turn.has(Feature.LISTENERS_MIGRATED_BY_TYPE)) return null;
+    if (turn.replays(Replayed.UNMATCHED_LISTENERS)) return null;
     String problem = MigratedListeners.problemOf(instance, to, turn);
     return problem != null ? problem : MigratedTaskListeners.problemOf(instance, to, turn);
   }
@@ -209,19 +209,19 @@ final class MigrationPlan {
     boolean becomesNative =
         from instanceof UserJobTask
             && to instanceof NativeUserTask
-            && turn.has(Feature.JOB_TO_NATIVE_USER_TASK);
+            && !turn.replays(Replayed.NO_USER_TASK_CONVERSION);
     if (from.getClass() != to.getClass() && !becomesNative)
       return "active element with id '%s' is mapped to an element with id '%s' that is implemented in another way. Elements must be mapped to elements with the same implementation."
           .formatted(from.id(), to.id());
     String problem = from.problemOfMigrationTo(to);
     if (problem != null) return problem;
-    if (turn.has(Feature.CAMUNDA7_VARIABLES)
+    if (!turn.replays(Replayed.NO_CAMUNDA7_VARIABLES)
         && child.isUncounted()
         && (from.node().outputs() != null || to.node().outputs() != null)
         && (child.definition().model().camunda7() == null) != (target.model().camunda7() == null))
       return "active element with id '%s' is running its end listeners, and only one of the processes applies output mappings after them ('%s'). Migrate when the element has completed."
           .formatted(from.id(), Camunda7Rules.PROPERTY);
-    if (around instanceof CompensationThrowEvent && turn.has(Feature.MIGRATION_AT_ANY_STEP))
+    if (around instanceof CompensationThrowEvent && !turn.replays(Replayed.MIGRATION_ONLY_AT_REST))
       return problemOfHandler(from, to);
     if (to.node().scope() != around.index())
       return "the flow scope of active element with id '%s' is changed. The flow scope of the active element is expected to be '%s' but was '%s'. The flow scope of an element cannot be changed during migration yet."
@@ -283,7 +283,7 @@ final class MigrationPlan {
     Element event = source.model().element(completed.event());
     Element moved = counterparts.element(event.id());
     if (moved != null && isCompensation(moved)) move.keep(completed.key(), event, moved);
-    else if (turn.has(Feature.DROPPED_COMPENSATION) && !targets.containsKey(event.id()))
+    else if (!turn.replays(Replayed.REQUIRED_COMPENSATION) && !targets.containsKey(event.id()))
       move.closed().add(completed);
     else
       return "element with id '%s' holds a completed activity that compensation event '%s' can undo, and there is no compensation event '%s' in the target process."
@@ -323,15 +323,15 @@ final class MigrationPlan {
   void run() {
     if (root.details().isCounted())
       UniqueIds.migrate(root.details().businessId(), root.definition(), target, turn);
-    if (turn.has(Feature.MIGRATION_AT_ANY_STEP)) steps.run();
+    if (!turn.replays(Replayed.MIGRATION_ONLY_AT_REST)) steps.run();
     for (Move move : moves) run(move);
     jobs.run();
-    if (turn.has(Feature.MIGRATED_CONTAINERS)) {
+    if (!turn.replays(Replayed.UNADAPTED_CONTAINERS)) {
       for (Move move : moves)
         MigratedContainers.adapt(move.before().key(), move.before().element(), turn);
       renameLastElements();
     }
-    if (turn.has(Feature.MIGRATED_MESSAGES))
+    if (!turn.replays(Replayed.UNMIGRATED_MESSAGES))
       MigratedMessages.moveStartLock(root.key(), target.bpmnProcessId(), turn);
     moves.forEach(this::lookAtJoins);
   }
@@ -371,7 +371,7 @@ final class MigrationPlan {
     if (move.after() >= 0) turn.append(new EndingMigrated(key, move.after()));
 
     MigratedListeners.move(instance(key), before.element(), turn);
-    if (turn.has(Feature.LISTENERS_MIGRATED_BY_TYPE))
+    if (!turn.replays(Replayed.UNMATCHED_LISTENERS))
       MigratedTaskListeners.move(instance(key), before.element(), turn);
     for (long incident : instance(key).parts(PartKind.INCIDENT)) {
       IncidentCreated of = turn.state().incidents().get(incident).created();
@@ -387,7 +387,7 @@ final class MigrationPlan {
     // An activating element subscribes once it is active, and an ending element no longer waits.
     boolean waits = instance(key).isActive() && instance(key).endedBy() < 0;
     if (waits) MappedEvents.prolong(key, move.kept(), turn);
-    if (turn.has(Feature.MIGRATED_MESSAGES)
+    if (!turn.replays(Replayed.UNMIGRATED_MESSAGES)
         && !source.bpmnProcessId().equals(target.bpmnProcessId())) {
       for (MovedEvent kept : move.kept())
         if (turn.state().processSubscriptions().get(kept.subscriptionKey()) != null)
@@ -397,7 +397,7 @@ final class MigrationPlan {
       DeferredEvents.drop(instance(key), turn);
       return;
     }
-    if (turn.has(Feature.MIGRATION_AT_ANY_STEP))
+    if (!turn.replays(Replayed.MIGRATION_ONLY_AT_REST))
       MappedEvents.checkChangedConditions(move.kept(), move.keptBefore(), turn);
     DeferredEvents.open(instance(key), added(move), turn);
   }

@@ -1,9 +1,9 @@
 package io.skep.domain.engine.operation.migration;
 
 import io.skep.domain.engine.Answer;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.Rejection.Reason;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.Tenants;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.kernel.trace.SpanNote.Kind;
@@ -33,7 +33,7 @@ public final class Migrations {
   public static void process(MigrateProcessInstance command, Turn turn) {
     ElementInstance root =
         turn.sender().visible(turn.state().elements().get(command.processInstanceKey()));
-    boolean atAnyStep = turn.has(Feature.MIGRATION_AT_ANY_STEP);
+    boolean atAnyStep = !turn.replays(Replayed.MIGRATION_ONLY_AT_REST);
     if (root == null || root.scopeKey() != 0 || !(atAnyStep || root.isActive())) {
       turn.reject(
           Reason.NOT_FOUND,

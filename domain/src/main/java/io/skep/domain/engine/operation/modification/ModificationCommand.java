@@ -2,7 +2,7 @@ package io.skep.domain.engine.operation.modification;
 
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
-import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.kernel.audit.Act;
 import io.skep.domain.engine.kernel.audit.Subject;
 import io.skep.domain.engine.kernel.audit.Verb;
@@ -88,7 +88,8 @@ public sealed interface ModificationCommand extends Command {
                     Act.on(Subject.PROCESS_INSTANCE, Verb.MIGRATE, c.processInstanceKey())
                         .related(Subject.RESOURCE, Long.toString(c.targetDefinitionKey())))
             .refusedWhileSuspended(
-                (c, turn) -> turn.has(Feature.MIGRATION_AT_ANY_STEP) ? 0 : c.processInstanceKey())
+                (c, turn) ->
+                    turn.replays(Replayed.MIGRATION_ONLY_AT_REST) ? c.processInstanceKey() : 0)
             .sizeNotCounted()
             .byPeople();
 

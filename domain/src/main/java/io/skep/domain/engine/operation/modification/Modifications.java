@@ -3,8 +3,8 @@ package io.skep.domain.engine.operation.modification;
 import static java.util.Objects.requireNonNull;
 
 import io.skep.domain.engine.Answer;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection.Reason;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.kernel.trace.SpanNote.Kind;
 import io.skep.domain.engine.operation.modification.ModificationCommand.Activation;
@@ -44,7 +44,7 @@ public final class Modifications {
         turn.sender().visible(turn.state().elements().get(command.processInstanceKey()));
     if (root == null
         || root.scopeKey() != 0
-        || (!root.isActive() && !turn.has(Feature.CHECKED_ACTIVATIONS))) {
+        || (!root.isActive() && turn.replays(Replayed.UNCHECKED_ACTIVATIONS))) {
       turn.reject(
           Reason.NOT_FOUND,
           "Expected to modify process instance but no process instance found with key '%d'"
@@ -84,14 +84,15 @@ public final class Modifications {
     if (Delays.isBehind(root, turn) && !runsAhead(given, root, ending, turn)) return;
     // Elements are entered after the terminations. The tokens created here keep their scopes alive.
     List<EnterElement> entered = prepare(command, root, ending, turn);
-    if (turn.has(Feature.AWAITED_ENDINGS)) {
+    if (turn.replays(Replayed.UNAWAITED_ENDINGS)) {
+      for (long key : ending) turn.then(new TerminateElement(key));
+    } else {
       ElementInstance now = turn.state().elements().get(root.key());
       var scopes = new ModifiedScopes(now, ending, scopesAround(entered, turn), turn);
       JsonObject passed = passedNames(command);
-      if (!passed.isEmpty() && turn.has(Feature.PASSED_VARIABLES_WIN)) scopes.keep(passed);
+      if (!passed.isEmpty() && !turn.replays(Replayed.OUTPUTS_OVERWRITE_PASSED_VARIABLES))
+        scopes.keep(passed);
       scopes.terminate();
-    } else {
-      for (long key : ending) turn.then(new TerminateElement(key));
     }
     entered.forEach(turn::then);
 
@@ -132,7 +133,7 @@ public final class Modifications {
   /// Returns why the instance's state prevents an activation, or `null` if it does not.
   private static @Nullable String obstacleTo(
       ModifyProcessInstance command, ElementInstance root, Set<Long> ending, Turn turn) {
-    if (!turn.has(Feature.CHECKED_ACTIVATIONS)) return null;
+    if (turn.replays(Replayed.UNCHECKED_ACTIVATIONS)) return null;
     for (Activation activation : command.activations()) {
       String obstacle =
           ModificationObstacles.toActivationIn(
@@ -158,7 +159,7 @@ public final class Modifications {
       ModifyProcessInstance command, ElementInstance root, Set<Long> ending, Turn turn) {
     var entered = new ArrayList<EnterElement>();
     int steps = ending.isEmpty() ? 0 : EnterElement.AFTER_TERMINATIONS;
-    if (!turn.has(Feature.AWAITED_ENDINGS)) steps = FormerModifications.steps(ending, turn);
+    if (turn.replays(Replayed.UNAWAITED_ENDINGS)) steps = FormerModifications.steps(ending, turn);
     // A scope created for one activation may make the ancestor of another ambiguous.
     var before = new ArrayList<FlowScopes>();
     for (Activation activation : command.activations())
@@ -214,7 +215,7 @@ public final class Modifications {
   /// scope.
   private static boolean stays(
       ModifyProcessInstance command, ElementInstance root, Set<Long> ending, Turn turn) {
-    if (turn.has(Feature.AWAITED_ENDINGS))
+    if (!turn.replays(Replayed.UNAWAITED_ENDINGS))
       return !command.activations().isEmpty()
           || !new ModifiedScopes(root, ending, Set.of(), turn).endsInstance();
     return FormerModifications.stays(command, root, ending, turn);

@@ -1,6 +1,6 @@
 package io.skep.domain.engine.operation.modification;
 
-import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.operation.modification.ModificationCommand.Activation;
 import io.skep.domain.engine.operation.modification.ModificationCommand.ModifyProcessInstance;
@@ -39,7 +39,7 @@ record Moves(@Nullable ModifyProcessInstance command, @Nullable String problem) 
         return refused(
             "move", move.sourceKey() > 0 ? Long.toString(move.sourceKey()) : move.sourceId());
       // The token of an element that is terminated is gone, or on its way to a boundary event.
-      if (turn.has(Feature.CHECKED_ACTIVATIONS)) {
+      if (!turn.replays(Replayed.UNCHECKED_ACTIVATIONS)) {
         ElementInstance first = sources.getFirst();
         sources = sources.stream().filter(each -> hasToken(each, turn)).toList();
         if (sources.isEmpty())
@@ -92,7 +92,7 @@ record Moves(@Nullable ModifyProcessInstance command, @Nullable String problem) 
   private static long ancestorKey(Move move, ElementInstance source, Turn turn) {
     return switch (move.ancestry()) {
       case GIVEN ->
-          move.ancestorKey() <= 0 && turn.has(Feature.CHECKED_ACTIVATIONS)
+          move.ancestorKey() <= 0 && !turn.replays(Replayed.UNCHECKED_ACTIVATIONS)
               ? withinOwnRun(move.targetId(), source, turn)
               : move.ancestorKey();
       case SOURCE_PARENT -> source.scopeKey();

@@ -1,6 +1,6 @@
 package io.skep.domain.engine.operation.transfer;
 
-import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.element.AfterEndings;
 import io.skep.domain.engine.process.element.ElementCommand.CompleteElement;
@@ -242,7 +242,7 @@ final class ElementImport {
 
   private void readAfterEndings(Imported it) {
     AfterEndings then = it.given.get("afterEndings").oneOf(it.container.possibleAfterEndings());
-    if (then != null && it.stage == Stage.ACTIVATING && turn.has(Feature.IMPORTED_HOLDS))
+    if (then != null && it.stage == Stage.ACTIVATING && !turn.replays(Replayed.NO_IMPORTED_HOLDS))
       it.given.get("afterEndings").expected("none for an element that is not active yet");
     else if (then != null) turn.append(new ElementEvent.EndingsAwaited(it.key(), then));
   }

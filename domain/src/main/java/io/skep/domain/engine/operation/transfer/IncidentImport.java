@@ -1,6 +1,6 @@
 package io.skep.domain.engine.operation.transfer;
 
-import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.element.ElementEvent.EventsDeferred;
 import io.skep.domain.engine.process.element.PartKind;
@@ -53,7 +53,7 @@ final class IncidentImport {
   /// A migration or an interruption can leave such an incident without events. Its resolution must
   /// still not repeat a step of the element.
   private boolean defersNone(Given incident, Imported it) {
-    return turn.has(Feature.IMPORTED_HOLDS)
+    return !turn.replays(Replayed.NO_IMPORTED_HOLDS)
         && incident.get("defersEvents").flag()
         && it.self().isActive()
         && it.element().hasOwnSteps();
@@ -64,7 +64,7 @@ final class IncidentImport {
     return it.self().isActive()
         && !it.element().hasOwnSteps()
         && (!in.isExact || it.self().part(PartKind.JOB) == 0)
-        && ((isHeldUp && turn.has(Feature.IMPORTED_HOLDS))
+        && ((isHeldUp && !turn.replays(Replayed.NO_IMPORTED_HOLDS))
             || Subscriptions.missing(it.self(), turn.state().elements()).isEmpty());
   }
 

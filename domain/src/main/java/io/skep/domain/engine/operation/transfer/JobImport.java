@@ -2,7 +2,7 @@ package io.skep.domain.engine.operation.transfer;
 
 import static java.util.Objects.requireNonNull;
 
-import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.element.ElementEvent;
 import io.skep.domain.engine.process.element.PartKind;
@@ -64,7 +64,7 @@ final class JobImport {
       return;
     }
     var origin = new JobOrigin(turn.nextKey(), type, it.place, details(given, kind, headers, it));
-    if (turn.has(Feature.JOB_TIMEOUTS))
+    if (!turn.replays(Replayed.UNCOUNTED_JOB_TIMEOUTS))
       origin = origin.withTimeouts(given.get("timeouts").integer(0, 0, Integer.MAX_VALUE));
     turn.append(new JobEvent.JobCreated(origin, retries));
     in.findings.name(NewKey.Kind.JOB, given, origin.key());

@@ -1,6 +1,6 @@
 package io.skep.domain.engine.operation.transfer;
 
-import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.instance.note.Note;
 import io.skep.domain.engine.process.instance.note.NoteEvent.NoteAdded;
@@ -58,7 +58,7 @@ final class NoteTransfer {
 
   /// Installs the notes of a process instance whose elements have their keys.
   static void install(Imported process, Installation in) {
-    if (!in.turn.has(Feature.IMPORTED_NOTES)) return;
+    if (in.turn.replays(Replayed.NO_IMPORTED_NOTES)) return;
     Given all = process.given.get(PROPERTY);
     List<Given> notes = all.items();
     if (notes.size() > MAX_NOTES) {

@@ -1,7 +1,7 @@
 package io.skep.domain.engine.process.businessid;
 
 import io.skep.domain.cluster.Routing;
-import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.businessid.BusinessIdCommand.AnswerClaim;
 import io.skep.domain.engine.process.businessid.BusinessIdCommand.ClaimBusinessId;
@@ -84,7 +84,7 @@ final class Claims {
 
   private static Waiter waiterOf(MessageStart start, Turn turn) {
     long deadlineMs = start.content().deadlineMs();
-    if (!turn.has(Feature.BUSINESS_ID_ORDER))
+    if (turn.replays(Replayed.UNORDERED_BUSINESS_ID_WAITS))
       return new Waiter(start.messageKey(), deadlineMs, 0, slotOf(start, turn));
     // The publication time cannot be derived from an infinite deadline.
     long publishedAtMs =
@@ -98,7 +98,7 @@ final class Claims {
     Claim claim = turn.state().claims().get(key);
     if (claim.waiters().stream().anyMatch(each -> each.messageKey() == waiter.messageKey())) return;
     var waiters = new ArrayList<>(claim.waitersAt(turn.nowMs()));
-    int at = turn.has(Feature.BUSINESS_ID_ORDER) ? 0 : waiters.size();
+    int at = turn.replays(Replayed.UNORDERED_BUSINESS_ID_WAITS) ? waiters.size() : 0;
     while (at < waiters.size() && !waiters.get(at).isNewerThan(waiter)) at++;
     waiters.add(at, waiter);
     turn.append(new ClaimChanged(key, new Claim(id, claim.holders(), List.copyOf(waiters))));

@@ -1,6 +1,6 @@
 package io.skep.domain.engine.process.camunda7;
 
-import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.model.Element;
@@ -57,7 +57,8 @@ public record Camunda7Rules(Map<String, Settings> elements) {
 
   /// Whether an element instance follows the rules.
   public static boolean applyTo(ElementInstance self, Turn turn) {
-    return self.definition().model().camunda7() != null && turn.has(Feature.CAMUNDA7_VARIABLES);
+    return self.definition().model().camunda7() != null
+        && !turn.replays(Replayed.NO_CAMUNDA7_VARIABLES);
   }
 
   /// The settings of an element in the process of an instance that follows the rules.

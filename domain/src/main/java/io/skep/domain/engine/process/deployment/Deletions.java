@@ -1,9 +1,9 @@
 package io.skep.domain.engine.process.deployment;
 
 import io.skep.domain.engine.Answer;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.ModelRules;
 import io.skep.domain.engine.Rejection.Reason;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.deployment.DeploymentCommand.DeleteResource;
 import io.skep.domain.engine.process.deployment.DeploymentCommand.DistributeDeletion;
@@ -46,11 +46,14 @@ final class Deletions {
         key, new Answer.Done(key), List.of(new DistributeDeletion(resourceKey)), turn);
     // After the deletion, so that no partition releases the version in between.
     Deployments.updateRollouts(
-        state -> Withholding.afterDeletion(turn.has(Feature.RELEASES), state), effects, turn);
+        state -> Withholding.afterDeletion(!turn.replays(Replayed.NO_RELEASES), state),
+        effects,
+        turn);
   }
 
   private static boolean drains(DeleteResource command, Turn turn) {
-    if (!turn.has(Feature.KEPT_DELETION_REFUSAL)) return turn.has(Feature.DRAINING_VERSIONS);
+    if (turn.replays(Replayed.DELETION_IGNORES_ITS_MODE))
+      return !turn.replays(Replayed.NO_DRAINING_VERSIONS);
     return command.drains() || UpgradeOrigin.of(turn.state()).rules() != ModelRules.RELEASE_0_4;
   }
 

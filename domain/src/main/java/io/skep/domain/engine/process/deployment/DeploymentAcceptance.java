@@ -2,7 +2,7 @@ package io.skep.domain.engine.process.deployment;
 
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.deployment.DeploymentCommand.DeployResources;
 import io.skep.domain.engine.process.deployment.DeploymentEvent.ResourcesDeployed;
@@ -47,7 +47,7 @@ final class DeploymentAcceptance {
 
   void run() {
     boolean mayBeKnown =
-        turn.has(Feature.RELEASES)
+        !turn.replays(Replayed.NO_RELEASES)
             && (command.isRelease() || !Rollouts.of(turn.state()).equals(Rollouts.NONE));
     Decision decision =
         mayBeKnown ? new KnownContent(files, byDefault).decide(command, deploymentKey) : null;
@@ -114,7 +114,7 @@ final class DeploymentAcceptance {
             deploymentKey, processes, resources, tenantId, turn.sender().username()));
     Rollouts before = Rollouts.of(turn.state());
     Deployments.updateRollouts(state -> ReleaseUpkeep.valid(before, state), effects, turn);
-    if (turn.has(Feature.RELEASES))
+    if (!turn.replays(Replayed.NO_RELEASES))
       notices.addAll(ReleaseUpkeep.ended(before, Rollouts.of(turn.state())));
     for (ReleaseNotice notice : notices)
       if (notice.kind() != Kind.STAGED) effects.audit(notice, tenantId, turn);

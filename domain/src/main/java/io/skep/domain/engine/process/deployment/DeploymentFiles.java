@@ -1,6 +1,7 @@
 package io.skep.domain.engine.process.deployment;
 
 import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.element.model.ProcessModel;
 import io.skep.domain.expression.DecisionModel;
@@ -41,9 +42,9 @@ final class DeploymentFiles {
   static DeploymentFiles read(List<Resource> files, RulesChoice rules, Turn turn) {
     var read = new DeploymentFiles();
     for (Resource file : files) read.add(file, turn);
-    if (turn.has(Feature.VERSION_RULES))
+    if (!turn.replays(Replayed.RULES_BY_ENTRY))
       read.resources.forEach(resource -> read.checkDecisions(resource, rules, turn));
-    if (turn.has(Feature.CHECKED_DEPLOYMENT_BINDINGS) && read.problems.isEmpty())
+    if (!turn.replays(Replayed.UNCHECKED_DEPLOYMENT_BINDINGS) && read.problems.isEmpty())
       read.processes.forEach(read::checkBindings);
     for (NewProcess process : read.processes) read.checkConstants(process, rules, turn);
     return read;
@@ -87,11 +88,11 @@ final class DeploymentFiles {
   }
 
   private void add(Resource file, Turn turn) {
-    if (!turn.has(Feature.MORE_FILES_AND_ELEMENTS) && !FormerResourceNames.accepts(file.name())) {
+    if (turn.replays(Replayed.ONLY_BASIC_BPMN) && !FormerResourceNames.accepts(file.name())) {
       refuse(file, "unknown resource type, expected a name that ends with .bpmn or .xml");
       return;
     }
-    if (!turn.has(Feature.TEXT_FILES) && ResourceNames.ending(file.name()).equals("txt")) {
+    if (turn.replays(Replayed.NO_TEXT_FILES) && ResourceNames.ending(file.name()).equals("txt")) {
       refuse(
           file,
           "unknown resource type, expected a name that ends with .bpmn, .dmn, .form or anything but .txt");
@@ -130,7 +131,8 @@ final class DeploymentFiles {
 
   /// Release 0.3 refused the property as unknown. Earlier ones ignored all retry properties.
   private static boolean hasUnknownTimeoutLimit(ProcessModel model, Turn turn) {
-    if (turn.has(Feature.JOB_TIMEOUTS) || !turn.has(Feature.RETRY_POLICIES)) return false;
+    if (!turn.replays(Replayed.UNCOUNTED_JOB_TIMEOUTS) || turn.replays(Replayed.NO_RETRY_POLICIES))
+      return false;
     return model.elements().stream()
         .map(element -> model.retryPolicy(element.id()))
         .anyMatch(policy -> policy != null && policy.maxTimeouts() > 0);

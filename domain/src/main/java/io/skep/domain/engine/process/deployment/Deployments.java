@@ -1,7 +1,7 @@
 package io.skep.domain.engine.process.deployment;
 
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection.Reason;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.State;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.deployment.DeploymentCommand.*;
@@ -85,7 +85,7 @@ public final class Deployments {
 
   /// Whether the versions of a file's processes store it once.
   static boolean shareFile(List<ProcessModel> processesOfFile, Turn turn) {
-    return processesOfFile.size() > 1 && turn.has(Feature.FILES_STORED_ONCE);
+    return processesOfFile.size() > 1 && !turn.replays(Replayed.FILES_STORED_FOR_EACH_PROCESS);
   }
 
   private static void take(DistributeDeployment deployment, Turn turn) {

@@ -2,7 +2,7 @@ package io.skep.domain.engine.process.deployment;
 
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.State;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.kernel.outbox.Mail;
@@ -50,7 +50,8 @@ public final class Distributions {
 
   /// Whether a process is sent without content, in the message of the one before it.
   private static boolean repeatsFile(DeployedProcess before, DeployedProcess process, Turn turn) {
-    return turn.has(Feature.FILES_STORED_ONCE) && before.resource().isSameAs(process.resource());
+    return !turn.replays(Replayed.FILES_STORED_FOR_EACH_PROCESS)
+        && before.resource().isSameAs(process.resource());
   }
 
   /// All files at once may be more than a log entry holds. A process without content stays in the

@@ -1,7 +1,7 @@
 package io.skep.domain.engine.process.deployment;
 
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.ModelRules;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.deployment.DeploymentCommand.FileRules;
 import io.skep.domain.engine.process.deployment.DeploymentFiles.NewProcess;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 record RulesChoice(List<FileRules> requested, String tenantId, Turn turn) {
   @Nullable ModelRules of(NewProcess process) {
-    if (!turn.has(Feature.VERSION_RULES)) return null;
+    if (turn.replays(Replayed.RULES_BY_ENTRY)) return null;
     ModelRules selected = selected(process.model().rules(), process.file());
     if (selected != null) return selected;
     ProcessTable processes = turn.state().processes();
@@ -39,7 +39,7 @@ record RulesChoice(List<FileRules> requested, String tenantId, Turn turn) {
 
   /// Also `null` for a file without decisions.
   @Nullable ModelRules of(NewResource resource) {
-    if (!turn.has(Feature.VERSION_RULES) || resource.decisions() == null) return null;
+    if (turn.replays(Replayed.RULES_BY_ENTRY) || resource.decisions() == null) return null;
     ModelRules selected = selected(resource.decisions().rules(), resource.file());
     if (selected != null) return selected;
     ResourceTable resources = turn.state().resources();
@@ -57,7 +57,7 @@ record RulesChoice(List<FileRules> requested, String tenantId, Turn turn) {
   /// @param ofFile those that the file selects
   /// @param stored those that the version has stored
   boolean differs(@Nullable ModelRules ofFile, Resource file, @Nullable ModelRules stored) {
-    ModelRules selected = turn.has(Feature.VERSION_RULES) ? selected(ofFile, file) : null;
+    ModelRules selected = turn.replays(Replayed.RULES_BY_ENTRY) ? null : selected(ofFile, file);
     return selected != null && selected != turn.rulesOf(stored);
   }
 

@@ -2,8 +2,8 @@ package io.skep.domain.engine.process.deployment;
 
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.encoding.RecordForm;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.ModelRules;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.State;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.kernel.outbox.Mail;
@@ -29,7 +29,7 @@ public record UpgradeOrigin(@Nullable ModelRules rules) {
 
   public static final ClusterSetting<UpgradeOrigin> SETTING =
       ClusterSetting.of("upgrade-origin", new UpgradeOrigin(null), FORM::write, FORM::read)
-          .since(Feature.VERSION_RULES)
+          .after(Replayed.RULES_BY_ENTRY)
           .keptByPurge(origin -> origin)
           .recoveredBy(SettingRecovery.from(Source.NEWEST));
 
@@ -49,9 +49,9 @@ public record UpgradeOrigin(@Nullable ModelRules rules) {
   ///
   /// @param stored those that the version has stored; `null` if it has none
   public static ModelRules rulesOf(@Nullable ModelRules stored, State state, int logicVersion) {
-    return Feature.VERSION_RULES.isIn(logicVersion)
-        ? of(state).rulesOf(stored)
-        : ModelRules.ofLogic(logicVersion);
+    return Replayed.RULES_BY_ENTRY.isIn(logicVersion)
+        ? ModelRules.ofLogic(logicVersion)
+        : of(state).rulesOf(stored);
   }
 
   /// The command that records which rules a partition has run so far; `null` if it has run no
@@ -59,7 +59,7 @@ public record UpgradeOrigin(@Nullable ModelRules rules) {
   ///
   /// @param logicVersion the highest of its log entries; 0 if there is none
   public static @Nullable RaiseUpgradeOrigin report(int logicVersion) {
-    return logicVersion == 0 || Feature.VERSION_RULES.isIn(logicVersion)
+    return logicVersion == 0 || !Replayed.RULES_BY_ENTRY.isIn(logicVersion)
         ? null
         : new RaiseUpgradeOrigin(ModelRules.ofLogic(logicVersion));
   }

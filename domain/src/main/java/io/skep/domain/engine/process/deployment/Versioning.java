@@ -1,6 +1,6 @@
 package io.skep.domain.engine.process.deployment;
 
-import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.State;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.deployment.DeploymentFiles.NewProcess;
@@ -64,7 +64,7 @@ record Versioning(
   /// Whether the process refers to secrets. If its file was deployed before secrets were supported,
   /// the file now has another meaning and gets a new version.
   private boolean namesSecrets(NewProcess process) {
-    return turn.has(Feature.SECRETS)
+    return !turn.replays(Replayed.NO_SECRETS)
         && process.model().elements().stream()
             .map(element -> element.node().inputs())
             .anyMatch(inputs -> inputs != null && inputs.namesSecrets());
@@ -79,7 +79,7 @@ record Versioning(
         && latest.resource().name().equals(resource.file().name())
         && hasContent(resource, latest)
         && (includesWithheld || !Rollouts.of(turn.state()).withholdsPartOf(latest.deploymentKey()))
-        && (!turn.has(Feature.REDEPLOYED_DECISIONS)
+        && (turn.replays(Replayed.SUPERSEDED_DECISIONS_AS_DUPLICATES)
             || resources.hasNewestDecisions(latest, includesWithheld));
   }
 

@@ -137,8 +137,8 @@ final class Attachments implements Cloneable {
   /// What the guards of rollouts have counted of a process instance, as an immutable list.
   List<RolloutMark> rolloutMarks = List.of();
 
-  /// The rollout for which the next incident of a process instance counts, if it started before
-  /// [io.skep.domain.engine.Feature#COMPARING_GUARD]; 0 if there is none.
+  /// The rollout for which the next incident of a process instance counts, if it started with
+  /// [io.skep.domain.engine.Replayed#GUARD_WITHOUT_COMPARISON]; 0 if there is none.
   long rolloutId;
 
   /// See [ElementInstance#releaseChoices].

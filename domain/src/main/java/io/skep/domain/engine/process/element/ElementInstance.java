@@ -360,8 +360,8 @@ public final class ElementInstance extends Row implements Stored {
     return scopeKey() == 0 ? callerKey() : scopeKey();
   }
 
-  /// When it was entered, epoch milliseconds by the leader's clock; 0 if that was before
-  /// [io.skep.domain.engine.Feature#KNOWN_STARTS].
+  /// When it was entered, epoch milliseconds by the leader's clock; 0 if that was with
+  /// [io.skep.domain.engine.Replayed#UNKNOWN_STARTS].
   public long startedAtMs() {
     return startedAtMs;
   }
@@ -386,8 +386,8 @@ public final class ElementInstance extends Row implements Stored {
     return attachments.rolloutMarks;
   }
 
-  /// The rollout for which the next incident of this process instance counts, if it started before
-  /// [io.skep.domain.engine.Feature#COMPARING_GUARD]; 0 if there is none.
+  /// The rollout for which the next incident of this process instance counts, if it started with
+  /// [io.skep.domain.engine.Replayed#GUARD_WITHOUT_COMPARISON]; 0 if there is none.
   public long rolloutId() {
     return attachments.rolloutId;
   }

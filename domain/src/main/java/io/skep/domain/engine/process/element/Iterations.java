@@ -10,7 +10,7 @@ package io.skep.domain.engine.process.element;
 /// @param nextAt the offset in `items` at which the previous item ends
 /// @param terminated how many activities were terminated while the others continued
 /// @param readsAgain whether a sequential loop evaluates its list again for each item, as loops do
-///   that began before [io.skep.domain.engine.Feature#KEPT_INPUT_COLLECTION]
+///   that began with [io.skep.domain.engine.Replayed#REREAD_INPUT_COLLECTION]
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record Iterations(
     int size,

@@ -1,8 +1,8 @@
 package io.skep.domain.engine.process.incident;
 
 import io.skep.domain.engine.Answer;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection.Reason;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.deployment.ReleaseBindings;
 import io.skep.domain.engine.process.deployment.rollout.RolloutCounting;
@@ -114,9 +114,9 @@ public final class Incidents {
   /// Stops a gateway none of whose flows can be taken.
   public static void raiseNoFlow(ElementInstance self, Turn turn) {
     String message =
-        turn.has(Feature.COMPATIBLE_INCIDENT_TEXTS)
-            ? "Expected at least one condition to evaluate to true, or to have a default flow"
-            : "Expected at least one condition to be true, or a default flow, but there is none";
+        turn.replays(Replayed.OWN_INCIDENT_TEXTS)
+            ? "Expected at least one condition to be true, or a default flow, but there is none"
+            : "Expected at least one condition to evaluate to true, or to have a default flow";
     raise(self, IncidentType.CONDITION_ERROR, message, turn);
   }
 

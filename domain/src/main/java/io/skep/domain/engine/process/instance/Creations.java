@@ -1,8 +1,8 @@
 package io.skep.domain.engine.process.instance;
 
 import io.skep.domain.engine.Answer;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection.Reason;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.Tenants;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.kernel.permission.CommandPermits;
@@ -131,7 +131,7 @@ public final class Creations {
   /// Records the sender of the command as the user who started an instance.
   public static void nameStarter(long key, Turn turn) {
     String username = turn.sender().username();
-    if (!username.isEmpty() && turn.has(Feature.KNOWN_STARTS))
+    if (!username.isEmpty() && !turn.replays(Replayed.UNKNOWN_STARTS))
       turn.append(new ElementEvent.StarterNamed(key, username));
   }
 

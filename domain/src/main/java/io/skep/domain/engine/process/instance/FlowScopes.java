@@ -1,6 +1,6 @@
 package io.skep.domain.engine.process.instance;
 
-import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.element.ElementCommand.EnterElement;
 import io.skep.domain.engine.process.element.ElementEvent.TokenMade;
@@ -43,7 +43,7 @@ public record FlowScopes(ElementInstance around, List<Integer> missing, String p
       return refused(
           "with an ancestor scope key that does not belong to the modified process instance: '%d'"
               .formatted(ancestorKey));
-    boolean checks = turn.has(Feature.CHECKED_ACTIVATIONS);
+    boolean checks = !turn.replays(Replayed.UNCHECKED_ACTIVATIONS);
     FlowScopes scopes = checks ? inHandler(from, element, ending, turn) : null;
     if (scopes == null)
       scopes =

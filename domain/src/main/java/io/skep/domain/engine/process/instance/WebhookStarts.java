@@ -1,7 +1,7 @@
 package io.skep.domain.engine.process.instance;
 
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection.Reason;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.deployment.ProcessDefinition;
 import io.skep.domain.engine.process.deployment.rollout.MappingFallbacks;
@@ -38,7 +38,7 @@ final class WebhookStarts {
       ProcessDefinition chosen,
       ProcessDefinition current,
       Turn turn) {
-    if (chosen.key() == current.key() || !turn.has(Feature.RELEASES)) return chosen;
+    if (chosen.key() == current.key() || turn.replays(Replayed.NO_RELEASES)) return chosen;
     WebhookResults results = command.webhook();
     if (results == null && isOfEarlierGateway(command, current))
       results = WebhookResults.ofDefault(current.key());

@@ -3,7 +3,7 @@ package io.skep.domain.engine.process.job;
 import static io.skep.domain.engine.Rejection.Reason.INVALID_ARGUMENT;
 
 import io.skep.domain.engine.Answer;
-import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.kernel.permission.OnlyProcesses;
 import io.skep.domain.engine.process.deployment.ProcessDefinition;
@@ -73,7 +73,7 @@ final class JobActivations {
   }
 
   static void activate(StreamJobs command, Turn turn) {
-    if (command.jobKeys().isEmpty() && turn.has(Feature.JOB_LIMITS)) {
+    if (command.jobKeys().isEmpty() && !turn.replays(Replayed.NO_JOB_LIMITS)) {
       ControlledActivations.activate(command, StreamJobs.MOST_FETCHED, turn);
       return;
     }
@@ -183,7 +183,7 @@ final class JobActivations {
     ///
     /// @return 0 if the instance is small, or a listener is shown other values than it has
     private long leastBytesIfLarge(Job job) {
-      if (!turn.has(Feature.LIMITS_BY_HEAP) || job.origin().kind().isTaskListener()) return 0;
+      if (turn.replays(Replayed.FIXED_LIMITS) || job.origin().kind().isTaskListener()) return 0;
       long scopeKey = job.origin().elementInstanceKey();
       if (Variables.mostVisibleBytes(scopeKey, turn) <= command.maxBytes()) return 0;
       return Variables.visibleBytes(scopeKey, command.fetchVariables(), turn);
@@ -198,7 +198,8 @@ final class JobActivations {
       InstanceDetails instance =
           turn.state().elements().detailed().of(origin.place().processInstanceKey());
       // It takes room, and so decides how many jobs fit into an answer.
-      String businessId = turn.has(Feature.BUSINESS_IDS) ? instance.businessIdOf(job.key()) : "";
+      String businessId =
+          turn.replays(Replayed.NO_BUSINESS_IDS) ? "" : instance.businessIdOf(job.key());
       return new ActivatedJob(
           job.key(),
           job.type(),
@@ -225,9 +226,9 @@ final class JobActivations {
   private static void block(Job job, long bytes, int maxBytes, Turn turn) {
     turn.append(new JobBlocked(job.origin()));
     String advice =
-        turn.has(Feature.LIMITS_BY_HEAP)
-            ? ". Have its worker fetch only the variables that it needs, or set large ones to null. Then resolve the incident."
-            : "";
+        turn.replays(Replayed.FIXED_LIMITS)
+            ? ""
+            : ". Have its worker fetch only the variables that it needs, or set large ones to null. Then resolve the incident.";
     Incidents.raise(
         job,
         IncidentType.MESSAGE_SIZE_EXCEEDED,

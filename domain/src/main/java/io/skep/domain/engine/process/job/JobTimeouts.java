@@ -1,6 +1,6 @@
 package io.skep.domain.engine.process.job;
 
-import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.incident.Incidents;
 import io.skep.domain.engine.process.job.JobEvent.JobFailed;
@@ -15,7 +15,7 @@ final class JobTimeouts {
     JobOrigin origin = job.origin();
     // A worker cannot complete the job of a suspended instance, or during the catch-up that
     // follows, so that timeout does not count.
-    if (!turn.has(Feature.JOB_TIMEOUTS)
+    if (turn.replays(Replayed.UNCOUNTED_JOB_TIMEOUTS)
         || turn.state().elements().isHeldByCatchUp(job)
         || turn.state().elements().suspended().has(origin.place().processInstanceKey())) {
       turn.append(new JobTimedOut(origin));

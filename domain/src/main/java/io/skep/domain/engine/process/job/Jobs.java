@@ -6,8 +6,8 @@ import static io.skep.domain.engine.Rejection.Reason.NOT_FOUND;
 
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.camunda7.Camunda7Rules;
 import io.skep.domain.engine.process.camunda7.Camunda7Variables;
@@ -268,7 +268,7 @@ public final class Jobs {
     boolean mayThrow =
         kind == JobKind.BPMN_ELEMENT
             || isOfTaskListener
-            || (kind == JobKind.AD_HOC_SUB_PROCESS && turn.has(Feature.AD_HOC_JOB_ERRORS));
+            || (kind == JobKind.AD_HOC_SUB_PROCESS && !turn.replays(Replayed.NO_AD_HOC_JOB_ERRORS));
     if (!mayThrow) {
       turn.reject(
           INVALID_STATE,
@@ -321,7 +321,7 @@ public final class Jobs {
     JobKind kind = job.origin().kind();
     if (!kind.isTaskListener() || kind == JobKind.CANCELING_LISTENER) return false;
     ElementInstance task = turn.state().elements().get(job.origin().elementInstanceKey());
-    return turn.has(Feature.TASK_LISTENER_ERRORS)
+    return !turn.replays(Replayed.UNCAUGHT_TASK_LISTENER_ERRORS)
         && Camunda7Rules.applyTo(task, turn)
         && Catcher.of(task, ErrorDefinition.class, code, turn) != null;
   }
@@ -388,7 +388,7 @@ public final class Jobs {
 
   private static String cut(String message, Turn turn) {
     if (message.length() <= MAX_MESSAGE) return message;
-    if (!turn.has(Feature.MARKED_CUT_OF_MESSAGES)) return message.substring(0, MAX_MESSAGE);
+    if (turn.replays(Replayed.UNMARKED_CUT_OF_MESSAGES)) return message.substring(0, MAX_MESSAGE);
     boolean splitsPair = Character.isHighSurrogate(message.charAt(MAX_MESSAGE - 1));
     return message.substring(0, splitsPair ? MAX_MESSAGE - 1 : MAX_MESSAGE) + "...";
   }

@@ -1,8 +1,8 @@
 package io.skep.domain.engine.process.job;
 
 import io.skep.domain.engine.Answer;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection.Reason;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.element.Place;
 import io.skep.domain.engine.process.job.JobCommand.FailJob;
@@ -23,7 +23,7 @@ final class Retries {
   /// @param message the error message as it is stored
   static JobFailed failure(Job job, FailJob command, String message, Turn turn) {
     JobOrigin origin = job.origin();
-    boolean hasPolicies = turn.has(Feature.RETRY_POLICIES);
+    boolean hasPolicies = !turn.replays(Replayed.NO_RETRY_POLICIES);
     RetryPolicy ofType = hasPolicies ? ofType(origin, turn) : null;
     RetryPolicy ofModel = hasPolicies ? ofModel(origin.place()) : null;
     int retries = command.retries();

@@ -1,6 +1,6 @@
 package io.skep.domain.engine.process.message;
 
-import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.element.CatchUp;
 import io.skep.domain.engine.process.element.ElementEvent.CatchUpStarted;
@@ -31,7 +31,7 @@ public final class CatchUpStarts {
       List<Timer.Start> timers,
       Turn turn) {
     if (messages.isEmpty() && !hasDueBefore(turn.causeMs(), timers)) return;
-    if (!turn.has(Feature.CATCH_UP)) return;
+    if (turn.replays(Replayed.NO_CATCH_UP)) return;
     ElementInstance root = turn.state().elements().get(self.processInstanceKey());
     if (root.isSuspended() || root.isTerminating()) return;
     boolean isRunning = root.catchUp() != null;
@@ -76,7 +76,7 @@ public final class CatchUpStarts {
   ///
   /// @return whether a catch-up has started
   public static boolean beforeResume(ElementInstance root, Turn turn) {
-    if (!turn.has(Feature.CATCH_UP)) return false;
+    if (turn.replays(Replayed.NO_CATCH_UP)) return false;
     // The backlog may have steps of this instance, or a message on its way to it.
     boolean hasBacklog = !turn.state().backlog().isEmpty() || StepQueues.pendingIn(root, turn) != 0;
     // A called instance competes like a job, and a pending step may lead to one.
@@ -117,7 +117,7 @@ public final class CatchUpStarts {
   /// which can still be queued on other partitions.
   static void onMessage(long subscriptionKey, Turn turn) {
     ProcessSubscription subscription = turn.state().processSubscriptions().get(subscriptionKey);
-    if (!turn.has(Feature.CATCH_UP)) return;
+    if (turn.replays(Replayed.NO_CATCH_UP)) return;
     var elements = turn.state().elements();
     ElementInstance holder = elements.get(subscription.elementInstanceKey());
     ElementInstance root = elements.get(holder.processInstanceKey());

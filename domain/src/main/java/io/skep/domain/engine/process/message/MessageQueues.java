@@ -1,9 +1,9 @@
 package io.skep.domain.engine.process.message;
 
 import io.skep.domain.cluster.Routing;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.Rejection.Reason;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.message.MessageEvent.MessageDequeued;
 import io.skep.domain.engine.process.message.MessageEvent.MessageQueued;
@@ -29,9 +29,9 @@ public final class MessageQueues {
   /// The subscriptions that get a new message: the oldest one of each process, oldest first.
   static List<MessageSubscription> receivers(MessageContent content, Turn turn) {
     MessageSubscriptionTable table = turn.state().messageSubscriptions();
-    return turn.has(Feature.MESSAGE_QUEUES)
-        ? table.open(content.address(), content.businessId())
-        : table.free(content.address(), content.businessId());
+    return turn.replays(Replayed.NO_MESSAGE_QUEUES)
+        ? table.free(content.address(), content.businessId())
+        : table.open(content.address(), content.businessId());
   }
 
   /// Rejects a message that can be neither queued nor buffered.
@@ -84,7 +84,7 @@ public final class MessageQueues {
   /// turn. Within one partition, delivery does not wait.
   static void fill(Waiting waiting, Turn turn) {
     if (waiting.interrupting()
-        || !turn.has(Feature.MESSAGE_QUEUES)
+        || turn.replays(Replayed.NO_MESSAGE_QUEUES)
         || Routing.ofKey(waiting.subscriptionKey()) == turn.state().partitionId()) return;
     while (true) {
       MessageSubscription to = turn.state().messageSubscriptions().get(waiting.subscriptionKey());

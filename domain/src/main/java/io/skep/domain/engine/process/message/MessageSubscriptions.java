@@ -2,7 +2,7 @@ package io.skep.domain.engine.process.message;
 
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.kernel.outbox.Mail;
 import io.skep.domain.engine.kernel.trace.TraceContext;
@@ -130,7 +130,7 @@ final class MessageSubscriptions {
     MessageSubscription subscription = turn.state().messageSubscriptions().get(key);
     if (subscription != null
         && subscription.waiting().interrupting()
-        && turn.has(Feature.LOST_DELIVERIES)) close(key, turn);
+        && !turn.replays(Replayed.SUBSCRIPTIONS_OF_LOST_MESSAGES)) close(key, turn);
   }
 
   /// @param request as in [#correlate]
@@ -147,7 +147,7 @@ final class MessageSubscriptions {
             messageKey, subscription.variables, subscription.isNarrowed, request, trace);
     List<QueuedMessage> left = MessageQueues.clear(subscription, turn);
     turn.append(new MessageRejected(subscription.key(), waiting, messageKey));
-    if (!turn.has(Feature.MESSAGE_QUEUES)) return passToFree(refused, waiting, turn);
+    if (turn.replays(Replayed.NO_MESSAGE_QUEUES)) return passToFree(refused, waiting, turn);
     boolean isPassedOn = MessageQueues.passOn(refused, waiting, turn);
     MessageQueues.passOnAll(left, waiting, turn);
     return isPassedOn;

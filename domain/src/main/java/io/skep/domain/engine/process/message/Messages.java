@@ -2,8 +2,8 @@ package io.skep.domain.engine.process.message;
 
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Answer;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection.Reason;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.kernel.trace.TraceContext;
 import io.skep.domain.engine.process.businessid.MessageStart;
@@ -54,7 +54,7 @@ public final class Messages {
   private static void publish(PublishMessage command, Turn turn) {
     if (refusesBusinessId(command.businessId(), turn)) return;
     // The publication time is derived from the deadline, so the deadline must not overflow.
-    long maxTimeToLiveMs = Long.MAX_VALUE - (turn.has(Feature.CATCH_UP) ? turn.nowMs() : 0);
+    long maxTimeToLiveMs = Long.MAX_VALUE - (turn.replays(Replayed.NO_CATCH_UP) ? 0 : turn.nowMs());
     var content =
         new MessageContent(
             command.name(),

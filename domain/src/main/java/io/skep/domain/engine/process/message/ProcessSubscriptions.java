@@ -2,7 +2,7 @@ package io.skep.domain.engine.process.message;
 
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.kernel.outbox.Mail;
 import io.skep.domain.engine.kernel.trace.TraceContext;
@@ -46,9 +46,9 @@ public final class ProcessSubscriptions {
         self.definition().bpmnProcessId(),
         new Address(self.definition().tenantId(), start.messageName(), start.correlationKey()),
         start.interrupting(),
-        turn.has(Feature.BUSINESS_IDS)
-            ? turn.state().elements().detailed().of(self.processInstanceKey()).businessIdOf(key)
-            : "");
+        turn.replays(Replayed.NO_BUSINESS_IDS)
+            ? ""
+            : turn.state().elements().detailed().of(self.processInstanceKey()).businessIdOf(key));
   }
 
   /// Waits no longer. A message that is on its way is refused when it comes.
@@ -66,7 +66,7 @@ public final class ProcessSubscriptions {
 
   /// Its process instance was suspended just now.
   public static void pause(long key, Turn turn) {
-    if (!turn.has(Feature.PAUSED_SUBSCRIPTIONS)) return;
+    if (turn.replays(Replayed.REOPENED_SUBSCRIPTIONS)) return;
     Start start = turn.state().processSubscriptions().get(key).start();
     Homes.deliver(start.correlationKey(), new MessageCommand.PauseSubscription(key), turn);
   }
@@ -78,7 +78,7 @@ public final class ProcessSubscriptions {
     if (subscription == null) return;
     ElementInstance self = turn.state().elements().get(subscription.elementInstanceKey());
     Start start = subscription.start();
-    if (turn.has(Feature.PAUSED_SUBSCRIPTIONS)) {
+    if (!turn.replays(Replayed.REOPENED_SUBSCRIPTIONS)) {
       announce(key, self, start, turn);
       return;
     }

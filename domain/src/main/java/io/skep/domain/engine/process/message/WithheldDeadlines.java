@@ -1,6 +1,7 @@
 package io.skep.domain.engine.process.message;
 
 import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.element.CatchUp;
 import io.skep.domain.engine.process.element.ElementInstance;
@@ -26,7 +27,7 @@ final class WithheldDeadlines {
 
   /// Whether a timer is a duration that started together with withheld work.
   static boolean isDeadline(Timer timer, CatchUp catchUp, Turn turn) {
-    if (!turn.has(Feature.DEADLINES_OF_WITHHELD_WORK)) return false;
+    if (turn.replays(Replayed.DEADLINES_DURING_CATCH_UP)) return false;
     ElementInstance holder = turn.state().elements().get(timer.elementInstanceKey());
     return (timer.key() > catchUp.key() || holder.startedAtMs() >= catchUp.startedAtMs())
         && timer.start().dueAtMs() > withheldAtMs(holder, catchUp)

@@ -3,8 +3,8 @@ package io.skep.domain.engine.process.queue;
 import io.skep.domain.encoding.RecordForm;
 import io.skep.domain.encoding.StateReader;
 import io.skep.domain.encoding.StateWriter;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.State;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.kernel.setting.ClusterSetting;
@@ -30,7 +30,7 @@ public record Pauses(Map<ProcessName, Pause> byProcess) {
 
   public static final ClusterSetting<Pauses> SETTING =
       ClusterSetting.of("process-pauses", NONE, Pauses::write, Pauses::read)
-          .since(Feature.PROCESS_PAUSES)
+          .after(Replayed.NO_PROCESS_PAUSES)
           .recoveredBy(SettingRecovery.from(Source.NEWEST))
           .followedBy(Pauses::announceResumedJobs);
 

@@ -3,6 +3,7 @@ package io.skep.domain.engine.process.queue;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.element.ElementCommand.CompleteElement;
 import io.skep.domain.engine.process.element.ElementCommand.ContinueLoop;
@@ -44,7 +45,7 @@ public final class StepGate {
   /// Returns a gate for the follow-ups of a turn, or `null` if no process has to wait.
   public static @Nullable StepGate ifNeeded(Turn turn) {
     boolean isNeeded = turn.state().loads().hasExhausted() || Restraints.exist(turn.state());
-    return isNeeded && turn.has(Feature.PROCESS_QUEUES) ? new StepGate(turn) : null;
+    return isNeeded && !turn.replays(Replayed.ONE_BACKLOG) ? new StepGate(turn) : null;
   }
 
   /// Makes the gateway resend the completion of a job or user task whose expressions do not fit
@@ -52,7 +53,7 @@ public final class StepGate {
   ///
   /// @return whether the command has been answered
   public static boolean defers(Part work, Turn turn) {
-    if (!turn.state().loads().hasExhausted() || !turn.has(Feature.PROCESS_QUEUES)) return false;
+    if (!turn.state().loads().hasExhausted() || turn.replays(Replayed.ONE_BACKLOG)) return false;
     if (turn.has(Feature.WHOLE_CAUSES)) return false;
     if (!isTooCostly(turn.state().elements().get(work.elementInstanceKey()), turn)) return false;
     turn.answer(new Answer.Redirected(turn.state().partitionId()));

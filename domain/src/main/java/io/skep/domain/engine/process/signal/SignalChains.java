@@ -1,7 +1,7 @@
 package io.skep.domain.engine.process.signal;
 
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.FollowUpBacklog;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.element.ElementEvent.SignalStartsCounted;
 import io.skep.domain.engine.process.element.ElementInstance;
@@ -20,7 +20,7 @@ public final class SignalChains {
   ///
   /// @return whether the signal may be thrown; `false` if there is an incident
   public static boolean allow(ElementInstance thrower, String name, Turn turn) {
-    if (!turn.isContinuing() || !turn.has(Feature.RUNAWAY_LIMITS)) return true;
+    if (!turn.isContinuing() || turn.replays(Replayed.UNLIMITED_RUNAWAYS)) return true;
     String tenantId = thrower.definition().tenantId();
     int starts = turn.state().startSubscriptions().of(Trigger.SIGNAL, name, tenantId).size();
     if (starts == 0) return true;

@@ -1,8 +1,8 @@
 package io.skep.domain.engine.process.signal;
 
 import io.skep.domain.engine.Answer;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.kernel.outbox.Mail;
 import io.skep.domain.engine.kernel.permission.CommandPermits;
@@ -94,11 +94,11 @@ public final class Signals {
     long key = turn.nextKey();
     var sent =
         new DistributeSignal(key, command.name(), command.variables(), command.tenantId(), reached);
-    if (turn.has(Feature.AWAITED_SIGNALS)) {
-      Distributions.begin(key, new Answer.Done(key), List.of(sent), turn);
-    } else {
+    if (turn.replays(Replayed.UNAWAITED_SIGNALS)) {
       Mail.broadcast(List.of(sent), turn);
       turn.answer(new Answer.Done(key));
+    } else {
+      Distributions.begin(key, new Answer.Done(key), List.of(sent), turn);
     }
     startAndReach(sent, null, turn);
   }
@@ -165,7 +165,8 @@ public final class Signals {
 
   private static ReachListeners toListeners(DistributeSignal sent, Turn turn) {
     long upToKey = turn.lastKey();
-    boolean isRemote = sent.signalKey() != upToKey && turn.has(Feature.SIGNAL_KEYS_IN_FOLLOW_UPS);
+    boolean isRemote =
+        sent.signalKey() != upToKey && !turn.replays(Replayed.SIGNAL_FOLLOW_UPS_WITHOUT_KEYS);
     return new ReachListeners(
         sent.name(),
         sent.variables(),

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.skep.domain.cluster.Slots;
 import io.skep.domain.encoding.RecordForm;
-import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.State;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.kernel.setting.ClusterSetting;
@@ -25,7 +25,7 @@ public record SlotTable(int partitionCount, @Nullable SlotMove move) {
   public static final ClusterSetting<SlotTable> SETTING =
       ClusterSetting.of("slots", new SlotTable(0, null), FORM::write, FORM::read)
           .keptByPurge(table -> table)
-          .since(Feature.MOVABLE_SLOTS)
+          .after(Replayed.FIXED_SLOTS)
           .recoveredBy(SettingRecovery.from(Source.NEWEST, SlotTable::adopt));
 
   /// All partitions repeat the current phase of a move, because their reports may be lost.

@@ -1,7 +1,7 @@
 package io.skep.domain.engine.process.timer;
 
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection.Reason;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.deployment.ProcessDefinition;
 import io.skep.domain.engine.process.element.event.TimerStartEvent;
@@ -81,7 +81,7 @@ final class StartPauses {
       TimerStartEvent event,
       boolean isCycle,
       Turn turn) {
-    if (!turn.has(Feature.MISSED_STARTS_SURVIVE_DEPLOYMENT)) return;
+    if (turn.replays(Replayed.DEPLOYMENT_DROPS_MISSED_STARTS)) return;
     long missedAtMs = turn.nowMs();
     boolean wasCycle = false;
     for (StartTimer timer : before) {

@@ -1,6 +1,6 @@
 package io.skep.domain.engine.process.timer;
 
-import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.process.timer.Recurrence.ByCron;
 import io.skep.domain.engine.process.timer.Recurrence.Every;
 import io.skep.domain.engine.process.timer.Recurrence.Span;
@@ -62,7 +62,7 @@ public final class TimerSchedule {
 
   /// As above, for a log entry.
   ///
-  /// @param inRepeatedHour whether the entry has [Feature#CRON_IN_REPEATED_HOUR]
+  /// @param inRepeatedHour whether the entry lacks [Replayed#CRON_SKIPS_REPEATED_HOUR]
   static Cycle cycle(long nowMs, String cycle, boolean inRepeatedHour) {
     String text = cycle.strip();
     if (isCron(text)) return new Cycle(next(nowMs, text, nowMs, inRepeatedHour), -1, text);
@@ -106,7 +106,7 @@ public final class TimerSchedule {
 
   /// As above, for a log entry.
   ///
-  /// @param inRepeatedHour whether the entry has [Feature#CRON_IN_REPEATED_HOUR]
+  /// @param inRepeatedHour whether the entry lacks [Replayed#CRON_SKIPS_REPEATED_HOUR]
   static long next(long dueAtMs, String interval, long nowMs, boolean inRepeatedHour) {
     Instant last = Instant.ofEpochMilli(Math.max(dueAtMs, nowMs));
     Recurrence rhythm = rhythm(dueAtMs, interval, inRepeatedHour);

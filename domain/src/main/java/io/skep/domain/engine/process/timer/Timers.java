@@ -1,6 +1,6 @@
 package io.skep.domain.engine.process.timer;
 
-import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.kernel.due.DueEvent;
 import io.skep.domain.engine.kernel.due.DueIndex;
@@ -58,7 +58,7 @@ public final class Timers {
       ValueType former =
           timer.kind() == TimerDefinition.Kind.DATE ? ValueType.DATE_TIME : ValueType.DURATION;
       List<ValueType> expected =
-          turn.has(Feature.COMPATIBLE_INCIDENT_TEXTS) ? timer.kind().types() : List.of(former);
+          turn.replays(Replayed.OWN_INCIDENT_TEXTS) ? List.of(former) : timer.kind().types();
       String problem = Incidents.describe(timer.expression(), evaluation, expected);
       Extraction.raise(self, problem, turn);
       return null;
@@ -69,11 +69,11 @@ public final class Timers {
     } catch (DateTimeException e) {
       String expression = timer.expression().text();
       String problem =
-          turn.has(Feature.COMPATIBLE_INCIDENT_TEXTS)
-              ? timer.kind().wrongFormat(text, expression, e.getMessage())
-              : "Expected the timer's expression '%s' to give a %s, but: %s"
+          turn.replays(Replayed.OWN_INCIDENT_TEXTS)
+              ? "Expected the timer's expression '%s' to give a %s, but: %s"
                   .formatted(
-                      expression, timer.kind().name().toLowerCase(Locale.ROOT), e.getMessage());
+                      expression, timer.kind().name().toLowerCase(Locale.ROOT), e.getMessage())
+              : timer.kind().wrongFormat(text, expression, e.getMessage());
       Extraction.raise(self, problem, turn);
       return null;
     }
@@ -81,13 +81,14 @@ public final class Timers {
 
   /// @throws DateTimeException if the text is no such time
   static Timer.Start set(int event, TimerDefinition.Kind kind, String text, long nowMs, Turn turn) {
-    if (!turn.has(Feature.ZONED_AND_CRON_TIMERS))
+    if (turn.replays(Replayed.PLAIN_TIMERS))
       return FormerTimerSchedule.start(event, kind, text, nowMs);
     return switch (kind) {
       case DURATION -> new Timer.Start(event, TimerSchedule.after(nowMs, text), 1, "");
       case DATE -> new Timer.Start(event, TimerSchedule.at(text), 1, "");
       case CYCLE -> {
-        var cycle = TimerSchedule.cycle(nowMs, text, turn.has(Feature.CRON_IN_REPEATED_HOUR));
+        var cycle =
+            TimerSchedule.cycle(nowMs, text, !turn.replays(Replayed.CRON_SKIPS_REPEATED_HOUR));
         yield new Timer.Start(event, cycle.firstAtMs(), cycle.repetitions(), cycle.interval());
       }
     };
@@ -180,8 +181,7 @@ public final class Timers {
     boolean last = start.repetitions() == 0 || start.repetitions() == 1;
     if (start.interval().isEmpty() || last) return null;
     int left = start.repetitions() < 0 ? -1 : start.repetitions() - 1;
-    if (!turn.has(Feature.ZONED_AND_CRON_TIMERS))
-      return FormerTimerSchedule.next(start, left, nowMs);
+    if (turn.replays(Replayed.PLAIN_TIMERS)) return FormerTimerSchedule.next(start, left, nowMs);
     // Fired by hand before its time, which stays.
     if (nowMs < start.dueAtMs())
       return new Timer.Start(
@@ -194,7 +194,10 @@ public final class Timers {
     try {
       long dueAtMs =
           TimerSchedule.next(
-              start.rhythmAtMs(), start.interval(), nowMs, turn.has(Feature.CRON_IN_REPEATED_HOUR));
+              start.rhythmAtMs(),
+              start.interval(),
+              nowMs,
+              !turn.replays(Replayed.CRON_SKIPS_REPEATED_HOUR));
       return new Timer.Start(start.element(), dueAtMs, repetitions, start.interval());
     } catch (DateTimeException e) {
       // There is no later time.

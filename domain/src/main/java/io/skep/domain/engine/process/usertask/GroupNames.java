@@ -1,7 +1,7 @@
 package io.skep.domain.engine.process.usertask;
 
 import io.skep.domain.encoding.RecordForm;
-import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.kernel.setting.ClusterSetting;
 import io.skep.domain.engine.kernel.setting.SettingRecovery;
 import io.skep.domain.engine.kernel.setting.SettingRecovery.Source;
@@ -22,7 +22,7 @@ public record GroupNames(boolean isOff, List<NamedGroup> groups) {
 
   public static final ClusterSetting<GroupNames> SETTING =
       ClusterSetting.of("group-names", new GroupNames(false, List.of()), FORM::write, FORM::read)
-          .since(Feature.CANDIDATE_GROUP_NAMES)
+          .after(Replayed.UNRESOLVED_GROUP_NAMES)
           .keptByPurge(GroupNames::configuredOnly)
           .recoveredBy(SettingRecovery.from(Source.FIRST_PARTITION));
 

@@ -1,6 +1,6 @@
 package io.skep.domain.engine.process.usertask;
 
-import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.Turn;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
@@ -18,7 +18,7 @@ public final class TaskDates {
   public static String normalize(String text, Turn turn) {
     ZonedDateTime date = ZonedDateTime.parse(text);
     boolean isFullMinute = date.getSecond() == 0 && date.getNano() == 0;
-    return isFullMinute && turn.has(Feature.TIMES_WITH_SECONDS)
+    return isFullMinute && !turn.replays(Replayed.TIMES_WITHOUT_SECONDS)
         ? date.format(DateTimeFormatter.ISO_ZONED_DATE_TIME)
         : date.toString();
   }

@@ -2,7 +2,7 @@ package io.skep.domain.engine.process.usertask;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.element.ElementEvent.TaskSummarized;
 import io.skep.domain.engine.process.element.ElementInstance;
@@ -41,7 +41,7 @@ public final class TaskSummaries {
 
   /// Gives an element instance the summary that its element defines now, which may be none.
   public static void update(ElementInstance self, Turn turn) {
-    if (!turn.has(Feature.TASK_SUMMARIES)) return;
+    if (turn.replays(Replayed.NO_TASK_SUMMARIES)) return;
     Expression expression = Assignment.summaryOf(self.element());
     store(self, expression == null ? TaskSummary.NONE : evaluate(expression, self, turn), turn);
   }
@@ -63,9 +63,9 @@ public final class TaskSummaries {
     var read = new LinkedHashSet<String>();
     Evaluation result = turn.evaluator().evaluateForDisplay(expression, self.key(), read);
     List<String> variables =
-        turn.has(Feature.MAPPED_SOURCES)
-            ? MappedSources.including(read, self, turn.state())
-            : List.copyOf(read);
+        turn.replays(Replayed.NO_MAPPED_SOURCES)
+            ? List.copyOf(read)
+            : MappedSources.including(read, self, turn.state());
     String error = errorOf(result);
     if (!error.isEmpty()) return new TaskSummary("", line(error, MAX_ERROR_CHARS), variables);
     var value = (Evaluation.Value) result;

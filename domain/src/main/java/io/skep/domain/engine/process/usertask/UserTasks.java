@@ -5,8 +5,8 @@ import static io.skep.domain.engine.Rejection.Reason.INVALID_STATE;
 import static io.skep.domain.engine.Rejection.Reason.NOT_FOUND;
 
 import io.skep.domain.engine.Answer;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.Part;
@@ -73,7 +73,7 @@ public final class UserTasks {
   public static @Nullable Job jobOf(UserTaskCommand command, Turn turn) {
     if (command instanceof UpdateUserTask
         || command instanceof CompleteUserTask
-        || !turn.has(Feature.TASK_DRAFTS_AND_JOB_ASSIGNEES)) return null;
+        || turn.replays(Replayed.NO_JOB_ASSIGNEES)) return null;
     return visibleTask(command.userTaskKey(), turn) instanceof Job job ? job : null;
   }
 

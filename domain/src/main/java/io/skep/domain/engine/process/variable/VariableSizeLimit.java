@@ -1,6 +1,6 @@
 package io.skep.domain.engine.process.variable;
 
-import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.limits.MemoryLimit;
@@ -44,7 +44,7 @@ public final class VariableSizeLimit {
   }
 
   private static boolean fits(ElementInstance self, String name, int bytes, Turn turn) {
-    if (bytes <= MAX_VALUE_BYTES || !turn.has(Feature.RUNAWAY_LIMITS)) return true;
+    if (bytes <= MAX_VALUE_BYTES || turn.replays(Replayed.UNLIMITED_RUNAWAYS)) return true;
     Incidents.raise(
         self,
         IncidentType.MESSAGE_SIZE_EXCEEDED,

@@ -1,8 +1,8 @@
 package io.skep.domain.engine.process.variable;
 
 import io.skep.domain.engine.Answer;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection.Reason;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.adhoc.AdHocActivation;
@@ -90,7 +90,7 @@ public final class Variables {
   /// Sets each variable in the nearest scope that has it, from this one outwards, else in the
   /// process instance.
   ///
-  /// Before [Feature#UNCHANGED_VARIABLES_STAY_LOCAL], the search skips a scope that already has the
+  /// With [Replayed#UNCHANGED_VARIABLES_PROPAGATE], the search skips a scope that already has the
   /// same value.
   public static void merge(long fromScopeKey, JsonObject variables, Turn turn) {
     for (int i = 0; i < variables.size(); i++) merge(fromScopeKey, variables, i, turn);
@@ -114,7 +114,7 @@ public final class Variables {
                 scope.key(at), scopeKey, instance.processInstanceKey(), variables, member));
         return;
       }
-      if (at >= 0 && turn.has(Feature.UNCHANGED_VARIABLES_STAY_LOCAL)) {
+      if (at >= 0 && !turn.replays(Replayed.UNCHANGED_VARIABLES_PROPAGATE)) {
         turn.inputs()
             .valueRepeated(
                 instance.processInstanceKey(), scopeKey, scope.key(at), variables, member);
@@ -123,7 +123,7 @@ public final class Variables {
       // A tool that hands back what it was given must not pass that on to other tool calls.
       if (at >= 0
           && instance.element() instanceof AdHocActivation
-          && turn.has(Feature.AD_HOC_RESULTS)) return;
+          && !turn.replays(Replayed.PARTIAL_AD_HOC_RESULTS)) return;
       scopeKey = instance.scopeKey();
     }
   }

@@ -32,9 +32,9 @@ import io.skep.domain.directory.Member;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.EngineFixture;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.Rejection.Reason;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.admin.directory.DirectoryCommand.AddMember;
 import io.skep.domain.engine.admin.directory.DirectoryCommand.CreateAuthorization;
 import io.skep.domain.engine.admin.directory.DirectoryCommand.CreateIdentity;
@@ -193,7 +193,7 @@ class DirectoriesTest {
   @Test
   void shouldRemoveMembershipsOfAnOlderLogInTheirFormerOrder() {
     // given
-    partition.follow(Feature.PAGED_DIRECTORY.sinceLogic() - 1);
+    partition.follow(Replayed.UNPAGED_DIRECTORY.replacedInLogic() - 1);
     create(ADA, new Group(0, "aa", "A", ""), new Group(0, "b", "B", ""));
     for (String id : List.of("aa", "b"))
       run(new AddMember(new Member(GROUP, id, OwnerType.USER, "ada"), false));

@@ -15,8 +15,8 @@ import io.skep.domain.encoding.RecordForm;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.EngineFixture;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.admin.directory.DirectoryCommand.AddMember;
 import io.skep.domain.engine.admin.directory.DirectoryCommand.CreateIdentity;
 import io.skep.domain.engine.admin.directory.DirectoryCommand.InitializeDirectory;
@@ -51,7 +51,7 @@ class DirectoryLimitsTest {
   @Tag("slow")
   void shouldTakeNoMoreEntriesThanOlderBrokersUntilTheyAreUpgraded() {
     // given
-    partition.follow(Feature.PAGED_DIRECTORY.sinceLogic() - 1);
+    partition.follow(Replayed.UNPAGED_DIRECTORY.replacedInLogic() - 1);
     List<Member> all =
         IntStream.range(0, DirectoryLimits.MAX_UNPAGED_ENTRIES)
             .mapToObj(DirectoryLimitsTest::client)
@@ -62,7 +62,7 @@ class DirectoryLimitsTest {
 
     // then
     assertTooMuch("at most 40000", new AddMember(client(-1), false));
-    partition.follow(Feature.PAGED_DIRECTORY.sinceLogic());
+    partition.follow(Replayed.UNPAGED_DIRECTORY.replacedInLogic());
     partition.limitTo(200);
     assertInstanceOf(Answer.Done.class, ask(new AddMember(client(-1), false)));
   }
@@ -71,7 +71,7 @@ class DirectoryLimitsTest {
   @Tag("slow")
   void shouldStaySmallEnoughToBeSentWhileSomeBrokersAreOlder() {
     // given
-    partition.follow(Feature.PAGED_DIRECTORY.sinceLogic() - 1);
+    partition.follow(Replayed.UNPAGED_DIRECTORY.replacedInLogic() - 1);
     int count = DirectoryLimits.MAX_UNPAGED_BYTES / Entries.bytes(group(0, 2_000));
     List<Identity> all =
         IntStream.range(0, count).mapToObj(number -> group(number, 2_000)).toList();

@@ -12,9 +12,9 @@ import io.skep.domain.directory.IdentityType;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.EngineFixture;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.ModelBuilder;
 import io.skep.domain.engine.Partitions;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.admin.directory.DirectoryCommand.ConfigureGroupNames;
 import io.skep.domain.engine.admin.directory.DirectoryCommand.CreateIdentity;
 import io.skep.domain.engine.admin.directory.DirectoryCommand.DeleteIdentity;
@@ -126,7 +126,7 @@ class GroupNamingTest {
 
   @Test
   void shouldCatchUpOnGroupsOfAnEarlierRelease() {
-    first.follow(Feature.CANDIDATE_GROUP_NAMES.sinceLogic() - 1);
+    first.follow(Replayed.UNRESOLVED_GROUP_NAMES.replacedInLogic() - 1);
     run(new CreateIdentity(SALES));
     assertEquals(List.of("Sales Team"), resolved(second, "Sales Team"));
     assertTrue(GroupNaming.isOutdated(true, first.state()));

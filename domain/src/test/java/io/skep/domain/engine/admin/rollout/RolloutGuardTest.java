@@ -19,9 +19,9 @@ import io.skep.domain.engine.Command;
 import io.skep.domain.engine.EngineFixture;
 import io.skep.domain.engine.EngineFixture.Step;
 import io.skep.domain.engine.Events;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.ModelBuilder;
 import io.skep.domain.engine.Rejection.Reason;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.Transfers;
 import io.skep.domain.engine.admin.audit.AuditEvent;
 import io.skep.domain.engine.admin.envelope.AttributedCommand;
@@ -342,7 +342,7 @@ class RolloutGuardTest {
   @Test
   void shouldJudgeTheCandidateAloneInOlderLogs() {
     // given
-    follow(Feature.ROLLOUTS.sinceLogic());
+    follow(Replayed.NO_ROLLOUTS.replacedInLogic());
     begin(checking(ID), guarded(5_000, 1_000, 5));
 
     // when
@@ -357,13 +357,13 @@ class RolloutGuardTest {
   @Test
   void shouldContinueWithTheCountsOfAnOlderLog() {
     // given
-    follow(Feature.ROLLOUTS.sinceLogic());
+    follow(Replayed.NO_ROLLOUTS.replacedInLogic());
     begin(twoTasks(), guarded(Rollout.ALL, 4_000, 5));
     for (int id : List.of(1, 2, 3, 3)) start(id, false);
     EngineFixture second = cluster.partitions.get(2);
     second.fail(second.activate("work"), 0, 0);
     cluster.partitions.settle();
-    follow(Feature.COMPARING_GUARD.sinceLogic());
+    follow(Replayed.GUARD_WITHOUT_COMPARISON.replacedInLogic());
 
     // when
     start(3, false);

@@ -11,10 +11,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.EngineFixture;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.ModelBuilder;
 import io.skep.domain.engine.Partitions;
 import io.skep.domain.engine.Rejection.Reason;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.process.deployment.DeploymentCommand.DeleteResource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -124,7 +124,7 @@ class DeletionTest {
   @Test
   void shouldRefuseWhileInstancesRunOnItsPartitionInAnOlderLog() {
     // given
-    partition.follow(Feature.DRAINING_VERSIONS.sinceLogic() - 1);
+    partition.follow(Replayed.NO_DRAINING_VERSIONS.replacedInLogic() - 1);
     long key = partition.deploy(task("a")).key();
     partition.create("order");
 

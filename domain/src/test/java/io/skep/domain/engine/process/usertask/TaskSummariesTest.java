@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.skep.domain.engine.Each;
 import io.skep.domain.engine.EngineFixture;
 import io.skep.domain.engine.Event;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.ModelBuilder;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.operation.modification.ModificationCommand.Mapping;
 import io.skep.domain.engine.operation.modification.ModificationCommand.MigrateProcessInstance;
 import io.skep.domain.engine.process.element.ElementEvent.TaskSummarized;
@@ -179,13 +179,13 @@ class TaskSummariesTest {
     // given
     var events = new ArrayList<Event>();
     engine.onStep(step -> events.addAll(step.events()));
-    engine.follow(Feature.TASK_SUMMARIES.sinceLogic() - 1);
+    engine.follow(Replayed.NO_TASK_SUMMARIES.replacedInLogic() - 1);
     engine.deploy(process("plain", true, null));
     engine.deploy(process("invoice", true, new Variable("supplier")));
 
     // when
     engine.setVariables(engine.create("invoice"), "{\"supplier\":\"Acme\"}");
-    engine.follow(Feature.TASK_SUMMARIES.sinceLogic());
+    engine.follow(Replayed.NO_TASK_SUMMARIES.replacedInLogic());
     engine.create("plain", "{\"supplier\":\"Acme\"}");
 
     // then

@@ -1,6 +1,7 @@
 package io.skep.adapter.bpmn.feel.function;
 
 import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.expression.EvaluationContext;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -56,10 +57,11 @@ public final class TurnFunctions implements FunctionProvider {
         if (!added.isEmpty()) yield HostFunctions.of(added, context);
         if (context.has(Feature.STANDARD_EXPRESSIONS)) yield StandardFunctions.named(name);
         var comparing = InstantFunctions.named(name);
-        if (comparing != null && context.has(Feature.EQUAL_INSTANTS)) yield comparing;
-        yield context.has(Feature.LIBRARY_EXP_AND_LOG)
-            ? BuiltIns.named(name)
-            : BuiltIns.formerlyNamed(name);
+        if (comparing != null && !context.replays(Replayed.TIMES_COMPARED_WITH_ZONES))
+          yield comparing;
+        yield context.replays(Replayed.OWN_EXP_AND_LOG)
+            ? BuiltIns.formerlyNamed(name)
+            : BuiltIns.named(name);
       }
     };
   }

@@ -3,7 +3,7 @@ package io.skep.adapter.history.store.copy;
 import io.skep.adapter.history.store.Coverage;
 import io.skep.adapter.history.store.Database;
 import io.skep.adapter.history.store.DatabaseDamage;
-import io.skep.adapter.history.store.rows.RowExport;
+import io.skep.adapter.history.store.segment.SegmentCatalog;
 import io.skep.adapter.history.store.segment.SegmentFiles;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -50,7 +50,7 @@ public final class DatabaseSnapshot implements AutoCloseable {
     if (result != SQLiteErrorCode.SQLITE_OK.code)
       throw new IOException(SQLiteErrorCode.getErrorCode(result).message);
     DatabaseDamage.checkCopy(target, database);
-    for (var each : RowExport.apply(target, segments).entrySet()) {
+    for (var each : new SegmentCatalog(connection).files().entrySet()) {
       if (!segments.has(each.getKey(), each.getValue())) segments.verify(each.getKey());
       segments.linkInto(target.segments(), each.getKey());
     }

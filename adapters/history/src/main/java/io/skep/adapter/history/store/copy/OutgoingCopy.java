@@ -2,7 +2,6 @@ package io.skep.adapter.history.store.copy;
 
 import io.skep.adapter.history.store.Database;
 import io.skep.adapter.history.store.DatabaseDamage;
-import io.skep.adapter.history.store.rows.RowExport;
 import io.skep.adapter.history.store.segment.SegmentCatalog;
 import io.skep.adapter.history.store.segment.SegmentFiles;
 import io.skep.adapter.history.store.segment.SegmentLoss;
@@ -41,10 +40,7 @@ final class OutgoingCopy {
 
   /// Chooses the files, and copies the live file if the receiver needs it. To be called once.
   void make(CopyHistory wanted) throws IOException, SQLException {
-    Map<String, Long> files;
-    try (Connection connection = database.openAlone()) {
-      files = new SegmentCatalog(connection).files();
-    }
+    Map<String, Long> files = filesOf(database);
     if (!wanted.lostSegments().isEmpty() && files.keySet().containsAll(wanted.lostSegments())) {
       files.keySet().retainAll(wanted.lostSegments());
       add(files);
@@ -52,13 +48,19 @@ final class OutgoingCopy {
       return;
     }
     copyLiveFile();
-    Map<String, Long> lacking = RowExport.apply(copy, database.segments());
+    Map<String, Long> lacking = filesOf(copy);
     lacking.keySet().removeAll(new HashSet<>(wanted.segments()));
     add(lacking);
     var live = new FileHeader("", Files.size(copy.file()));
     if (!lacking.isEmpty()) add(live, true);
     add(live, false);
     if (!lacking.isEmpty()) add(FileHeader.END, true);
+  }
+
+  private static Map<String, Long> filesOf(Database live) throws IOException, SQLException {
+    try (Connection connection = live.openAlone()) {
+      return new SegmentCatalog(connection).files();
+    }
   }
 
   private void copyLiveFile() throws IOException, SQLException {

@@ -4,7 +4,6 @@ import io.skep.adapter.history.search.RowOracle;
 import io.skep.adapter.history.sql.Sql;
 import io.skep.adapter.history.sql.Statements;
 import io.skep.adapter.history.store.Database;
-import io.skep.adapter.history.store.Progress;
 import io.skep.adapter.history.store.Schema;
 import io.skep.adapter.history.store.Table;
 import io.skep.adapter.history.store.copy.DatabaseSnapshot;
@@ -46,7 +45,6 @@ public final class EarlierRelease {
   public static void downgrade(Database database) throws SQLException, IOException {
     try (Connection live = database.openForInspecting()) {
       dropChecksums(live);
-      Progress.ARE_RUNS_SHARED.write(live, 0);
     }
     Set<String> used = RowExport.apply(database, database.segments()).keySet();
     database.segments().reset();

@@ -8,8 +8,9 @@ package io.skep.domain.engine.process.deployment.rollout;
 public record GuardPeriod(long key, long sinceMs) {
   private static final int SHARE_BITS = 16;
 
-  /// The key for instances from before [io.skep.domain.engine.Feature#COMPARING_GUARD], when only
-  /// the candidate was counted. It has a share above 100 %.
+  /// The key for instances that started with
+  /// [io.skep.domain.engine.Replayed#GUARD_WITHOUT_COMPARISON], when only the candidate was
+  /// counted. It has a share above 100 %.
   static final long UNCOMPARED = Rollout.ALL + 1;
 
   static long keyOf(Rollout rollout) {

@@ -46,7 +46,8 @@ public record Rollout(
   ///
   /// @param atMs epoch milliseconds, by the leader's clock
   /// @param figures the totals of the candidate that has exceeded the guard
-  /// @param finding `null` for a stop before [io.skep.domain.engine.Feature#COMPARING_GUARD]
+  /// @param finding `null` for a stop with
+  ///   [io.skep.domain.engine.Replayed#GUARD_WITHOUT_COMPARISON]
   public record GuardStop(long atMs, RolloutFigures figures, @Nullable GuardFinding finding) {
     /// A stop because of the candidate's totals alone.
     public GuardStop(long atMs, RolloutFigures figures) {

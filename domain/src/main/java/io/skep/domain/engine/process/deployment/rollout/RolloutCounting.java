@@ -1,7 +1,7 @@
 package io.skep.domain.engine.process.deployment.rollout;
 
 import io.skep.domain.cluster.Routing;
-import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.kernel.outbox.Mail;
 import io.skep.domain.engine.process.deployment.rollout.RolloutCommand.ReportRolloutFigures;
@@ -30,13 +30,14 @@ public final class RolloutCounting {
     // An event sub-process starts in the same way as a process.
     if (rollout == null || instance.scopeKey() != 0) return;
     boolean isCandidate = definitionKey == rollout.candidateKey();
-    if (turn.has(Feature.COMPARING_GUARD)) begin(processInstanceKey, rollout, isCandidate, turn);
-    else beginUncompared(processInstanceKey, rollout, isCandidate, turn);
+    if (turn.replays(Replayed.GUARD_WITHOUT_COMPARISON))
+      beginUncompared(processInstanceKey, rollout, isCandidate, turn);
+    else begin(processInstanceKey, rollout, isCandidate, turn);
   }
 
   /// Counts a process instance for a running rollout from now on, and adds it to the rollout's
-  /// starts. Does nothing if it is already counted for that rollout. Needs
-  /// [Feature#COMPARING_GUARD].
+  /// starts. Does nothing if it is already counted for that rollout. Not with
+  /// [Replayed#GUARD_WITHOUT_COMPARISON].
   public static void begin(
       long processInstanceKey, Rollout rollout, boolean isCandidate, Turn turn) {
     var marks = new ArrayList<>(turn.state().elements().get(processInstanceKey).rolloutMarks());
@@ -96,10 +97,11 @@ public final class RolloutCounting {
         turn);
   }
 
-  /// Counts the first incident of an instance that started before [Feature#COMPARING_GUARD].
+  /// Counts the first incident of an instance that started with
+  /// [Replayed#GUARD_WITHOUT_COMPARISON].
   private static void countUncompared(long processInstanceKey, Rollout rollout, Turn turn) {
     turn.append(new RolloutMarked(processInstanceKey, 0));
-    boolean compares = turn.has(Feature.COMPARING_GUARD);
+    boolean compares = !turn.replays(Replayed.GUARD_WITHOUT_COMPARISON);
     if (compares) GuardCells.addUncomparedIncident(rollout.id(), turn);
     RolloutFigures figures = add(rollout, 0, RolloutFigures.INCIDENT, turn);
     if (compares) {

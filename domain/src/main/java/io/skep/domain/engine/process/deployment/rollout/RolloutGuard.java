@@ -8,7 +8,7 @@ package io.skep.domain.engine.process.deployment.rollout;
 /// @param minInstances how many instances of the candidate must have got that far before the limit
 ///   applies, 1 or more
 public record RolloutGuard(int maxShare, int minInstances) {
-  /// The rule before [io.skep.domain.engine.Feature#COMPARING_GUARD]; see [GuardVerdict].
+  /// The rule with [io.skep.domain.engine.Replayed#GUARD_WITHOUT_COMPARISON]; see [GuardVerdict].
   public boolean isExceededBy(RolloutFigures figures) {
     return figures.instances() >= minInstances
         && figures.withIncidents() * Rollout.ALL > figures.instances() * maxShare;

@@ -1,7 +1,7 @@
 package io.skep.domain.engine.process.deployment.rollout;
 
 import io.skep.domain.encoding.RecordForm;
-import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.State;
 import io.skep.domain.engine.Tenants;
 import io.skep.domain.engine.kernel.setting.ClusterSetting;
@@ -34,7 +34,7 @@ public final class Rollouts {
               NONE,
               (value, out) -> FORM.write(value.stored, out),
               in -> new Rollouts(FORM.read(in)))
-          .since(Feature.ROLLOUTS)
+          .after(Replayed.NO_ROLLOUTS)
           .followedBy(DefaultVersions::follow)
           .recoveredBy(
               SettingRecovery.<Rollouts>from(Source.NEWEST).delaying(RolloutCommand.class));

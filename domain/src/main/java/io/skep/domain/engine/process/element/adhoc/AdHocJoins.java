@@ -1,6 +1,6 @@
 package io.skep.domain.engine.process.element.adhoc;
 
-import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.compensation.Compensations;
 import io.skep.domain.engine.process.element.ElementEvent.ElementCompleted;
@@ -51,7 +51,7 @@ public final class AdHocJoins {
   /// Handles an activation that has given its token to another one, whose result stands for both.
   private static void handOver(long giverKey, Turn turn) {
     ElementInstance giver = turn.state().elements().get(giverKey);
-    if (!giver.isEmpty() || !turn.has(Feature.AD_HOC_JOINS_WITHOUT_RESULT)) {
+    if (!giver.isEmpty() || turn.replays(Replayed.AD_HOC_JOINS_WITH_RESULT)) {
       Scopes.left(giverKey, turn);
       return;
     }
@@ -64,7 +64,7 @@ public final class AdHocJoins {
   /// Whether all that is left in an ad-hoc sub-process are tokens at joins, which only further
   /// activities can release.
   static boolean waitInVain(ElementInstance whole, Turn turn) {
-    if (!turn.has(Feature.AD_HOC_JOINS_WITHOUT_RESULT)) return false;
+    if (turn.replays(Replayed.AD_HOC_JOINS_WITH_RESULT)) return false;
     if (!whole.hasChildren() || !whole.hasNoTokens()) return false;
     for (long key = whole.firstChild(); key != 0; ) {
       ElementInstance child = turn.state().elements().get(key);

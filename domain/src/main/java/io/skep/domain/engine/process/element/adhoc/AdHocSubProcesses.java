@@ -1,8 +1,8 @@
 package io.skep.domain.engine.process.element.adhoc;
 
 import io.skep.domain.engine.Answer;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.condition.Conditions;
 import io.skep.domain.engine.process.element.AfterEndings;
@@ -74,7 +74,7 @@ public final class AdHocSubProcesses {
   }
 
   public static void describeActivities(ElementInstance self, AdHocSubProcess adHoc, Turn turn) {
-    boolean hasPaths = turn.has(Feature.AD_HOC_PARAMETER_PATHS);
+    boolean hasPaths = !turn.replays(Replayed.SHORT_AD_HOC_PARAMETERS);
     setLocal(self, ACTIVITIES, hasPaths ? adHoc.activities() : adHoc.formerActivities(), turn);
   }
 
@@ -198,7 +198,7 @@ public final class AdHocSubProcesses {
   public static boolean hasResult(ElementInstance self, Turn turn) {
     if (self.element() instanceof AdHocActivation) return true;
     return self.element() instanceof EventSubProcess
-        && turn.has(Feature.AD_HOC_RESULTS)
+        && !turn.replays(Replayed.PARTIAL_AD_HOC_RESULTS)
         && turn.state().elements().get(self.scopeKey()).element() instanceof AdHocSubProcess;
   }
 
@@ -216,7 +216,7 @@ public final class AdHocSubProcesses {
       results = JsonObject.of(List.of(adHoc.results()), List.of(list));
     }
     boolean ends = false;
-    boolean isDone = whole.iterations().ends() && turn.has(Feature.AD_HOC_RESULTS);
+    boolean isDone = whole.iterations().ends() && !turn.replays(Replayed.PARTIAL_AD_HOC_RESULTS);
     if (adHoc.completion() != null && !isDone) {
       // The condition belongs to the sub-process, so it does not see the activity's variables.
       Boolean holds = Extraction.condition(self, whole.key(), adHoc.completion(), results, turn);

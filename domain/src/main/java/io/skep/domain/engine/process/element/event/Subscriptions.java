@@ -1,6 +1,6 @@
 package io.skep.domain.engine.process.element.event;
 
-import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.camunda7.Camunda7Rules;
 import io.skep.domain.engine.process.camunda7.Camunda7Variables;
@@ -219,12 +219,12 @@ public final class Subscriptions {
     if (turn.state().elements().suspended().has(holder.processInstanceKey())) return false;
     // An instance that was imported, or began to complete under older logic, still has
     // subscriptions.
-    if (holder.isCompleting() && turn.has(Feature.NO_EVENTS_WHILE_COMPLETING)) return false;
+    if (holder.isCompleting() && !turn.replays(Replayed.EVENTS_WHILE_COMPLETING)) return false;
     // A scope that is about to be left has no room for anything new.
     boolean isOfHandler = holder.definition().model().element(event) instanceof HandlerStartEvent;
     if (isOfHandler) return holder.isActive() && goesOn(holder, turn);
     // A scope that is cleared lives on, and so do the events on its edge.
-    if (holder.isInterrupted() && turn.has(Feature.BOUNDARY_EVENTS_WHILE_CLEARING))
+    if (holder.isInterrupted() && !turn.replays(Replayed.NO_BOUNDARY_EVENTS_WHILE_CLEARING))
       return !holder.isTerminating()
           && goesOn(turn.state().elements().get(holder.aroundKey()), turn);
     return goesOn(holder, turn);

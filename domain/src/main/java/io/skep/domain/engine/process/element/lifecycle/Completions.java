@@ -1,6 +1,6 @@
 package io.skep.domain.engine.process.element.lifecycle;
 
-import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.camunda7.Camunda7Mappings;
 import io.skep.domain.engine.process.camunda7.Camunda7Rules;
@@ -47,7 +47,7 @@ public final class Completions {
       return;
     }
     boolean isHeard = ExecutionListeners.hearEnd(self.element());
-    if (isHeard && self.scopeKey() != 0 && turn.has(Feature.COUNTED_AFTER_LISTENERS)) {
+    if (isHeard && self.scopeKey() != 0 && !turn.replays(Replayed.COUNTED_BEFORE_LISTENERS)) {
       turn.append(new CountDeferred(self.key()));
       // A scope passes its compensations to its parent only when it is counted.
       PartKind kept = self.element() instanceof Container ? PartKind.COMPENSATION : null;
@@ -78,7 +78,7 @@ public final class Completions {
     var mappings = new OutputMappings(self, turn);
     JsonObject outputs = mappings.evaluate();
     if (outputs == null) return false;
-    if (self.element() instanceof AdHocSubProcess && turn.has(Feature.AD_HOC_RESULTS))
+    if (self.element() instanceof AdHocSubProcess && !turn.replays(Replayed.PARTIAL_AD_HOC_RESULTS))
       Variables.merge(self.scopeKey(), Scopes.results(self, turn), turn);
     mappings.write(outputs);
     return true;
@@ -87,7 +87,7 @@ public final class Completions {
   /// Closes the subscriptions of an element whose work is done but which has an incident, so that
   /// no event discards its result.
   private static void closeSubscriptions(long key, Turn turn) {
-    if (!turn.has(Feature.NO_EVENTS_WHILE_COMPLETING)) return;
+    if (turn.replays(Replayed.EVENTS_WHILE_COMPLETING)) return;
     ElementInstanceTable elements = turn.state().elements();
     // Backward, so that the remaining parts keep their indexes.
     for (int i = elements.get(key).partCount() - 1; i >= 0; i--) {
@@ -132,7 +132,7 @@ public final class Completions {
   /// @return `false` if there is an incident
   private static boolean count(ElementInstance self, Turn turn) {
     if (!collect(self, turn)) {
-      if (turn.has(Feature.COUNTED_AFTER_LISTENERS)) resumeAtCount(self, turn);
+      if (!turn.replays(Replayed.COUNTED_BEFORE_LISTENERS)) resumeAtCount(self, turn);
       closeSubscriptions(self.key(), turn);
       return false;
     }

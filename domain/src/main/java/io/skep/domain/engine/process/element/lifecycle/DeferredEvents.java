@@ -1,6 +1,6 @@
 package io.skep.domain.engine.process.element.lifecycle;
 
-import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.element.ElementEvent.EventsDeferred;
 import io.skep.domain.engine.process.element.ElementInstance;
@@ -28,7 +28,8 @@ public final class DeferredEvents {
   public static void open(ElementInstance self, List<AwaitedEvent> events, Turn turn) {
     long incidentKey = incidentOf(self);
     if (incidentKey == 0) {
-      if (Subscriptions.open(self, events, turn) || !turn.has(Feature.DEFERRED_EVENTS)) return;
+      if (Subscriptions.open(self, events, turn) || turn.replays(Replayed.NO_DEFERRED_EVENTS))
+        return;
       incidentKey = turn.lastKey();
     }
     List<Integer> indexes = events.stream().map(AwaitedEvent::index).toList();

@@ -1,6 +1,6 @@
 package io.skep.domain.engine.process.element.lifecycle;
 
-import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.businessid.UniqueIds;
 import io.skep.domain.engine.process.camunda7.Camunda7Rules;
@@ -367,7 +367,7 @@ public final class Elements {
     if (self == null) return;
     if (Runaways.release(self, turn)) {
       // Cancellation ends the incident that stopped the instance, so this one may be a listener's.
-      if (self.isTerminating() && turn.has(Feature.CANCEL_LISTENERS_OF_STOPPED_INSTANCES))
+      if (self.isTerminating() && !turn.replays(Replayed.STOPPED_CANCEL_LISTENERS))
         ExecutionListeners.resumeCancel(turn.state().elements().get(key), turn);
       return;
     }

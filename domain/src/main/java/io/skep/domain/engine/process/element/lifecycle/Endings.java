@@ -1,6 +1,6 @@
 package io.skep.domain.engine.process.element.lifecycle;
 
-import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.element.AfterEndings;
 import io.skep.domain.engine.process.element.ElementCommand.EnterEvent;
@@ -25,7 +25,7 @@ public final class Endings {
   ///
   /// @param then `CONTINUE`, `ASK_WORKER` or `TERMINATE`; the others follow from [#interrupt]
   public static void await(long scopeKey, AfterEndings then, Turn turn) {
-    if (!turn.has(Feature.AWAITED_ENDINGS)) return;
+    if (turn.replays(Replayed.UNAWAITED_ENDINGS)) return;
     if (turn.state().elements().get(scopeKey).afterEndings() != then)
       turn.append(new EndingsAwaited(scopeKey, then));
   }
@@ -38,7 +38,7 @@ public final class Endings {
   public static void interrupt(long scopeKey, int event, JsonObject variables, Turn turn) {
     // The scope's own termination is pending and ends all children. It stores only one such event.
     if (turn.state().elements().get(scopeKey).endedBy() >= 0
-        && turn.has(Feature.BOUNDARY_EVENT_BEFORE_CLEARING)) return;
+        && !turn.replays(Replayed.CLEARING_AFTER_BOUNDARY_EVENT)) return;
     turn.append(new ScopeInterrupted(scopeKey, event, variables));
     Scopes.endHandlers(scopeKey, turn);
     Scopes.terminateChildren(scopeKey, turn);
@@ -54,7 +54,7 @@ public final class Endings {
     }
     if (!scope.isInterrupted()) scope.element().onChildTerminated(ended, turn);
     // A boundary event has ended the scope, whose own termination comes next.
-    if (scope.endedBy() >= 0 && turn.has(Feature.AWAITED_ENDINGS)) return;
+    if (scope.endedBy() >= 0 && !turn.replays(Replayed.UNAWAITED_ENDINGS)) return;
     goOn(turn.state().elements().get(scope.key()), turn);
   }
 
@@ -80,7 +80,8 @@ public final class Endings {
   /// terminated then counts as emptied by the modification.
   private static void goOnUnannounced(ElementInstance scope, Turn turn) {
     if (scope.element() instanceof AdHocSubProcess) {
-      if (turn.has(Feature.AWAITED_ENDINGS)) scope.element().continueAfterTermination(scope, turn);
+      if (!turn.replays(Replayed.UNAWAITED_ENDINGS))
+        scope.element().continueAfterTermination(scope, turn);
     } else if (scope.isActive() && scope.isEmpty()) {
       turn.then(new TerminateElement(scope.key()));
     } else {

@@ -1,6 +1,7 @@
 package io.skep.domain.engine.process.element.lifecycle;
 
 import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.deployment.ProcessDefinition;
 import io.skep.domain.engine.process.element.ElementInstance;
@@ -103,7 +104,7 @@ public final class Extraction {
     }
     ValueType type = Incidents.type(evaluation);
     String problem =
-        turn.has(Feature.COMPATIBLE_INCIDENT_TEXTS) && type != ValueType.NUMBER
+        !turn.replays(Replayed.OWN_INCIDENT_TEXTS) && type != ValueType.NUMBER
             ? Incidents.describe(
                 evaluation,
                 "Failed to extract the correlation key for '%s': The value must be either a string or a number, but was '%s'."

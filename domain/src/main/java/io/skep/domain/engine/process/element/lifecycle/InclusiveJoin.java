@@ -1,6 +1,6 @@
 package io.skep.domain.engine.process.element.lifecycle;
 
-import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.element.ElementCommand.ActivateElement;
 import io.skep.domain.engine.process.element.ElementInstance;
@@ -148,7 +148,7 @@ public final class InclusiveJoin {
   /// Joins may wait for each other in a cycle, or for a join that never fires. If nothing else can
   /// move in the scope, the first of them fires.
   private boolean isFirstInCircle(ElementInstance scope, Turn turn) {
-    if (turn.has(Feature.READY_JOINS_FIRST) && hasReadyParallelJoin(scope)) return false;
+    if (!turn.replays(Replayed.JOINS_IN_CHECKED_ORDER) && hasReadyParallelJoin(scope)) return false;
     InclusiveJoin first = null;
     for (InclusiveJoin join : scope.definition().model().inclusiveJoins()) {
       if (!join.isIn(scope) || join.arrived(scope).isEmpty()) continue;

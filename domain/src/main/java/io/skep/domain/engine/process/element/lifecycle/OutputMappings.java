@@ -1,6 +1,6 @@
 package io.skep.domain.engine.process.element.lifecycle;
 
-import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.multiinstance.MultiInstance;
@@ -31,9 +31,9 @@ final class OutputMappings {
   JsonObject evaluate() {
     Expression mappings = self.element().node().outputs();
     Evaluation evaluation =
-        turn.has(Feature.MEMBER_TARGETS)
-            ? turn.evaluator().evaluateOutputs(mappings, self.key(), this::target)
-            : turn.evaluate(mappings, self.key());
+        turn.replays(Replayed.MEMBERS_OF_NEAREST_VARIABLE)
+            ? turn.evaluate(mappings, self.key())
+            : turn.evaluator().evaluateOutputs(mappings, self.key(), this::target);
     return Elements.variablesOf(evaluation, mappings, self, turn);
   }
 
@@ -57,7 +57,7 @@ final class OutputMappings {
   /// Whether an iteration maps a local variable to itself, such as a job's result, to propagate it.
   /// The variables of the loop are never propagated.
   private boolean exportsLocal(JsonObject outputs, int member) {
-    if (!turn.has(Feature.UNCHANGED_VARIABLES_STAY_LOCAL)) return false;
+    if (turn.replays(Replayed.UNCHANGED_VARIABLES_PROPAGATE)) return false;
     String name = outputs.name(member);
     VariableScope local = turn.state().variables().get(self.key());
     int at = local == null ? -1 : local.indexOf(name);

@@ -1,6 +1,6 @@
 package io.skep.domain.engine.process.element.lifecycle;
 
-import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.event.IntermediateCatchEvent;
@@ -17,7 +17,8 @@ final class ResultVariables {
 
   static void propagate(ElementInstance self, JsonObject variables, Turn turn) {
     if (variables.isEmpty()) return;
-    boolean skipsOwnScope = turn.has(Feature.UNCHANGED_VARIABLES_STAY_LOCAL) && hasLocalCopy(self);
+    boolean skipsOwnScope =
+        !turn.replays(Replayed.UNCHANGED_VARIABLES_PROPAGATE) && hasLocalCopy(self);
     Variables.merge(skipsOwnScope ? self.scopeKey() : self.key(), variables, turn);
   }
 

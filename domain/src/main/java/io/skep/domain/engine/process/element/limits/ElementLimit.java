@@ -1,8 +1,8 @@
 package io.skep.domain.engine.process.element.limits;
 
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.HeapLimits;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.element.ElementEvent.AllowanceChanged;
 import io.skep.domain.engine.process.element.ElementEvent.StepsStopped;
@@ -49,7 +49,7 @@ public final class ElementLimit {
   /// @return whether the step must not run now. In that case, it has been stored
   static boolean stops(Command step, @Nullable ElementInstance scope, Turn turn) {
     if (scope == null || scope.owner().elements() < WATCHED_ELEMENTS) return false;
-    if (!turn.has(Feature.ELEMENT_LIMIT) || !scope.isActive() || scope.isInterrupted())
+    if (turn.replays(Replayed.NO_ELEMENT_LIMIT) || !scope.isActive() || scope.isInterrupted())
       return false;
     ElementInstance process = turn.state().elements().get(scope.processInstanceKey());
     if (process.isTerminating()) return false;

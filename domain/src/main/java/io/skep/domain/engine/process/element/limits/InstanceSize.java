@@ -1,7 +1,7 @@
 package io.skep.domain.engine.process.element.limits;
 
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.State;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.camunda7.Camunda7Rules;
@@ -23,8 +23,9 @@ import java.util.Set;
 /// @param elements element instances and tokens
 /// @param bytes of variables
 public record InstanceSize(long elements, long bytes) {
-  /// Before [Feature#VALUES_STORED_ONCE], the large values that called instances inherit are shared
-  /// in memory but duplicated on disk. The size of each repetition is divided by this number.
+  /// With [Replayed#VALUES_STORED_IN_EACH_PLACE], the large values that called instances inherit
+  /// are shared in memory but duplicated on disk. The size of each repetition is divided by this
+  /// number.
   private static final int SHARE_OF_CALLED = 128;
 
   /// Measures an instance by visiting all its element instances.
@@ -58,7 +59,8 @@ public record InstanceSize(long elements, long bytes) {
   private static long bytesOf(CompleteElement step, DistinctValues returned, Turn turn) {
     JsonObject variables = step.variables();
     long bytes = variables.textLength();
-    if (bytes < JsonObject.LARGE_BYTES || !turn.has(Feature.VALUES_STORED_ONCE)) return bytes;
+    if (bytes < JsonObject.LARGE_BYTES || turn.replays(Replayed.VALUES_STORED_IN_EACH_PLACE))
+      return bytes;
     ElementInstance self = turn.state().elements().get(step.elementInstanceKey());
     if (self == null
         || !(self.element() instanceof CallActivity)

@@ -2,7 +2,7 @@ package io.skep.domain.engine.process.element.multiinstance;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.camunda7.Camunda7Rules;
 import io.skep.domain.engine.process.camunda7.Camunda7Variables;
@@ -40,7 +40,7 @@ public final class MultiInstances {
     if (items == null || !Subscriptions.open(self, turn)) return;
     Elements.activated(self, turn);
     int size = JsonArray.size(items);
-    boolean keeps = !loop.sequential() || turn.has(Feature.KEPT_INPUT_COLLECTION);
+    boolean keeps = !loop.sequential() || !turn.replays(Replayed.REREAD_INPUT_COLLECTION);
     turn.append(new LoopStarted(self.key(), size, keeps ? items : null));
     if (!loop.results().isEmpty()) OutputCollections.begin(self, loop, size, turn);
     goOn(self.key(), turn);

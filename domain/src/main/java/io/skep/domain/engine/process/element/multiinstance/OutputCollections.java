@@ -1,6 +1,6 @@
 package io.skep.domain.engine.process.element.multiinstance;
 
-import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.Iterations;
@@ -35,7 +35,7 @@ public final class OutputCollections {
     byte[] result = Extraction.any(self, loop.result(), turn);
     if (result == null) return false;
     int size = whole.iterations().size();
-    boolean isItemwise = turn.has(Feature.ITEMWISE_OUTPUT_COLLECTION);
+    boolean isItemwise = !turn.replays(Replayed.WHOLE_OUTPUT_COLLECTION);
     VariableScope variables = turn.state().variables().get(whole.key());
     if (isItemwise && (variables == null || variables.indexOf(loop.results()) < 0)) {
       begin(whole, loop, size, turn);
@@ -69,7 +69,7 @@ public final class OutputCollections {
     if (state == null || state.size() <= MAX_REWRITTEN_ITEMS || state.completed() == 0) return;
     VariableScope variables = turn.state().variables().get(self.key());
     int at = variables == null ? -1 : variables.indexOf(loop.results());
-    if (at < 0 || !turn.has(Feature.ITEMWISE_OUTPUT_COLLECTION)) return;
+    if (at < 0 || turn.replays(Replayed.WHOLE_OUTPUT_COLLECTION)) return;
     var list = JsonObject.of(List.of(loop.results()), List.of(variables.value(at)));
     turn.append(
         new VariableUpdated(variables.key(at), self.key(), self.processInstanceKey(), list, 0));

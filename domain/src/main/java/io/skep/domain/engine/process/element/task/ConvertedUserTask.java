@@ -1,6 +1,6 @@
 package io.skep.domain.engine.process.element.task;
 
-import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.deployment.DeployedResource;
 import io.skep.domain.engine.process.deployment.ProcessDefinition;
@@ -73,9 +73,7 @@ public final class ConvertedUserTask {
   /// The job's assignee keeps the task, unless the target element defines an assignee.
   private String assignee(Assignment assignment) {
     String named = text("assignee", assignment.assignee());
-    return named.isEmpty() && turn.has(Feature.TASK_DRAFTS_AND_JOB_ASSIGNEES)
-        ? header("assignee")
-        : named;
+    return named.isEmpty() && !turn.replays(Replayed.NO_JOB_ASSIGNEES) ? header("assignee") : named;
   }
 
   private void findForm(Assignment.Form form, ProcessDefinition target) {

@@ -2,7 +2,7 @@ package io.skep.domain.engine.process.job.quota;
 
 import io.skep.domain.encoding.Fields;
 import io.skep.domain.encoding.Stored;
-import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Replayed;
 
 /// This partition's lease on its shares of one job limit, and the state of its reports to partition
 /// 1. Never changed once it is in an event. Times are as in [Share].
@@ -37,7 +37,7 @@ public final class ShareLease implements Stored {
   /// The jobs that were activated before the limit was set are not all counted yet.
   boolean isCounting;
 
-  /// The group that got the last job, in entries from before [Feature#TURNS_BY_PRIORITY].
+  /// The group that got the last job, in entries with [Replayed#TURNS_ACROSS_PRIORITIES].
   long lastGroup;
 
   /// The group that got the last job of each priority. See [GroupTurns].

@@ -1,7 +1,7 @@
 package io.skep.domain.engine.process.job.quota;
 
 import io.skep.domain.cluster.Routing;
-import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.kernel.outbox.Mail;
 import io.skep.domain.engine.process.job.JobTable;
@@ -119,7 +119,7 @@ final class Shares {
     for (long pool : Pools.of(group, quota.limit)) {
       if (isInLine && Pools.isRate(pool)) break;
       Share share = find(pool);
-      if (turn.has(Feature.SHARES_BY_PRIORITY)
+      if (!turn.replays(Replayed.SHARES_WITHOUT_PRIORITY)
           && share != null
           && (share.isBlocked || isFree(share))
           && priority > share.priority) {
@@ -149,10 +149,10 @@ final class Shares {
     if (group == Pools.TYPE) return;
     takeSlots(group, priority);
     ShareLease holding = editHolding();
-    if (turn.has(Feature.TURNS_BY_PRIORITY))
+    if (turn.replays(Replayed.TURNS_ACROSS_PRIORITIES)) holding.lastGroup = group;
+    else
       holding.lastGroups =
           GroupTurns.after(holding.lastGroups, priority, group, quota.jobs::hasPriority);
-    else holding.lastGroup = group;
   }
 
   private void takeSlots(long group, int priority) {
@@ -166,13 +166,13 @@ final class Shares {
   }
 
   private void prioritize(Share share, int priority) {
-    if (turn.has(Feature.SHARES_BY_PRIORITY)) share.priority = priority;
+    if (!turn.replays(Replayed.SHARES_WITHOUT_PRIORITY)) share.priority = priority;
   }
 
   /// Notifies workers again if a waiting job has a higher priority than the type's slots were
   /// requested with. Only their next request shows whether any of them may take that job.
   void reconsider(int priority) {
-    if (!turn.has(Feature.SHARES_BY_PRIORITY)) return;
+    if (turn.replays(Replayed.SHARES_WITHOUT_PRIORITY)) return;
     for (long pool : Pools.of(Pools.TYPE, quota.limit)) {
       Share share = find(pool);
       if (share == null || !share.isBlocked || priority <= share.priority) continue;
@@ -193,9 +193,9 @@ final class Shares {
 
   /// The group that got the last job of a priority.
   long lastGroup(int priority) {
-    return turn.has(Feature.TURNS_BY_PRIORITY)
-        ? GroupTurns.last(holding().lastGroups, priority)
-        : holding().lastGroup;
+    return turn.replays(Replayed.TURNS_ACROSS_PRIORITIES)
+        ? holding().lastGroup
+        : GroupTurns.last(holding().lastGroups, priority);
   }
 
   // ---- other changes

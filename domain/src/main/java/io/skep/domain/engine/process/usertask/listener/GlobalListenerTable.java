@@ -3,7 +3,7 @@ package io.skep.domain.engine.process.usertask.listener;
 import io.skep.domain.encoding.RecordForm;
 import io.skep.domain.encoding.StateReader;
 import io.skep.domain.encoding.StateWriter;
-import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Replayed;
 import io.skep.domain.engine.kernel.setting.ClusterSetting;
 import io.skep.domain.engine.kernel.setting.SettingRecovery;
 import io.skep.domain.engine.kernel.setting.SettingRecovery.Source;
@@ -25,7 +25,7 @@ public final class GlobalListenerTable {
               List.of(),
               GlobalListenerTable::write,
               GlobalListenerTable::readAll)
-          .since(Feature.CLUSTER_SETTINGS)
+          .after(Replayed.MESSAGES_BY_SETTING)
           .keptByPurge(GlobalListenerTable::configured)
           .sentAs(all -> List.of(new DistributeGlobalListeners(all)))
           .recoveredBy(

@@ -32,10 +32,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.StringJoiner;
 
-/// Rewrites a copy of the live file so that it has the items of the runs as rows. While a cluster
-/// is upgraded, a broker of an earlier release may get any copy or backup. `formats.md` describes
-/// what those releases expect.
-public final class RowExport {
+/// Rewrites a copy of the live file so that it has the items of the runs as rows. That is how
+/// releases up to 0.5 have stored them.
+final class RowExport {
   /// The entries in one block of the table `value_index`.
   private static final int INDEX_BLOCK = 8_192;
 
@@ -52,16 +51,13 @@ public final class RowExport {
     isSharing = Progress.WINDOW_CLOSED_AT.read(copy) != 0;
   }
 
-  /// Changes nothing if all brokers of the cluster can read runs.
-  ///
   /// @param copy a file that nothing else uses, and that is deleted after a failure
   /// @param files has the runs that the copy lists
   /// @return the [SegmentCatalog#files] of the copy afterwards
-  public static Map<String, Long> apply(Database copy, SegmentFiles files)
+  static Map<String, Long> apply(Database copy, SegmentFiles files)
       throws SQLException, IOException {
     try (Connection connection = copy.openForBuilding()) {
-      if (Database.version(connection) == Schema.VERSION
-          && Progress.ARE_RUNS_SHARED.read(connection) == 0) {
+      if (Database.version(connection) == Schema.VERSION) {
         Runs runs = new RunCatalog(connection).load(files);
         Statements.inTransaction(connection, () -> new RowExport(connection).write(runs));
       }
