@@ -11,8 +11,7 @@ public final class DirectoryLimits {
   /// turn may have to delete nearly all of them.
   public static final int MAX_ENTRIES = 2_000_000;
 
-  /// The maximum number of entries with [io.skep.domain.engine.Replayed#UNPAGED_DIRECTORY], and for
-  /// gateways that fetch the directory in one message.
+  /// The maximum number of entries with [io.skep.domain.engine.Replayed#UNPAGED_DIRECTORY].
   public static final int MAX_UNPAGED_ENTRIES = 40_000;
 
   /// The maximum encoded size of all entries of an unpaged directory.

@@ -25,11 +25,6 @@ public final class ScaleTable implements Journal.Undoable {
   public record Scale(
       @Nullable ClusterLayout layout, int partitionCount, boolean isRetired, int unflushed) {
 
-    /// Whether this differs from the initial value, and therefore has to be stored.
-    public boolean isChanged() {
-      return layout != null || partitionCount != 0 || isRetired;
-    }
-
     public void write(StateWriter out) {
       RecordForm.of(Scale.class).write(this, out);
     }

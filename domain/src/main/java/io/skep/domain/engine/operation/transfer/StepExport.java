@@ -27,9 +27,9 @@ import io.skep.domain.engine.process.message.CorrelationCommand.CorrelateAwaited
 import io.skep.domain.engine.process.message.MessageCommand.CorrelateMessage;
 import io.skep.domain.engine.process.message.MessageCommand.ReopenSubscription;
 import io.skep.domain.engine.process.queue.DelayCommand;
+import io.skep.domain.engine.process.queue.DelayCommand.OfferJob;
 import io.skep.domain.engine.process.queue.DelayCommand.TriggerQueuedTimer;
 import io.skep.domain.engine.process.queue.QueuedCause;
-import io.skep.domain.engine.process.queue.QueuedSteps;
 import io.skep.domain.engine.process.signal.SignalCommand.ReachListeners;
 import io.skep.domain.engine.process.signal.SignalCommand.ReceiveQueuedSignal;
 import io.skep.domain.engine.process.usertask.TaskListenerCommand.ContinueTask;
@@ -99,7 +99,7 @@ final class StepExport {
       if (step instanceof TriggerQueuedTimer(_, boolean isManual, _) && !isManual) hasTimer = true;
       else if (step.kind().isOfClients()
           || step instanceof ReceiveQueuedSignal
-          || (step instanceof DelayCommand && !QueuedSteps.isUpkeep(step))
+          || (step instanceof DelayCommand && !(step instanceof OfferJob))
           || (hasTimer && step instanceof ElementStep))
         throw new NotExportable(
             Reason.INVALID_STATE,

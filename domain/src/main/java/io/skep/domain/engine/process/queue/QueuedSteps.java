@@ -67,7 +67,7 @@ public final class QueuedSteps {
   }
 
   /// Whether a step only releases a job or sets a date, and so changes no path and no value.
-  public static boolean isUpkeep(Command step) {
+  static boolean isUpkeep(Command step) {
     return step instanceof OfferJob || step instanceof AdvanceDeadline;
   }
 

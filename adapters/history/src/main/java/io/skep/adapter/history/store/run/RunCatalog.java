@@ -32,11 +32,6 @@ public record RunCatalog(Connection live) {
         "CREATE TABLE IF NOT EXISTS run_dead(id INTEGER PRIMARY KEY, run INTEGER, isBitmap INTEGER, rows BLOB)");
   }
 
-  public static void dropTables(Connection live) throws SQLException {
-    Statements.execute(live, "DROP TABLE IF EXISTS run");
-    Statements.execute(live, "DROP TABLE IF EXISTS run_dead");
-  }
-
   private boolean exists() throws SQLException {
     return Statements.number(live, "SELECT 1 FROM sqlite_master WHERE name = 'run_dead'") == 1;
   }

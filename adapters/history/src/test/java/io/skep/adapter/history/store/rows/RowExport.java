@@ -78,7 +78,8 @@ final class RowExport {
             writer.write(isSharing ? shared(Row.copyOf(item)) : FormerValues.whole(item, items));
     }
     indexValues();
-    RunCatalog.dropTables(copy);
+    Statements.execute(copy, "DROP TABLE IF EXISTS run");
+    Statements.execute(copy, "DROP TABLE IF EXISTS run_dead");
     // Those releases do not record what they remove from the copy.
     Progress.ARE_LOSSES_RECORDED.write(copy, 0);
     Statements.execute(copy, "PRAGMA user_version = " + Schema.ROWS_VERSION);
