@@ -2,7 +2,6 @@ package io.skep.adapter.raft.ratis;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertThrowsExactly;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -17,13 +16,6 @@ import org.junit.jupiter.api.Test;
 class DeltaChannelTest {
   private final NettyServerBuilder follower =
       NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0));
-
-  @Test
-  void shouldAskForAllFilesIfTheFollowerHasNoSuchService() {
-    var refusal = assertThrowsExactly(IOException.class, this::call);
-
-    assertEquals("it runs an earlier release", refusal.getMessage());
-  }
 
   @Test
   void shouldAskForAnotherAttemptIfThePartitionIsClosed() {

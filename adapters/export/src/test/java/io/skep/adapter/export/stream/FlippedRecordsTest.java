@@ -1,5 +1,7 @@
 package io.skep.adapter.export.stream;
 
+import static java.nio.file.StandardOpenOption.CREATE_NEW;
+import static java.nio.file.StandardOpenOption.WRITE;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -10,6 +12,8 @@ import com.sun.management.ThreadMXBean;
 import io.skep.harness.BitFlips;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
@@ -28,13 +32,18 @@ class FlippedRecordsTest {
 
   @BeforeEach
   void write() throws IOException {
-    files = RecordFiles.open(directory, 1 << 20);
+    var frames = new Frames();
     for (int position = 2; position <= LAST; position += 2) {
-      files.append(RecordFilesTest.record(position, "v" + position), position % 4 == 0);
-      if (position == 6) files.mark(7);
-      files.write();
+      StoredRecord record = RecordFilesTest.record(position, "v" + position);
+      if (position % 4 == 0) frames.appendToBlock(record);
+      else frames.append(record);
+      if (position == 6) frames.appendMark(7);
     }
     file = directory.resolve(Segment.name(2));
+    try (var channel = FileChannel.open(file, CREATE_NEW, WRITE)) {
+      channel.write(new ByteBuffer[] {Segment.header(0), frames.written()});
+    }
+    files = RecordFiles.open(directory, 1 << 20);
   }
 
   @AfterEach
