@@ -105,11 +105,12 @@ class LargeValuesTest {
     return replica;
   }
 
-  private LocalHistory copyOf(LocalHistory history) throws Exception {
+  private LocalHistory asRows(LocalHistory history) throws Exception {
     Path own = directory.resolve("replica-" + replicas.size());
     try (HistoryFeed.Copy copy = history.copy(1)) {
       copy.writeTo(own.resolve("partition-1.db"));
     }
+    EarlierRelease.downgrade(new Database(own.resolve("partition-1.db")));
     replicas.add(
         new LocalHistory(
             new HistorySettings(true, own, Duration.ofDays(36_500), 1_000),
@@ -221,9 +222,9 @@ class LargeValuesTest {
     for (LocalHistory each : List.of(shared, upgraded)) assertSameAnswers(plain, each);
     assertEquals(segments, fixture.settle(replica(fixture.log, upgradeAt, 1_000)), hint);
 
-    // and when brokers of earlier releases get copies
-    LocalHistory of04 = copyOf(plain);
-    LocalHistory of05 = copyOf(shared);
+    // and when they have the form of earlier releases
+    LocalHistory of04 = asRows(plain);
+    LocalHistory of05 = asRows(shared);
 
     // then release 0.4 has full texts, and both are converted back without a change
     for (String table : List.of("variable", "variable_value")) {
