@@ -4,6 +4,7 @@ import io.skep.adapter.raft.membership.ClusterMembership;
 import io.skep.adapter.raft.settings.InternalApiSettings;
 import io.skep.adapter.raft.storage.BrokerMarker;
 import io.skep.domain.cluster.BrokerProfile;
+import io.skep.domain.cluster.PreviousRelease;
 import io.skep.domain.cluster.admission.Applicant;
 import io.skep.domain.cluster.admission.DataClaim;
 import io.skep.domain.cluster.admission.EmptyStart;
@@ -16,6 +17,7 @@ import io.skep.domain.cluster.layout.Founding;
 import io.skep.domain.cluster.layout.PartitionLayout;
 import io.skep.domain.cluster.layout.Recovery;
 import io.skep.domain.cluster.layout.Zones;
+import io.skep.domain.engine.Engine;
 import io.skep.port.out.LogException;
 import java.util.HashMap;
 import java.util.List;
@@ -78,6 +80,7 @@ final class Admission {
         && settings.clusterSize() == 1) logFounding();
     membership.claim(marker.claim());
     membership.onClaim(this::heard);
+    membership.onChange(_ -> noteUpgrade());
     // Replicas catch up on threads that must not wait for this object's lock.
     marker.onCaughtUp(() -> Thread.startVirtualThread(this::heard));
     if (marker.isAdmitted() && settings.readmit()) {
@@ -85,6 +88,16 @@ final class Admission {
           "The data directory '{}' is not new: skep.broker.data.readmit has no effect and can be"
               + " removed",
           settings.dataDirectory());
+    }
+  }
+
+  /// Nobody can roll back once the last broker is upgraded.
+  private void noteUpgrade() {
+    if (membership.commonLogicVersion(PreviousRelease.LOGIC_VERSION) < Engine.LOGIC_VERSION) return;
+    try {
+      marker.excludeEarlierReleases();
+    } catch (LogException e) {
+      LOG.debug("Could not note the upgrade, and will try again at the next change", e);
     }
   }
 

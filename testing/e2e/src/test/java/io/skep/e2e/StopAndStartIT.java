@@ -61,6 +61,16 @@ class StopAndStartIT {
       ended.expect(new RestApi(gateway.ports.rest()));
       Models.deploy(client, Models.oneTask("late", "late"));
       load.check();
+
+      // when: the old release is started on the upgraded data
+      assertEquals(0, last.terminate(), last::log);
+      files = filesOf(last);
+      exitCode = last.of(former).launch().exitCode();
+
+      // then
+      assertNotEquals(0, exitCode);
+      assertTrue(last.log().contains("a newer version wrote it"), last::log);
+      assertEquals(files, filesOf(last));
     }
   }
 

@@ -43,6 +43,9 @@ public final class BrokerMarker implements AutoCloseable {
   /// With a layout. A version that knows of none would look for other partitions than there are.
   private static final String WITH_LAYOUT = "2";
 
+  /// With or without a layout, once all brokers have been upgraded. Earlier releases refuse it.
+  private static final String UPGRADED = "3";
+
   private static final String FILE = "broker.properties";
   private static final String LAYOUT = "layout";
   private static final String DROPPED = "dropped.";
@@ -71,6 +74,7 @@ public final class BrokerMarker implements AutoCloseable {
   private final FileChannel lockFile;
   private UUID data = UUID.randomUUID();
   private boolean admitted;
+  private boolean isUpgraded;
 
   /// Whether an older release wrote the file, without [#memberOf].
   private boolean isOutdated;
@@ -185,12 +189,13 @@ public final class BrokerMarker implements AutoCloseable {
     }
     var found = MarkerFile.read(file);
     String format = found.getProperty("format");
-    if (WITH_LAYOUT.equals(format)) {
+    isUpgraded = UPGRADED.equals(format);
+    if (WITH_LAYOUT.equals(format) || (isUpgraded && found.containsKey(LAYOUT))) {
       layout = MarkerFile.decode(file, found.getProperty(LAYOUT, ""), ClusterLayout::read);
-    } else if (!FORMAT.equals(format)) {
+    } else if (!isUpgraded && !FORMAT.equals(format)) {
       throw new LogException(
-          "Expected format %s or %s in '%s', but it is '%s': a newer version wrote it. Start that version"
-              .formatted(FORMAT, WITH_LAYOUT, file, format),
+          "Expected format %s to %s in '%s', but it is '%s': a newer version wrote it. Start that version"
+              .formatted(FORMAT, UPGRADED, file, format),
           null);
     }
     readRecovery(found);
@@ -352,6 +357,18 @@ public final class BrokerMarker implements AutoCloseable {
     persist();
   }
 
+  /// From now on, an earlier release refuses this directory before it changes a file.
+  public synchronized void excludeEarlierReleases() {
+    if (isUpgraded) return;
+    isUpgraded = true;
+    try {
+      persist();
+    } catch (LogException e) {
+      isUpgraded = false;
+      throw e;
+    }
+  }
+
   /// The partitions whose logs must be here.
   public synchronized List<Integer> held() {
     return List.copyOf(partitions.keySet());
@@ -496,7 +513,8 @@ public final class BrokerMarker implements AutoCloseable {
 
   private void save() throws IOException {
     var text = new StringBuilder("# Whose logs lie here. Written by the broker.\n");
-    text.append("format=").append(layout == null ? FORMAT : WITH_LAYOUT).append('\n');
+    String earlier = layout == null ? FORMAT : WITH_LAYOUT;
+    text.append("format=").append(isUpgraded ? UPGRADED : earlier).append('\n');
     identity.forEach(
         (key, value) ->
             text.append(key).append('=').append(MarkerFile.escaped(value)).append('\n'));

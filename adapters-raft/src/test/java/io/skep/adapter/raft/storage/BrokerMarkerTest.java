@@ -77,6 +77,26 @@ class BrokerMarkerTest {
   }
 
   @Test
+  void shouldKeepTheFormatThatEarlierReleasesRefuse() throws IOException {
+    // given
+    ClusterLayout layout = ClusterLayout.first(3, PartitionDistribution.roundRobin(3, 1, 3));
+    try (var marker = claim("c", 1, 1)) {
+      marker.excludeEarlierReleases();
+    }
+
+    // when
+    try (var marker = claim("c", 1, 1)) {
+      marker.keep(layout);
+    }
+
+    // then
+    assertTrue(Files.readAllLines(directory.resolve("broker.properties")).contains("format=3"));
+    try (var marker = claim("c", 1, 1)) {
+      assertEquals(layout, marker.layout());
+    }
+  }
+
+  @Test
   void shouldBeTheSameBrokersAgain() {
     // given
     claim("a: name=with # and \\ in it", 1, 3).close();
