@@ -51,6 +51,7 @@ class ArgumentsTest {
           process throughput --version=1         | Add a process ID to use --version
           process throughput --from=2026-01-01 --last=1d | Use either --from or --last
           worker list --last 90s                 | Use whole minutes
+          worker list --last 2w                  | up to 7d
           instance list a --process b            | Use either PROCESS or --process
           instance list -w a=1,b=2               | Use one --where per condition
           instance import                        | Name one file, or use --from

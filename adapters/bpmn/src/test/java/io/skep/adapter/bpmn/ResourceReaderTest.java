@@ -15,6 +15,7 @@ import io.skep.domain.expression.ProcessReader.Decisions;
 import io.skep.domain.expression.ProcessReader.Document;
 import io.skep.domain.expression.ProcessReader.Readable;
 import io.skep.domain.expression.ProcessReader.Unreadable;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.stream.Stream;
@@ -173,6 +174,17 @@ class ResourceReaderTest {
     var readable = assertInstanceOf(ProcessReader.Readable.class, reading);
     assertEquals(1, readable.sinceLogic());
     assertEquals(19, readable.objections().getFirst().sinceLogic());
+  }
+
+  @Test
+  void shouldSayThatADeclaredEncodingIsUnknown() {
+    byte[] model = "<?xml version=\"1.0\" encoding=\"FOO-9\"?><definitions/>".getBytes(UTF_8);
+
+    for (String name : List.of("a.bpmn", "a.dmn")) {
+      String reading = reader.read(name, model).toString();
+
+      assertTrue(reading.contains("known encoding") && reading.contains("'FOO-9'"), reading);
+    }
   }
 
   @Test

@@ -95,8 +95,10 @@ public final class Workers implements Runnable {
 
   private long minutes() {
     if (last == null) return 15;
-    if (last.isZero() || !last.equals(Duration.ofMinutes(last.toMinutes())))
-      throw new Problem.Misuse("Use whole minutes for --last, such as 5m or 1h");
+    if (last.isZero()
+        || last.compareTo(Duration.ofDays(7)) > 0
+        || !last.equals(Duration.ofMinutes(last.toMinutes())))
+      throw new Problem.Misuse("Use whole minutes for --last, up to 7d, such as 5m or 1h");
     return last.toMinutes();
   }
 

@@ -2,6 +2,7 @@ package io.skep.adapter.bpmn.model.xml;
 
 import io.skep.domain.encoding.SavedText;
 import io.skep.domain.expression.ProcessReader.Unreadable;
+import java.io.UnsupportedEncodingException;
 import java.util.regex.Pattern;
 
 /// A file that is no model, or none that can be run. The message says what is wrong and where.
@@ -40,6 +41,10 @@ public final class UnreadableModelException extends Exception {
     var cause = e;
     while (cause.getCause() != null && cause.getCause().getMessage() != null)
       cause = cause.getCause();
+    if (cause instanceof UnsupportedEncodingException)
+      return new UnreadableModelException(
+          "Error: Line=1: Expected a known encoding in the XML declaration, such as UTF-8, but it is '%s'"
+              .formatted(LongTexts.shorten(cause.getMessage())));
     return new UnreadableModelException(
         LongTexts.shorten(cause.getMessage().replace("URI=null ", "")));
   }
