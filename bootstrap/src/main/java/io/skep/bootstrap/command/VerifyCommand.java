@@ -76,10 +76,10 @@ public final class VerifyCommand {
         Directories.deleteAll(scratch);
       }
     } catch (IOException e) {
-      throw options.failure("backups verify", options.repeated(configFiles), e, store);
+      throw options.failure("backup verify", options.repeated(configFiles), e, store);
     } catch (LogException e) {
       if (!Restore.isOfStore(e)) throw e;
-      throw options.failure("backups verify", options.repeated(configFiles), e, store);
+      throw options.failure("backup verify", options.repeated(configFiles), e, store);
     }
   }
 
