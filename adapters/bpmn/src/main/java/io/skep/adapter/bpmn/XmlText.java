@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.Charset;
+import java.nio.charset.CharsetDecoder;
+import java.nio.charset.CoderResult;
 import java.util.regex.Pattern;
 import org.apache.commons.io.input.XmlStreamReader;
 import org.apache.commons.io.input.XmlStreamReaderException;
@@ -15,6 +17,9 @@ import org.apache.commons.io.input.XmlStreamReaderException;
 final class XmlText {
   private static final Pattern DECLARED =
       Pattern.compile("\\A(<\\?xml\\s[^>]*?encoding\\s*=\\s*[\"'])[^\"']*");
+
+  /// A check decodes in pieces, because the heap already holds the file and its parsed model.
+  private static final int PIECE_CHARS = 8_192;
 
   private XmlText() {}
 
@@ -33,14 +38,19 @@ final class XmlText {
   /// Says how the bytes contradict the declared encoding; empty if they do not.
   static String contradiction(byte[] file) {
     try (var xml = XmlStreamReader.builder().setByteArray(file).setLenient(false).get()) {
-      var text = CharBuffer.allocate(file.length);
       Charset declared = Charset.forName(xml.getEncoding());
-      boolean isInvalid = declared.newDecoder().decode(ByteBuffer.wrap(file), text, true).isError();
-      text.flip();
-      if (isInvalid)
-        return message(1 + text.chars().filter(c -> c == '\n').count(), declared.name());
+      CharsetDecoder decoder = declared.newDecoder();
+      var bytes = ByteBuffer.wrap(file);
+      var piece = CharBuffer.allocate(PIECE_CHARS);
+      long line = 1;
+      boolean isMarkup = false;
+      for (var result = CoderResult.OVERFLOW; result.isOverflow(); ) {
+        result = decoder.decode(bytes, piece.clear(), true);
+        line += piece.flip().chars().filter(c -> c == '\n').count();
+        if (result.isError()) return message(line, declared.name());
+        isMarkup = isMarkup || piece.chars().anyMatch(c -> c == '<');
+      }
       // Almost any bytes are valid UTF-16, but they do not give markup.
-      boolean isMarkup = text.chars().anyMatch(c -> c == '<');
       return !isMarkup && SavedText.lenient(file).startsWith("<?xml")
           ? message(1, declared.name())
           : "";

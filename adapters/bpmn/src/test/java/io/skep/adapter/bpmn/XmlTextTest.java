@@ -66,6 +66,14 @@ class XmlTextTest {
     assertTrue(message.startsWith("Error: Line=2: Expected a file in its declared"), message);
   }
 
+  @Test
+  void shouldNameTheLineOfSuchAByteInALargeFile() {
+    String large = file("UTF-8").replace(BODY, "<!-- a -->\n".repeat(5_000) + BODY);
+
+    assertEquals("", XmlText.contradiction(large.getBytes(UTF_8)));
+    assertTrue(XmlText.contradiction(large.getBytes(ISO_8859_1)).startsWith("Error: Line=5002:"));
+  }
+
   @ParameterizedTest
   @CsvSource({"ISO-8859-1, <task/>", "utf8, <ü/>"})
   void shouldAcceptAMarkThatChangesNoCharacter(String declared, String body) {
