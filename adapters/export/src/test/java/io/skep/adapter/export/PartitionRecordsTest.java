@@ -50,12 +50,4 @@ class PartitionRecordsTest {
     // then
     assertEquals(List.of(1L, 2L, 3L, 4L), writtenUpTo);
   }
-
-  private static Record deployed(int position) {
-    var file = new Resource("order.bpmn", new byte[10]);
-    var process = new DeployedProcess("order", position, position, file, "<default>", false);
-    var model = new ProcessModel("order", "", List.of(), List.of(), List.of(), Map.of());
-    var event = new ProcessDeployed(new ProcessDefinition(process, model, 9, true));
-    return new Record(position, -1, position, 1000, event, null, RecordOrigin.NONE);
-  }
 }

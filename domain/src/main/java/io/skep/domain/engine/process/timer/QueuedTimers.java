@@ -98,7 +98,7 @@ public final class QueuedTimers {
             && !(timer.repeats() && isAtHold)) due.add(timer);
       }
     }
-    return due;
+    return List.copyOf(due);
   }
 
   /// Those of them that became due in safe mode, which has ended.

@@ -51,6 +51,8 @@ final class RowExport {
     isSharing = Progress.WINDOW_CLOSED_AT.read(copy) != 0;
   }
 
+  /// Moves the items of all runs into rows.
+  ///
   /// @param copy a file that nothing else uses, and that is deleted after a failure
   /// @param files has the runs that the copy lists
   /// @return the [SegmentCatalog#files] of the copy afterwards
