@@ -52,10 +52,9 @@ public final class LateTimers {
     Timer timer = turn.state().timers().get(key);
     if (timer == null) return;
     ElementInstance holder = holderOf(timer, turn);
+    if (DelayedWork.isScope(holder) && !DelayedWork.onlyWaits(holder, turn)) return;
     if (atMs <= turn.nowMs()) queueAt(atMs, timer, turn);
-    else if (!DelayedWork.exists(holder, turn)
-        && (!DelayedWork.isScope(holder) || DelayedWork.onlyWaits(holder, turn)))
-      TimerControls.move(timer, atMs, turn);
+    else if (!DelayedWork.exists(holder, turn)) TimerControls.move(timer, atMs, turn);
   }
 
   private static void queueAt(long atMs, Timer timer, Turn turn) {
@@ -66,7 +65,8 @@ public final class LateTimers {
   /// Whether the timer of a scope is queued at the date that it would have had without the delay.
   /// It then fires only if the scope has no work.
   public static boolean isEarlyInScope(Timer timer, long seenAtMs, Turn turn) {
-    return seenAtMs != 0
+    return !timer.isQueued()
+        && seenAtMs != 0
         && seenAtMs < timer.start().dueAtMs()
         && DelayedWork.isScope(holderOf(timer, turn));
   }
